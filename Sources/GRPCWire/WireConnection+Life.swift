@@ -1,6 +1,12 @@
 import NIOCore
 import NIOHTTP2
 
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
+
 /// What a connection knows about its peer being alive.
 struct Liveness {
     /// Something came since the last tick.
@@ -117,11 +123,8 @@ extension WireConnection {
             isLibraryReset = false
             return
         }
-        let isStranger = !liveness.hasSettings && error is NIOHTTP2Errors.UnableToParseFrame
-        close(
-            because: isStranger
-                ? .stranger : GRPCStatus(.unavailable, "connection failed: \(error)")
-        )
+        let mistake = liveness.hasSettings ? nil : GRPCStatus(beforeFirstWord: error)
+        close(because: mistake ?? GRPCStatus(.unavailable, "connection failed: \(error)"))
     }
 
     /// Tells the peer why, then closes.
@@ -228,6 +231,16 @@ extension WireConnection {
 
 /// Ends of connections that never began, mostly because somebody has mistaken the port.
 extension GRPCStatus {
+    fileprivate init?(beforeFirstWord error: any Error) {
+        switch error {
+        case is NIOHTTP2Errors.UnableToParseFrame: self = .stranger
+        // Whoever hangs up with some of our bytes unread resets the connection.
+        case let error as IOError where [ECONNRESET, EPIPE].contains(error.errnoCode):
+            self = .wordless
+        default: return nil
+        }
+    }
+
     /// The peer speaks, and no HTTP/2.
     fileprivate static var stranger: GRPCStatus {
         GRPCStatus(

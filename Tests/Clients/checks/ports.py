@@ -1,7 +1,10 @@
 """Ports that are mistaken or taken, as people are told of them."""
+import contextlib
 import http.client
+import socket
 import subprocess
 import tempfile
+import threading
 
 from checks.cluster import reserve_ports
 from checks.runner import check
@@ -23,6 +26,22 @@ def a_wrong_port_is_named_in_plain_words(cluster):
     answer = browser.getresponse()
     assert answer.status == 400 and b"This port speaks gRPC" in answer.read(), answer.status
     browser.close()
+
+
+@check
+def a_reset_before_the_first_word_is_a_wrong_port_too(cluster):
+    def hang_up():
+        with contextlib.suppress(OSError):
+            while True:
+                # Closed with bytes unread, a connection is reset.
+                with listener.accept()[0] as connection:
+                    connection.recv(1)
+
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        threading.Thread(target=hang_up, daemon=True).start()
+        asked = run(cluster, "item", "list", "--node", f"127.0.0.1:{listener.getsockname()[1]}", "--timeout", "2s")
+        listener.shutdown(socket.SHUT_RDWR)
+    assert asked.returncode == 69 and "the address for other nodes" in asked.stderr, asked
 
 
 @check
