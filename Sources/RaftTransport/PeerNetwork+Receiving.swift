@@ -40,12 +40,11 @@ extension PeerNetwork {
     }
 
     /// Refuses a node whose certificate is another one's.
-    func identify(
-        _ peer: NodeID,
-        on channel: any Channel,
-        at address: PeerAddress?
-    ) throws(Refusal) {
-        let objection = security?.objection(channel, peer, link(to: peer)?.address ?? address)
+    ///
+    /// Where it says itself that it is proves nothing: every server with a certificate of the same authority could.
+    func identify(_ peer: NodeID, on channel: any Channel) throws(Refusal) {
+        let address = link(to: peer)?.address ?? security?.named[peer]
+        let objection = security?.objection(channel, peer, address)
         if let objection { throw Refusal(.unauthorized, objection) }
     }
 

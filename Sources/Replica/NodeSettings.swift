@@ -10,6 +10,8 @@ package struct NodeSettings: Sendable {
     package var dataDirectory: String
     /// Where this node listens for its peers.
     package var peerListen: PeerAddress
+    /// Where they reach it; nil: where it listens.
+    package var peerAddress: PeerAddress?
     /// The voters that the cluster began with, this node among them unless it joins, by name.
     package var members: [(id: NodeID, address: PeerAddress)]
     /// The cluster's name; part of its identity.

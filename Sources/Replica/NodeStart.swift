@@ -87,7 +87,9 @@ extension ReplicaNode {
             listen: settings.peerListen,
             versions: PeerMessage.versions
         )
+        configuration.advertised = settings.peerAddress
         configuration.security = settings.peerSecurity
+        for (id, address) in settings.members { configuration.security?.named[id] = address }
         configuration.flushesAutomatically = false
         let network = PeerNetwork(
             configuration: configuration,

@@ -40,6 +40,22 @@ import Testing
         try await second.stop()
     }
 
+    @Test func aHostsCertificateSpeaksOnlyForANodeThatIsKnownToBeThere() async throws {
+        let folders = try Folders()
+        let node = try await Peer.start("n1", folders.wire("1", .node("n1", hosts: Self.here)))
+        let store = try await Peer.start("n9", folders.wire("2", .client("faro", hosts: Self.here)))
+        try await store.dial(node)
+        let failure = try await eventually("a refusal") { () -> String? in
+            guard case .waiting(let failure) = try await store.state(of: "n1") else { return nil }
+            return "\(failure)"
+        }
+        #expect(failure.contains("doesn't speak for n9"), "\(failure)")
+        try await node.dial(store)
+        try await eventually("n9 is connected") { try await store.state(of: "n1") == .connected }
+        try await node.stop()
+        try await store.stop()
+    }
+
     @Test func whileAClusterChangesOverBothKindsMeet() async throws {
         let folders = try Folders()
         let wire = try folders.wire("1", .node("n1", hosts: Self.here), allowsPlaintext: true)
@@ -67,6 +83,7 @@ private struct Peer {
             incarnation: Incarnation(rawValue: 7),
             listen: PeerAddress(host: "127.0.0.1", port: 0)
         )
+        configuration.advertised = PeerAddress(host: "127.0.0.1", port: 1)
         configuration.limits.backoffMax = .milliseconds(50)
         configuration.security = wire.map { wire in
             PeerSecurity(

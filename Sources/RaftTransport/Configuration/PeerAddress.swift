@@ -25,6 +25,9 @@ package struct PeerAddress: Hashable, Sendable, CustomStringConvertible {
         self.init(host: host, port: port)
     }
 
+    /// It stands for all addresses of a machine.
+    package var isWildcard: Bool { ["0.0.0.0", "::", "*"].contains(host) }
+
     package var description: String {
         host.utf8.contains(UInt8(ascii: ":")) ? "[\(host)]:\(port)" : "\(host):\(port)"
     }

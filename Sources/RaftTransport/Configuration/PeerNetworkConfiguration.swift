@@ -10,6 +10,8 @@ package struct PeerNetworkConfiguration: Sendable {
     package var incarnation: Incarnation
     /// Where it listens for its peers.
     package var listen: PeerAddress
+    /// Where they reach it, if that is elsewhere.
+    package var advertised: PeerAddress?
     /// The versions of the application's messages that it understands.
     package var versions: ClosedRange<UInt16>
     /// The bounds it keeps.

@@ -13,6 +13,8 @@ package struct PeerSecurity: Sendable {
     package var dial: @Sendable (any Channel) throws -> Void
     /// Why the other side can't be that node at that address; nil when it may be.
     package var objection: @Sendable (any Channel, NodeID, PeerAddress?) -> String?
+    /// Where the operator says that nodes are, members or not.
+    package var named: [NodeID: PeerAddress] = [:]
 
     package init(
         allowsPlaintext: Bool,

@@ -8,14 +8,14 @@ struct HandshakeRules {
     let cluster: ClusterIdentity
     let incarnation: Incarnation
     private(set) var versions: ClosedRange<UInt16>
-    let listen: PeerAddress
+    let address: PeerAddress
 
     init(_ configuration: PeerNetworkConfiguration) {
         node = configuration.node
         cluster = configuration.cluster
         incarnation = configuration.incarnation
         versions = configuration.versions
-        listen = configuration.listen
+        address = configuration.advertised ?? configuration.listen
     }
 
     /// From now on peers must speak this version at least.
@@ -32,7 +32,7 @@ struct HandshakeRules {
             cluster: cluster,
             node: node,
             expected: peer,
-            returnAddress: listen.port == 0 ? nil : listen
+            returnAddress: address.port == 0 ? nil : address
         )
     }
 

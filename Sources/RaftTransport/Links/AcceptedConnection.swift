@@ -92,7 +92,7 @@ final class AcceptedConnection: FrameEndpoint {
             // A cut way stays silent, as a broken cable would, and the time-out ends it.
             guard !isCut else { return }
             do throws(Refusal) {
-                try network.identify(hello.node, on: channel, at: hello.returnAddress)
+                try network.identify(hello.node, on: channel)
                 let welcome = try network.rules.welcome(hello)
                 try network.authorize(
                     hello.node,

@@ -73,7 +73,7 @@ final class DialledConnection: FrameEndpoint {
         do throws(Refusal) {
             let welcome = try Welcome(reading: payload)
             try network.rules.check(welcome, from: link.peer)
-            try network.identify(link.peer, on: channel, at: nil)
+            try network.identify(link.peer, on: channel)
             try network.authorize(link.peer, incarnation: welcome.incarnation)
             phase = .open
             link.opened(self, welcome)
