@@ -20,13 +20,12 @@ package final class GRPCServer: Sendable {
     /// Where the server listens, with the port that the system chose if 0 was asked for.
     package let localAddress: SocketAddress
     private let listener: any Channel
-    private let connections: ServerConnections
+    private let acceptor: GRPCAcceptor
 
-    private init(listener: any Channel, localAddress: SocketAddress, connections: ServerConnections)
-    {
+    private init(listener: any Channel, localAddress: SocketAddress, acceptor: GRPCAcceptor) {
         self.listener = listener
         self.localAddress = localAddress
-        self.connections = connections
+        self.acceptor = acceptor
     }
 
     /// Listens and serves until `shutdown`.
@@ -40,37 +39,13 @@ package final class GRPCServer: Sendable {
         limits: GRPCLimits = GRPCLimits(),
         prepareChannel: ChannelPreparation? = nil
     ) async throws(StartError) -> GRPCServer {
-        let connections = ServerConnections(
-            max: limits.connectionsMax,
-            knowsCallers: router.admission != nil
-        )
+        let acceptor = GRPCAcceptor(router: router, limits: limits)
         let bootstrap = ServerBootstrap(group: group)
             .serverChannelOption(.backlog, value: 1_024)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-            .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
-            // A turn of the loop takes so little of each connection that however many calls come at
-            // once, the others on the loop (a leader's heartbeats among them) get their turn in time.
-            .childChannelOption(.maxMessagesPerRead, value: 1)
-            .childChannelOption(
-                .recvAllocator,
-                value: AdaptiveRecvByteBufferAllocator(
-                    minimum: 1_024,
-                    initial: 4_096,
-                    maximum: 16_384
-                )
-            )
-            .childChannelOption(
-                .writeBufferWaterMark,
-                value: .init(low: 128 * 1_024, high: 256 * 1_024)
-            )
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
-                    try connections.admit(
-                        channel,
-                        router: router,
-                        limits: limits,
-                        prepare: prepareChannel
-                    )
+                    try acceptor.take(channel, prepare: prepareChannel)
                 }
             }
         do {
@@ -78,20 +53,19 @@ package final class GRPCServer: Sendable {
             guard let address = listener.localAddress else {
                 throw ChannelError.unknownLocalAddress
             }
-            return GRPCServer(listener: listener, localAddress: address, connections: connections)
+            return GRPCServer(listener: listener, localAddress: address, acceptor: acceptor)
         } catch {
             throw StartError(host: host, port: port, cause: error)
         }
     }
 
     /// How many connections are open.
-    package var connectionCount: Int { connections.count }
+    package var connectionCount: Int { acceptor.connectionCount }
 
     /// Stops accepting, lets the open calls end for at most `grace`, and returns when every connection is closed.
     package func shutdown(within grace: TimeAmount = .seconds(10)) async {
         // A listener that is closed already is what we want.
         try? await listener.close().get()
-        connections.drain(cutOffAfter: grace)
-        await connections.waitUntilEmpty()
+        await acceptor.shutdown(within: grace)
     }
 }

@@ -15,6 +15,7 @@ struct Credentials: Sendable {
         let nodes: NIOSSLContext
         let rpc: NIOSSLContext
         let http: NIOSSLContext
+        let both: NIOSSLContext
     }
 
     init(_ files: CertificateFiles, in folder: CertificateFolder) throws(CertificateProblem) {
@@ -63,7 +64,10 @@ struct Credentials: Sendable {
                 let rpc = try NIOSSLContext(configuration: server)
                 server.applicationProtocols = ["http/1.1"]
                 let http = try NIOSSLContext(configuration: server)
-                return Servers(nodes: nodes, rpc: rpc, http: http)
+                // The first that the client knows: browsers offer both, clients of gRPC only the second.
+                server.applicationProtocols = ["http/1.1", "h2"]
+                let both = try NIOSSLContext(configuration: server)
+                return Servers(nodes: nodes, rpc: rpc, http: http, both: both)
             }
         } catch {
             throw CertificateProblem(

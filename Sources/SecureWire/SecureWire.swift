@@ -15,6 +15,8 @@ package final class SecureWire: Sendable {
         case rpc
         /// Clients by HTTP, who may.
         case http
+        /// Both kinds of clients at one port.
+        case rpcAndHTTP
     }
 
     /// Whether plain text is spoken with those who speak nothing else, while a cluster changes over.
@@ -62,6 +64,7 @@ package final class SecureWire: Sendable {
             case .nodes: servers.nodes
             case .rpc: servers.rpc
             case .http: servers.http
+            case .rpcAndHTTP: servers.both
             }
         if allowsPlaintext {
             let gate = TransportGate(context)

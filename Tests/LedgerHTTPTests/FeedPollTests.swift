@@ -101,10 +101,10 @@ import Testing
 
     @Test func `other methods are refused`() async throws {
         try await withServer(shop()) { server in
-            for method in ["POST", "HEAD", "DELETE"] {
+            for method in ["POST", "DELETE"] {
                 let response = try await server.get("/v1/changes", method: method)
                 #expect(response.status == 405)
-                #expect(response.headers["allow"] == "GET, OPTIONS")
+                #expect(response.headers["allow"] == "GET, HEAD, OPTIONS")
             }
             #expect(try await server.get("/v1/changes", method: "OPTIONS").status == 204)
         }

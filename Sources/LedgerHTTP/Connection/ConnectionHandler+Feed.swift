@@ -7,7 +7,7 @@ extension ConnectionHandler: FeedClient {
     func follow(_ exchange: Exchange, _ target: RequestTarget) {
         let request: FeedRequest
         do throws(Problem) {
-            guard exchange.head.method == .GET else { throw .methodNotAllowed(exchange.route) }
+            guard [.GET, .HEAD].contains(exchange.head.method) else { throw .methodNotAllowed(exchange.route) }
             guard feed.hasStarted else { throw Problem(.notReady) }
             request = try FeedRequest(
                 isPoll: exchange.route == .changesPoll,
@@ -69,8 +69,12 @@ extension ConnectionHandler: FeedClient {
     }
 
     func send(_ bytes: ByteBuffer) {
-        guard case .watching(let exchange, _) = phase, isStreaming else { return }
-        guard mayStillFollow(exchange) else { return endStream() }
+        guard case .watching(let exchange, let watcher) = phase, isStreaming else { return }
+        guard exchange.head.method == .GET, mayStillFollow(exchange) else {
+            // Not at once: the hub is in the middle of telling it.
+            eventLoop.assumeIsolated().execute { self.forget(watcher) }
+            return endStream()
+        }
         if exchange.head.version == .http1_1 {
             var chunk = ByteBuffer()
             chunk.reserveCapacity(bytes.readableBytes + 12)
@@ -98,7 +102,7 @@ extension ConnectionHandler: FeedClient {
 
     func endStream() {
         guard case .watching(let exchange, _) = phase, isStreaming else { return }
-        if exchange.head.version == .http1_1 {
+        if exchange.head.version == .http1_1, exchange.head.method == .GET {
             writeBytes(ByteBuffer(staticString: "0\r\n\r\n"))
         }
         linger()

@@ -74,7 +74,8 @@ extension ConnectionHandler {
         if standing != .served, !route.isProbe { return Problem(.tooManyConnections) }
         guard head.uri.utf8.count <= limits.targetBytesMax else { return Problem(.targetTooLong) }
         // Without one host, intermediaries may disagree about whom it is for (RFC 9112, 3.2).
-        if head.version == .http1_1, head.headers["host"].count != 1 {
+        let hosts = head.headers["host"].count
+        if hosts > 1 || (hosts == 0 && head.version == .http1_1) {
             return Problem(.malformedRequest, detail: "exactly one Host is needed")
         }
         // An operation answers by the path alone, so another scheme's must not get that far.
@@ -320,6 +321,9 @@ extension HTTPRequestHead {
     var expectsContinue: Bool {
         version == .http1_1 && headers.first(name: "expect")?.lowercased() == "100-continue"
     }
+
+    /// Clients of HTTP/1.0 wait for the connection's end unless they are told otherwise, whatever they asked for.
+    var endsConnection: Bool { version == .http1_0 || !isKeepAlive }
 
     /// All fields of a name in one list; nil without any.
     fileprivate func joined(_ name: String) -> String? {

@@ -17,6 +17,6 @@ struct Exchange {
         self.route = route
         self.startedAt = startedAt
         isLast =
-            !head.isKeepAlive || head.method == .CONNECT || head.headers.contains(name: "upgrade")
+            head.endsConnection || head.method == .CONNECT || head.headers.contains(name: "upgrade")
     }
 }

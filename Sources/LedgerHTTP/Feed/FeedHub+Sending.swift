@@ -97,6 +97,7 @@ extension FeedHub {
         }
         var text = ByteBuffer()
         text.writeReset(reset, position)
+        if watcher.request.hasCursorInAddress { text.writeAnew() }
         remove(watcher)
         client?.send(text)
         client?.endStream()

@@ -15,6 +15,11 @@ struct FeedRequest: Sendable {
     var mode: FeedMode
     /// Everything up to here is known to the client.
     var after: Position?
+    /// The address has a cursor, with which an `EventSource` comes back for as long as it lives.
+    var hasCursorInAddress = false
+
+    /// The `Last-Event-ID` that says: no cursor, whatever the address has.
+    static let anew = "anew"
 
     /// Understands a query, or says what is wrong with it.
     ///
@@ -44,7 +49,10 @@ struct FeedRequest: Sendable {
         filter = FeedFilter(skus: fields.skus, places: fields.locations)
         mode = fields.mode ?? .latest
         after = fields.after
-        if let lastEventID, !lastEventID.isEmpty {
+        hasCursorInAddress = after != nil
+        if lastEventID == Self.anew {
+            after = nil
+        } else if let lastEventID, !lastEventID.isEmpty {
             after = try ReadQuery.position(lastEventID, "Last-Event-ID")
         }
     }

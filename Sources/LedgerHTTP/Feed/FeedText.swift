@@ -45,6 +45,9 @@ extension ByteBuffer {
         writeStaticString("}\n\n")
     }
 
+    /// No event, but an id that an `EventSource` keeps and comes back with.
+    mutating func writeAnew() { writeString("id: \(FeedRequest.anew)\n\n") }
+
     /// An element of a poll's `events`.
     mutating func writePolled(_ event: FeedEvent, prev: Position) {
         let encoded = event.record.encoded(event.face)

@@ -148,7 +148,6 @@ enum Route: Int, CaseIterable, Sendable {
 
     /// The methods it knows, as `Allow` lists them.
     var allow: String {
-        if isFeed { return "GET, OPTIONS" }
-        return knowsGet ? "GET, HEAD, OPTIONS" : "POST, OPTIONS"
+        knowsGet ? "GET, HEAD, OPTIONS" : "POST, OPTIONS"
     }
 }

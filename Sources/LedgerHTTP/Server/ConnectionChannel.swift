@@ -10,10 +10,11 @@ extension HTTPServerBuilder {
         metrics: HTTPMetrics,
         limits: HTTPLimits,
         feed: Feed,
-        prepareChannel: ChannelPreparation?
+        prepareChannel: ChannelPreparation?,
+        takeHTTP2: ChannelPreparation?
     ) -> HTTPServerBuilder {
         HTTPServerBuilder { responder in
-            ConnectionChannel(
+            let http = ConnectionChannel(
                 base: HTTP1Channel(
                     responder: responder,
                     configuration: HTTP1Channel.Configuration(
@@ -32,6 +33,8 @@ extension HTTPServerBuilder {
                 feed: feed,
                 prepareChannel: prepareChannel
             )
+            guard let takeHTTP2 else { return http }
+            return SharedChannel(http: http, takeHTTP2: takeHTTP2)
         }
     }
 }
@@ -53,7 +56,11 @@ struct ConnectionChannel: ServerChildChannel {
         } catch {
             return channel.eventLoop.makeFailedFuture(error)
         }
-        return base.setup(channel: channel, logger: logger).flatMapThrowing { value in
+        return addHandlers(to: channel, logger: logger)
+    }
+
+    func addHandlers(to channel: any Channel, logger: Logger) -> EventLoopFuture<Value> {
+        base.setup(channel: channel, logger: logger).flatMapThrowing { value in
             let pipeline = channel.pipeline.syncOperations
             let decoder = try pipeline.handler(type: ByteToMessageHandler<HTTPRequestDecoder>.self)
             try pipeline.addHandler(

@@ -13,6 +13,8 @@ package struct LedgerHTTPConfiguration: Sendable {
     package var limits = HTTPLimits()
     /// Adds what each connection needs below HTTP, such as TLS.
     package var prepareChannel: ChannelPreparation?
+    /// Is given the connections that speak HTTP/2, where gRPC shares the port.
+    package var takeHTTP2: ChannelPreparation?
     /// Who lets callers in; nil where everybody may do everything.
     package var doorkeeper: Doorkeeper?
     /// Who is believed when it says for whom it asks.

@@ -51,7 +51,8 @@ package struct LedgerHTTPServer: Service {
                 metrics: metrics,
                 limits: limits,
                 feed: feed,
-                prepareChannel: configuration.prepareChannel
+                prepareChannel: configuration.prepareChannel,
+                takeHTTP2: configuration.takeHTTP2
             ),
             configuration: ApplicationConfiguration(
                 address: .hostname(configuration.host, port: configuration.port),

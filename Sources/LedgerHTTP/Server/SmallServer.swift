@@ -65,27 +65,13 @@ private struct PreparedChannel: ServerChildChannel {
         return base.setup(channel: channel, logger: logger).flatMapThrowing { value in
             let pipeline = channel.pipeline.syncOperations
             let decoder = try pipeline.handler(type: ByteToMessageHandler<HTTPRequestDecoder>.self)
-            try pipeline.addHandler(ContinueHandler(), position: .after(decoder))
+            try pipeline.addHandler(HTTPManners(), position: .after(decoder))
             return value
         }
     }
 
     func handle(value: HTTP1Channel.Value, logger: Logger) async {
         await base.handle(value: value, logger: logger)
-    }
-}
-
-/// Tells clients that wait for it to send their bodies.
-private final class ContinueHandler: ChannelInboundHandler {
-    typealias InboundIn = HTTPServerRequestPart
-    typealias OutboundOut = HTTPServerResponsePart
-
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        if case .head(let head) = unwrapInboundIn(data), head.expectsContinue {
-            let word = HTTPResponseHead(version: .http1_1, status: .continue)
-            context.writeAndFlush(wrapOutboundOut(.head(word)), promise: nil)
-        }
-        context.fireChannelRead(data)
     }
 }
 

@@ -18,7 +18,7 @@ struct NodeStart: AsyncParsableCommand {
         discussion: """
             Every setting can come from a flag, from the environment (ESTOQUE_ID, ESTOQUE_DATA, \
             ESTOQUE_PEER_ADDRESS, …) or from a JSON file given with --config, in falling \
-            precedence. The file is one object with the keys id, data, peerAddress, rpcAddress, \
+            precedence. The file is one object with the keys id, data, peerAddress, peerListen, rpcAddress, \
             httpAddress, members, cluster, clusterID, join, watchersMax, changesKept, factsShare, \
             staffAddress, certificates, allowPlaintext, access, visitorHolds, visitorShare, visitorHoldsAll, \
             trustedProxies, logLevel, logFormat.

@@ -11,6 +11,8 @@ import SecureWire
 /// The settings of one node, checked.
 struct NodeConfiguration {
     var node: NodeSettings
+    /// The flag that says where it listens for other nodes.
+    var peerListenFlag: String
     var rpc: PeerAddress
     var http: PeerAddress
     /// Where staff import files; nil: nowhere.
@@ -32,6 +34,8 @@ struct NodeConfiguration {
             try settings.required("peerAddress", flag: "--peer-address"),
             "--peer-address"
         )
+        let listen = try settings.text("peerListen").map { try Self.address($0, "--peer-listen") }
+        peerListenFlag = listen == nil ? "--peer-address" : "--peer-listen"
         rpc = try Self.address(
             try settings.required("rpcAddress", flag: "--rpc-address"),
             "--rpc-address"
@@ -44,10 +48,12 @@ struct NodeConfiguration {
         node = NodeSettings(
             id: id,
             dataDirectory: try settings.required("data", flag: "--data"),
-            peerListen: peer,
+            peerListen: listen ?? peer,
             members: try Self.members(try settings.required("members", flag: "--members")),
             clusterName: settings.text("cluster") ?? "estoque"
         )
+        // An address for everybody is none to be reached at.
+        node.peerAddress = peer.isWildcard ? node.members.first { $0.id == id }?.address : peer
         node.isJoining = try settings.flag("join")
         let isNamed = node.members.contains { $0.id == id }
         guard isNamed != node.isJoining else {
@@ -123,9 +129,12 @@ struct NodeConfiguration {
         node.ports = ports
     }
 
+    /// One port speaks gRPC and HTTP.
+    var sharesPort: Bool { rpc == http && rpc.port != 0 }
+
     /// How the node's ports are secured, at any time.
     var ports: @Sendable () -> PortStatus {
-        let beyond = [node.peerListen, rpc, http, staff].compactMap { $0 }
+        let beyond = [node.peerListen, rpc, sharesPort ? nil : http, staff].compactMap { $0 }
             .filter { !LoopbackHost.isOne($0.host) }
             .map(\.description)
         var ports = PortStatus()
@@ -143,7 +152,8 @@ struct NodeConfiguration {
         """
         id            \(node.id)
         data          \(node.dataDirectory)
-        peer address  \(node.peerListen)
+        peer address  \(node.peerAddress ?? node.peerListen)
+        peer listen   \(node.peerListen)
         rpc address   \(rpc)
         http address  \(http)
         staff address \(staff.map { "\($0)" } ?? "none")

@@ -21,10 +21,19 @@ struct NodeOptions: ParsableArguments {
     @Option(name: .long, help: "HOST:PORT on which the other nodes reach this one.")
     var peerAddress: String?
 
+    @Option(
+        name: .long,
+        help: """
+            HOST:PORT on which it listens for them, such as 0.0.0.0:7001 behind NAT or in a container (default: \
+            --peer-address).
+            """
+    )
+    var peerListen: String?
+
     @Option(name: .long, help: "HOST:PORT for gRPC.")
     var rpcAddress: String?
 
-    @Option(name: .long, help: "HOST:PORT for HTTP.")
+    @Option(name: .long, help: "HOST:PORT for HTTP; may be the same as for gRPC.")
     var httpAddress: String?
 
     @Option(
@@ -168,6 +177,7 @@ struct NodeOptions: ParsableArguments {
             "allowPlaintext": allowPlaintext ? "true" : nil, "access": access,
             "visitorHolds": visitorHolds, "visitorShare": visitorShare,
             "visitorHoldsAll": visitorHoldsAll, "trustedProxies": trustedProxies,
+            "peerListen": peerListen,
         ]
     }
 

@@ -48,8 +48,8 @@ struct NodeProcess {
             )
         } catch {
             if case .listen = error {
-                let peers = configuration.node.peerListen
-                try await TakenAddress.refuse("the node", [(peers, "--peer-address")], on: loops)
+                let peers = (configuration.node.peerListen, configuration.peerListenFlag)
+                try await TakenAddress.refuse("the node", [peers], on: loops)
             }
             let hasHalted = if case .halted = error { true } else { false }
             throw CommandFailure("the node can't start: \(error)", hasHalted ? .halted : .failed)
@@ -71,7 +71,7 @@ struct NodeProcess {
             host: configuration.http.host,
             port: configuration.http.port
         )
-        http.prepareChannel = configuration.wire?.preparation(for: .http)
+        http.prepareChannel = configuration.wire?.preparation(for: configuration.sharesPort ? .rpcAndHTTP : .http)
         let doorkeeper = try configuration.hasRoles ? doorkeeper(of: node, logger) : nil
         http.doorkeeper = doorkeeper
         http.trustedProxies = configuration.trustedProxies
@@ -85,10 +85,16 @@ struct NodeProcess {
             limits: configuration.rpcLimits
         )
         let health = ServiceHealth(of: node)
+        let router = try GRPCRouter(services, health, on: loops.next())
+        var rpc = RPCService.listening(router, at: configuration.rpc, configuration.wire, on: loops)
+        if configuration.sharesPort {
+            let acceptor = GRPCAcceptor(router: router)
+            http.takeHTTP2 = { try acceptor.take($0) }
+            rpc = .sharing(acceptor)
+        }
         // Stopped in reverse order: others are sent elsewhere, the calls in flight end, then the node does.
         var running: [any Service] = [
             ReplicaService(node: node),
-            RPCService(services: services, health, configuration, on: loops),
             LedgerHTTPServer(
                 node: node,
                 configuration: http,
@@ -100,6 +106,8 @@ struct NodeProcess {
                 }
             ),
         ]
+        // The HTTP server waits for the end of all connections that it has accepted.
+        running.insert(rpc, at: configuration.sharesPort ? 2 : 1)
         if let wire = configuration.wire {
             running.append(CertificateWatch(wire: wire, logger: logger))
         }
@@ -195,46 +203,6 @@ private struct FarewellService: Service {
         try? await gracefulShutdown()
         health.shutDown()
         await node.handOverLeadership(within: .seconds(1))
-    }
-}
-
-/// The gRPC server of a node.
-private struct RPCService: Service {
-    let services: LedgerServices
-    let health: ServiceHealth
-    let address: PeerAddress
-    let wire: SecureWire?
-    let loops: any EventLoopGroup
-
-    init(
-        services: LedgerServices,
-        _ health: ServiceHealth,
-        _ configuration: NodeConfiguration,
-        on loops: any EventLoopGroup
-    ) {
-        self.services = services
-        self.health = health
-        address = configuration.rpc
-        wire = configuration.wire
-        self.loops = loops
-    }
-
-    func run() async throws {
-        var router = GRPCRouter()
-        services.register(in: &router)
-        health.register(in: &router, on: loops.next())
-        try GRPCReflectionService(
-            fileDescriptorSet: ByteBuffer(bytes: Descriptors.fileDescriptorSet)
-        ).register(in: &router)
-        let server = try await GRPCServer.start(
-            on: loops,
-            host: address.host,
-            port: address.port,
-            router: router,
-            prepareChannel: wire?.preparation(for: .rpc)
-        )
-        try? await gracefulShutdown()
-        await server.shutdown(within: .seconds(2))
     }
 }
 

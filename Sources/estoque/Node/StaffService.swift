@@ -22,8 +22,7 @@ struct StaffService: Service {
         logger: Logger
     ) {
         // An address for everybody is none to ask at.
-        let isForAll = ["0.0.0.0", "::", "*"].contains(ledger.host)
-        let node = PeerAddress(host: isForAll ? "127.0.0.1" : ledger.host, port: ledger.port)
+        let node = PeerAddress(host: ledger.isWildcard ? "127.0.0.1" : ledger.host, port: ledger.port)
         shelf = ImportShelf(
             directory: "\(directory)/imports",
             node: "\(node)",

@@ -168,12 +168,8 @@ struct StoreProcess {
         _ doorkeeper: Doorkeeper?,
         on loops: any EventLoopGroup
     ) async throws -> GRPCServer {
-        var router = GRPCRouter()
-        LedgerServices(node: till, books: nil, doorkeeper: doorkeeper).register(in: &router)
-        health.register(in: &router, on: loops.next())
-        try GRPCReflectionService(
-            fileDescriptorSet: ByteBuffer(bytes: Descriptors.fileDescriptorSet)
-        ).register(in: &router)
+        let services = LedgerServices(node: till, books: nil, doorkeeper: doorkeeper)
+        let router = try GRPCRouter(services, health, on: loops.next())
         let prepareChannel = try preparation(of: configuration.rpc, for: .rpc)
         do {
             return try await GRPCServer.start(

@@ -4,7 +4,7 @@ import re
 from playwright.sync_api import expect
 
 from checks import asking
-from checks.runner import check
+from checks.runner import check, eventually
 from pages.accessible import assert_accessible
 from pages.carts import hold
 from pages.shop import ready, stock_of
@@ -96,3 +96,17 @@ def stock_out_of_a_cache_is_as_old_as_it_is(shop):
         expect(page.locator("#certificate-text")).to_have_text(CANT_CONFIRM, timeout=20_000)
         page.unroute(reads)
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")
+
+
+@check
+def an_event_source_with_a_cursor_in_its_address_begins_anew_after_a_reset(shop):
+    sku, _ = shop.item("Hourglass", Lisboa=9)
+    with shop.visitor() as visitor:
+        page = visitor.go("/")
+        # A position that no node gets to: it is given up after half a minute.
+        page.evaluate("""sku => {
+            window.told = [];
+            const stream = new EventSource(`/v1/changes?sku=${sku}&after=999999999`);
+            for (const kind of ["reset", "availability"]) stream.addEventListener(kind, () => told.push(kind));
+        }""", sku)
+        eventually(lambda: page.evaluate("told")[:2] == ["reset", "availability"], 50, "the state after a reset")

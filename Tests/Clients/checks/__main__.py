@@ -9,7 +9,7 @@ from checks.cluster import Cluster
 # In this order: the ordinary first, then the hostile, then the faults, then the balance.
 from checks import (  # noqa: F401
     commands, examples, refusals, documents, books, stores, malformed, reads, http_reads, http_documents,
-    http_requests, http_forms, http_description, feed, metrics, containers, manual, ports, tour,
+    http_requests, http_forms, http_manners, http_description, feed, metrics, containers, manual, ports, addresses, tour,
     calls, sessions, membership, backup, security, access, visitors, staff, tills, hostile, http_hostile, faults, ending)
 
 

@@ -45,12 +45,14 @@ class Folders:
 
 
 @contextlib.contextmanager
-def apart(cluster, settings_of=lambda node: (), credentials=None):
+def apart(cluster, settings_of=lambda node: (), credentials=None, has_one_port=False):
     """Three nodes beside the common ones; they end with the block."""
     own = Cluster(cluster.binary, cluster.nodes[0].directory, NAMES)
     for node in own.nodes:
         shutil.rmtree(node.directory / node.name, ignore_errors=True)
         node.credentials = credentials
+        if has_one_port:
+            node.http_port = node.rpc_port
     try:
         own.start(settings_of)
         yield own

@@ -128,11 +128,11 @@ class Cluster:
             self.wait_ready(node, 30)
 
     @contextlib.contextmanager
-    def joiner(self, name):
+    def joiner(self, name, *settings):
         """A further node that waits to be added; it ends with the block."""
         reserved = reserve_ports(3)
         node = Node(name, self.nodes[0].directory, [one.getsockname()[1] for one in reserved])
-        node.start(self.binary, self.members, joining=self.leader().status().cluster_id)
+        node.start(self.binary, self.members, joining=self.leader().status().cluster_id, settings=settings)
         try:
             yield node
         finally:

@@ -1,0 +1,47 @@
+package import NIOCore
+
+/// Serves gRPC on connections that somebody has accepted: a ``GRPCServer``, or another server that shares its port.
+package struct GRPCAcceptor: Sendable {
+    private let router: GRPCRouter
+    private let limits: GRPCLimits
+    private let connections: ServerConnections
+
+    package init(router: GRPCRouter, limits: GRPCLimits = GRPCLimits()) {
+        self.router = router
+        self.limits = limits
+        connections = ServerConnections(
+            max: limits.connectionsMax,
+            knowsCallers: router.admission != nil
+        )
+    }
+
+    var connectionCount: Int { connections.count }
+
+    /// Takes a connection over, on its loop; throws when there is no place for it.
+    package func take(
+        _ channel: any Channel,
+        prepare: GRPCServer.ChannelPreparation? = nil
+    ) throws {
+        let options = channel.syncOptions
+        try options?.setOption(.tcpOption(.tcp_nodelay), value: 1)
+        try options?.setOption(.allowRemoteHalfClosure, value: false)
+        // A turn of the loop takes so little of each connection that however many calls come at
+        // once, the others on the loop (a leader's heartbeats among them) get their turn in time.
+        try options?.setOption(.maxMessagesPerRead, value: 1)
+        try options?.setOption(
+            .recvAllocator,
+            value: AdaptiveRecvByteBufferAllocator(minimum: 1_024, initial: 4_096, maximum: 16_384)
+        )
+        try options?.setOption(
+            .writeBufferWaterMark,
+            value: .init(low: 128 * 1_024, high: 256 * 1_024)
+        )
+        try connections.admit(channel, router: router, limits: limits, prepare: prepare)
+    }
+
+    /// Takes no more, lets the open calls end for at most `grace`, and returns when every connection is closed.
+    package func shutdown(within grace: TimeAmount) async {
+        connections.drain(cutOffAfter: grace)
+        await connections.waitUntilEmpty()
+    }
+}

@@ -1,0 +1,91 @@
+"""Customers behind nginx and HAProxy, which are told nothing but where the node is."""
+import contextlib
+import os
+import shutil
+import subprocess
+
+from playwright.sync_api import expect
+
+from checks.cluster import reserve_ports
+from checks.http_manners import listens
+from checks.runner import check, eventually
+from pages.carts import hold, reservation
+from pages.faults import CANT_CONFIRM
+from pages.shop import ready, stock_of
+
+# Whatever would be in the machine's own folders is in the check's.
+NGINX = """daemon off; master_process off; pid nginx.id; events {}
+http {
+    access_log off; client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;
+    %(more)s
+    server { listen 127.0.0.1:%(port)d; location / { proxy_pass http://127.0.0.1:%(node)d; } }
+}
+"""
+HAPROXY = """listen shop
+    mode http
+    bind 127.0.0.1:%(port)d
+    server node 127.0.0.1:%(node)d
+"""
+PROXIES = {"nginx": (NGINX, ("-p", ".", "-e", "stderr", "-c")), "haproxy": (HAPROXY, ("-n", "100", "-f"))}
+
+
+@contextlib.contextmanager
+def proxy(program, node, more):
+    """Its address."""
+    name = os.path.basename(program)
+    settings, flags = PROXIES[name]
+    with reserve_ports(1)[0] as reserved, open(node.directory / f"{name}.log", "ab") as log:
+        port = reserved.getsockname()[1]
+        (node.directory / "proxy.conf").write_text(settings % {"port": port, "node": node.http_port, "more": more})
+        process = subprocess.Popen([program, *flags, "proxy.conf"], cwd=node.directory, stdout=log, stderr=log)
+        (node.directory / "proxy.pid").write_text(str(process.pid))
+        try:
+            eventually(lambda: listens(port), 10, f"{name} listens")
+            yield f"http://127.0.0.1:{port}"
+        finally:
+            process.kill()
+            process.wait()
+            (node.directory / "proxy.pid").unlink()
+
+
+def buys_follows_and_sees_true_ages(shop, name, more=""):
+    program = shutil.which(name, path=os.environ["PATH"] + ":/usr/sbin")
+    if not program:
+        print(f"        {name} is not installed: it is not tried", flush=True)
+        return
+    sku, lisboa = shop.item("Cork coaster", Lisboa=9)
+    node = shop.node
+    with proxy(program, node, more) as base, shop.visitor_at(base) as visitor:
+        page = ready(visitor.go(f"/item/{sku}"))
+        # The page would ask again and again if the stream didn't come through; this one can't.
+        page.evaluate("""sku => { window.told = []; new EventSource(`/v1/changes?sku=${sku}`)
+            .addEventListener("availability", (event) => told.push(JSON.parse(event.data).available)); }""", sku)
+        eventually(lambda: 9 in page.evaluate("told"), 10, "the state comes through")
+        shop.sell(sku, lisboa, 4)
+        eventually(lambda: 5 in page.evaluate("told"), 10, "the change comes through")
+        expect(stock_of(page, lisboa)).to_have_text("Last 5")
+        expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")
+        node.stop()
+        expect(page.locator("#certificate-text")).to_have_text(CANT_CONFIRM, timeout=20_000)
+        node.resume()
+        expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh", timeout=20_000)
+        hold(page, 2)
+        page.get_by_role("link", name="To the cart").click()
+        page.get_by_role("button", name="Check out").click()
+        expect(page.get_by_role("heading", name="It is yours")).to_be_visible()
+        assert reservation(shop, page).order_reference.startswith("web-")
+
+
+@check
+def a_customer_is_served_behind_nginx(shop):
+    buys_follows_and_sees_true_ages(shop, "nginx")
+
+
+@check
+def a_customer_is_served_behind_nginx_with_a_cache(shop):
+    buys_follows_and_sees_true_ages(shop, "nginx", "proxy_cache_path cache keys_zone=shop:1m; proxy_cache shop;")
+
+
+@check
+def a_customer_is_served_behind_haproxy(shop):
+    buys_follows_and_sees_true_ages(shop, "haproxy")
