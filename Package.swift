@@ -9,6 +9,10 @@ let package = Package(
         .executable(name: "estoque", targets: ["estoque"]),
         .library(name: "LedgerClient", targets: ["LedgerClient"]),
     ],
+    traits: [
+        .trait(name: "Program", description: "What `estoque` needs, and `LedgerClient` doesn't."),
+        .default(enabledTraits: ["Program"]),
+    ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
         .package(url: "https://github.com/apple/swift-asn1", from: "1.7.4"),
@@ -381,6 +385,21 @@ let package = Package(
         ),
     ]
 )
+
+/// Whoever depends on this package with `traits: []` fetches no others than these, and what they need.
+let packagesOfClient = [
+    "swift-asn1", "swift-certificates", "swift-crypto", "swift-nio", "swift-nio-http2",
+    "swift-nio-ssl", "swift-protobuf",
+]
+
+for target in package.targets {
+    target.dependencies = target.dependencies.map { dependency in
+        guard case .productItem(let name, let package?, _, _) = dependency,
+            !packagesOfClient.contains(package)
+        else { return dependency }
+        return .product(name: name, package: package, condition: .when(traits: ["Program"]))
+    }
+}
 
 for target in package.targets where ![.system, .plugin, .binary].contains(target.type) {
     guard !["CChecksum", "CProgram"].contains(target.name) else { continue }

@@ -6,6 +6,7 @@ import socket
 import subprocess
 import sys
 import time
+import urllib.request
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 ESTOQUE = os.environ.get("ESTOQUE", str(ROOT / ".build/release/estoque"))
@@ -25,8 +26,9 @@ def free_ports(count):
 class Cluster:
     """Nodes on loopback, by name."""
 
-    def __init__(self, directory):
+    def __init__(self, directory, settings_of=lambda name: ()):
         self.directory = directory
+        self.settings_of = settings_of
         self.nodes = {}
         self.processes = {}
         self.last = 0
@@ -37,6 +39,13 @@ class Cluster:
         self.members = founders
         self.leader()
         self.cluster_id = self.status()["clusterID"]
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        for name in list(self.processes):
+            self.stop(name, kill=True)
 
     def new_node(self):
         self.last += 1
@@ -49,7 +58,7 @@ class Cluster:
         node = self.nodes[name]
         words = [ESTOQUE, "node", "start", "--id", name, "--data", f"{self.directory}/{name}",
                  "--members", self.founding, "--peer-address", node["peer"],
-                 "--rpc-address", node["rpc"], "--http-address", node["http"]]
+                 "--rpc-address", node["rpc"], "--http-address", node["http"], *self.settings_of(name)]
         if joining:
             words += ["--join", "--cluster-id", self.cluster_id]
         log = open(f"{self.directory}/{name}.log", "ab")
@@ -67,13 +76,26 @@ class Cluster:
         return ",".join(self.nodes[name]["rpc"] for name in names)
 
     def cluster(self, *words, names=None):
-        """Runs an admin's command; gives what it printed."""
+        return self.run("cluster", *words, names=names)
+
+    def get(self, path, name=None):
+        with urllib.request.urlopen(f"http://{self.nodes[name or self.members[0]]['http']}{path}", timeout=10) as answer:
+            return json.load(answer)
+
+    def bench(self, *words):
+        """Starts a load, whose report comes as JSON on its standard output."""
+        self.processes["bench"] = subprocess.Popen(
+            [ESTOQUE, "bench", *words, "--node", self.rpc(self.members), "--output", "json"], stdout=subprocess.PIPE)
+        return self.processes["bench"]
+
+    def run(self, *words, names=None):
+        """Runs a command; gives what it printed."""
         done = subprocess.run(
-            [ESTOQUE, "cluster", *words, "--node", self.rpc(names or self.members),
+            [ESTOQUE, *words, "--node", self.rpc(names or self.members),
              "--output", "json"],
             capture_output=True, text=True, timeout=120)
         if done.returncode != 0:
-            sys.exit(f"estoque cluster {' '.join(words)}: {done.stdout}{done.stderr}")
+            sys.exit(f"estoque {' '.join(words)}: {done.stdout}{done.stderr}")
         return json.loads(done.stdout)
 
     def status(self, names=None):

@@ -4,8 +4,8 @@ import PackageDescription
 let package = Package(
     name: "stock",
     platforms: [.macOS(.v15)],
-    // Elsewhere: .package(url: "…", branch: "main") with the repository's address.
-    dependencies: [.package(name: "estoque", path: "../../..")],
+    // Elsewhere: .package(url: "…", branch: "main", traits: []) with the repository's address.
+    dependencies: [.package(name: "estoque", path: "../../..", traits: [])],
     targets: [
         .executableTarget(
             name: "stock",
