@@ -64,7 +64,8 @@ package final class Monitor<Value: Sendable>: @unchecked Sendable {
         guard let timeout else { return wait(body) }
         var deadline = timespec()
         clock_gettime(CLOCK_MONOTONIC, &deadline)
-        let (seconds, attoseconds) = timeout.components
+        // A time that is over could make negative nanoseconds, which the system refuses without giving up the lock.
+        let (seconds, attoseconds) = max(timeout, .zero).components
         let nanoseconds = deadline.tv_nsec + Int(attoseconds / 1_000_000_000)
         deadline.tv_sec += Int(seconds) + nanoseconds / 1_000_000_000
         deadline.tv_nsec = nanoseconds % 1_000_000_000
