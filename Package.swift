@@ -172,7 +172,7 @@ let package = Package(
             dependencies: [
                 "Raft", "Ledger", "Replica", "RaftTransport", "LedgerRPC", "LedgerHTTP",
                 "LedgerAPI", "LedgerClient", "LedgerStore", "GRPCWire", "Simulation", "AgentCore",
-                "StoreAgent", "SecureWire", "CProgram", "CZlib", "CChecksum",
+                "StoreAgent", "SecureWire", "CProgram", "CZlib", "CChecksum", "RaftLog",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Configuration", package: "swift-configuration"),
                 .product(name: "Histogram", package: "hdrhistogram-swift"),

@@ -2,9 +2,9 @@ import NIOCore
 import NIOHTTP2
 
 #if canImport(Glibc)
-    import Glibc
+import Glibc
 #else
-    import Darwin
+import Darwin
 #endif
 
 /// What a connection knows about its peer being alive.

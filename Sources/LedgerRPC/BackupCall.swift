@@ -10,11 +10,14 @@ import SwiftProtobuf
 extension LedgerServices {
     func registerBackup(_ books: any LedgerBooks, in router: inout GRPCRouter) {
         router.serverStreaming(ServicePath.backup) { bytes, call in
-            guard ProtoBackupRequest(wire: bytes) != nil else {
+            guard let request = ProtoBackupRequest(wire: bytes) else {
                 call.fail(GRPCStatus(.notAMessage))
                 return
             }
-            BackupCall(services: self, call: call).start(books)
+            BackupCall(services: self, call: call).start(
+                books,
+                request.withoutQuorum ? .stale : .linearizable
+            )
         }
     }
 }
@@ -34,7 +37,7 @@ private final class BackupCall {
         self.call = call
     }
 
-    func start(_ books: any LedgerBooks) {
+    func start(_ books: any LedgerBooks, _ consistency: Consistency) {
         // The call keeps this alive while it lasts.
         call.onEvent = { [self] event in
             switch event {
@@ -47,7 +50,7 @@ private final class BackupCall {
             }
         }
         let bound = NIOLoopBound(self, eventLoop: call.handle.eventLoop)
-        run = books.backup(deadline: services.deadline(of: call)) {
+        run = books.backup(consistency, deadline: services.deadline(of: call)) {
             [handle = call.handle, services] event in
             // Encoded here, on the backup's thread.
             let message = Message(event, services)

@@ -88,6 +88,7 @@ extension ProtoGetStatusResponse {
         if let target = status.transferTarget { transferTargetID = "\(target)" }
         removed = status.isRemoved
         clocks = ProtoClocks(status.clocks)
+        for (node, version) in status.versions { versions["\(node)"] = version }
     }
 }
 

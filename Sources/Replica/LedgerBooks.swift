@@ -147,6 +147,7 @@ package protocol LedgerBooks: AnyObject, Sendable {
     /// Nothing comes that wasn't asked for by the run's `next`, but the description and a failure, such as
     /// `.read(.overloaded)` while another backup is under way. It lasts as long as the run is referred to.
     func backup(
+        _ consistency: Consistency,
         deadline: NIODeadline,
         tell: @escaping @Sendable (BackupEvent) -> Void
     ) -> BackupRun

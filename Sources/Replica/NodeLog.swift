@@ -62,6 +62,11 @@ final class NodeLog: Sendable {
         }
     }
 
+    /// Does some small work with files on the readers' thread, before the log gives up its directory.
+    func aside(_ work: @escaping @Sendable () -> Void) {
+        readers.submit { if case .active = $0 { work() } }
+    }
+
     /// The first index that the log has.
     var firstIndex: LogIndex { writer.reader.firstIndex }
 

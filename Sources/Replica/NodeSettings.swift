@@ -22,6 +22,10 @@ package struct NodeSettings: Sendable {
     /// The node is no member yet and waits to be added; `members` are some that it can reach.
     package var isJoining = false
     package var limits = NodeLimits()
+    /// Of the program, as others are told it.
+    package var version = "unknown"
+    /// Somebody takes its entries by ``ReplicaNode/entriesToArchive(after:)``.
+    package var isArchived = false
     /// What secures the connections to other nodes; nil: nothing.
     package var peerSecurity: PeerSecurity?
     /// Tells how its ports are secured, which may change while it runs.

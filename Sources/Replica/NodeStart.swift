@@ -60,6 +60,7 @@ extension ReplicaNode {
             node: settings.id,
             settings: settings.members
         )
+        let marks = try DiskMarks(starting: settings.id, in: files.found.directory)
         do throws(StoreError) {
             state = try files.found.storeFile.openState()
         } catch {
@@ -130,12 +131,14 @@ extension ReplicaNode {
             store: files.store,
             snapshots: files.snapshots,
             peers: peers,
+            neighbours: Neighbours(marks: marks, versions: [settings.id: settings.version]),
             core: core,
             cluster: files.found.clusterID.description,
             onHalt: { halt in
                 HaltNote.leave(halt, in: files.found.directory, on: eventLoop) { onHalt(halt) }
             }
         )
+        if settings.isArchived { loop.archivedThrough = 0 }
         loop.loadAccess()
         let bound = NIOLoopBound(loop, eventLoop: eventLoop)
         files.reports.connect(bound, on: eventLoop)

@@ -40,6 +40,8 @@ package struct NodeStatus: Sendable {
     package var clocks = ClockStatus()
     /// Known of the node itself only.
     package var ports = PortStatus()
+    /// The programs that nodes run, as the node that is asked knows them.
+    package var versions: [NodeID: String] = [:]
 
     package init(
         id: NodeID,

@@ -145,13 +145,7 @@ final class PeerDirectory {
 
     /// Replaces the file durably: what was noted must not be forgotten by a power cut.
     private func save() throws {
-        let draft = DataDirectory.draft(of: path)
-        let file = try fileSystem.open(draft, create: true)
-        try file.truncate(to: 0)
-        try file.write(Self.text(incarnations).span.bytes, at: 0)
-        try file.sync()
-        try fileSystem.rename(draft, to: path)
-        try fileSystem.syncDirectory(directory.path)
+        try fileSystem.replace(path, in: directory.path, with: Self.text(incarnations))
     }
 
     private static let checksumLine = "checksum "

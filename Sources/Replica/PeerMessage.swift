@@ -26,14 +26,15 @@ package enum PeerMessage: Equatable, Sendable {
     case clockReply(id: UInt64, wallMicroseconds: UInt64)
 
     /// The versions of the messages that a node understands; two nodes speak the highest that both know.
-    package static let versions: ClosedRange<UInt16> = 1...5
+    package static let versions: ClosedRange<UInt16> = 1...6
 
     /// The first version that comes with programs which read entries of a level.
     package static func version(of level: UInt8) -> UInt16 {
         switch EntryLevel(rawValue: level) {
         case .first: versions.lowerBound
         case .articleNames: 4
-        case .access, nil: versions.upperBound
+        case .access: 5
+        case nil: versions.upperBound
         }
     }
 

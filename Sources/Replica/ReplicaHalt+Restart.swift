@@ -16,7 +16,7 @@ extension ReplicaHalt {
         switch self {
         case .shortage: .restart
         case .unreadableEntry, .consensus(.unreadableConfiguration): .upgrade
-        case .consensus, .state, .missingEntry: .admin
+        case .consensus, .state, .missingEntry, .wentBackInTime: .admin
         }
     }
 

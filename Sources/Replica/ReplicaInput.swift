@@ -152,4 +152,6 @@ package enum ReplicaHalt: Error, Equatable, Sendable {
     case unreadableEntry(LogIndex, String)
     /// The log no longer has an entry that is committed and not applied.
     case missingEntry(LogIndex)
+    /// A neighbour remembers more of this disk than it has (rule 27).
+    case wentBackInTime(String)
 }

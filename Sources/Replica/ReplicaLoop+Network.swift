@@ -25,6 +25,8 @@ extension ReplicaLoop: PeerNetworkDelegate {
             receiveStatus(payload, from: peer)
         case FrameKinds.contacts:
             receiveContacts(payload)
+        case FrameKinds.marks:
+            receiveMarks(payload, from: peer)
         default:
             counters.malformedFrames += 1
         }
@@ -95,13 +97,16 @@ extension ReplicaLoop: PeerNetworkDelegate {
             abandonStatusQueries(to: peer)
             step(.peerUnreachable(peer))
         case .connected:
+            remindNewPeers()
             // A removal that was taken back before it committed.
             isTurnedAway = false
             if let version = network.version(of: peer) {
                 step(.peerConnected(peer, version: version))
             }
-        case .dialling, .greeting, .removed:
-            break
+        case .dialling, .greeting:
+            neighbours.untold.insert(peer)
+        case .removed:
+            neighbours.untold.remove(peer)
         }
     }
 

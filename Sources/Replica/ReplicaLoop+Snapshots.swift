@@ -228,7 +228,7 @@ extension ReplicaLoop {
         compaction.triedAt = SystemClock.monotonic()
         let allowed = LogIndex(checkpointedPosition.rawValue)
         guard !isStopped, exchange == nil, !compaction.isRunning, allowed > 0 else { return }
-        let needed = [allowed, core.neededByPeers, shelf.floor].compactMap { $0 }
+        let needed = [allowed, core.neededByPeers, shelf.floor, archivedThrough].compactMap { $0 }
         let plan = LogCompaction(
             wanted: needed.min() ?? allowed,
             allowed: allowed,

@@ -92,6 +92,7 @@ extension ReplicaLoop {
             members: members(raft)
         )
         status.cluster = cluster
+        status.versions = versions
         status.clocks = clockStatus
         noteClocks(status.clocks)
         status.configurationIndex = Position(raft.configuration.index.rawValue)

@@ -67,7 +67,8 @@ extension ReplicaLoop {
             return
         }
         guard statusQueries.waiting[frame.id]?.node == peer, status.id == peer else { return }
-        // Clocks don't travel with it.
+        // Clocks and versions don't travel with it.
+        status.versions = versions
         status.clocks = clockStatus
         finishStatusQuery(frame.id, status)
     }

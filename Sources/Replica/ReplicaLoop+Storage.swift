@@ -172,6 +172,7 @@ extension ReplicaLoop {
             core.seal()
             writeSealed()
         }
+        saveMarks()
         failEverything()
         // It has the database open, which is to be closed whole.
         if let nothing = try? SQLiteLedgerState.placeholder() { core.state = nothing }

@@ -24,6 +24,7 @@ final class ReplicaLoop {
     let peers: PeerDirectory
 
     var core: Core
+    var neighbours: Neighbours
     var effects = ReplicaEffects()
     /// Messages are encoded here before they join a peer's buffer.
     var scratch: [UInt8] = []
@@ -61,6 +62,8 @@ final class ReplicaLoop {
     /// A backup that waits for its copy of the state, and the last one as long as it lasts.
     var backup: PendingBackup?
     weak var lastBackup: BackupRun?
+    /// The log is kept behind this for the archive, as it is for a peer; nil without one.
+    var archivedThrough: LogIndex?
     /// When something of an incoming state was last seen here; nil once nothing of one is left.
     var incomingSeenAt: NodeInstant? = SystemClock.monotonic()
     /// The exchange of the state that is under way, and what waits for its end.
@@ -86,6 +89,7 @@ final class ReplicaLoop {
         store: NodeStore,
         snapshots: NodeSnapshots,
         peers: PeerDirectory,
+        neighbours: Neighbours,
         core: Core,
         cluster: String,
         onHalt: @escaping (ReplicaHalt) -> Void
@@ -99,6 +103,7 @@ final class ReplicaLoop {
         self.store = store
         self.snapshots = snapshots
         self.peers = peers
+        self.neighbours = neighbours
         self.core = core
         self.cluster = cluster
         storedPosition = Position(core.appliedIndex.rawValue)
@@ -141,6 +146,7 @@ final class ReplicaLoop {
         turn()
         tidySnapshots()
         tellContacts()
+        keepMarks()
         publishStatus()
     }
 
@@ -176,6 +182,7 @@ final class ReplicaLoop {
 
     private func send() {
         guard !effects.send.isEmpty || !effects.peerMessages.isEmpty else { return }
+        remindNewPeers()
         for envelope in effects.send {
             scratch.removeAll(keepingCapacity: true)
             envelope.encode(into: &scratch)
@@ -333,4 +340,6 @@ enum FrameKinds {
     /// Stores' agents that were heard of; to peers that speak this version of ``PeerMessage`` or a later one.
     static let contacts: UInt8 = 4
     static let contactsSince: UInt16 = 3
+    static let marks: UInt8 = 5
+    static let marksSince: UInt16 = 6
 }

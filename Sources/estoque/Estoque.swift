@@ -6,6 +6,8 @@ import LedgerStore
 /// The command line of Estoque: a subcommand for each noun.
 @main
 struct Estoque: AsyncParsableCommand {
+    static let version = String(cString: estoque_version())
+
     static let configuration = CommandConfiguration(
         commandName: "estoque",
         abstract: "A strongly consistent stock ledger for retail networks.",
@@ -20,7 +22,7 @@ struct Estoque: AsyncParsableCommand {
             Completions: estoque --generate-completion-script bash (or zsh, fish).
             """,
         version:
-            "estoque \(String(cString: estoque_version())), with SQLite \(Connection.libraryVersion)",
+            "estoque \(version), with SQLite \(Connection.libraryVersion)",
         subcommands: [
             NodeCommand.self, ClusterCommand.self, ItemCommand.self, LocationCommand.self,
             OfferCommand.self, TransferCommand.self, SaleCommand.self, HistoryCommand.self,

@@ -132,6 +132,7 @@ extension LedgerBackedNode: LedgerBooks {
     ) -> VerifyRun? { nil }
 
     func backup(
+        _ consistency: Consistency,
         deadline: NIODeadline,
         tell: @escaping @Sendable (BackupEvent) -> Void
     ) -> BackupRun { preconditionFailure("no test asks it") }

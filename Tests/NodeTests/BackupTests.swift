@@ -101,7 +101,7 @@ private final class BackupCollector: Sendable {
 
     func take(from node: ReplicaNode) async throws {
         await withCheckedContinuation { continuation in
-            let run = node.backup(deadline: .now() + .seconds(30)) { [self] event in
+            let run = node.backup(.linearizable, deadline: .now() + .seconds(30)) { [self] event in
                 let isOver = state.withLock { state in
                     switch event {
                     case .begun(let description): state.description = description

@@ -10,7 +10,6 @@ x-node: &node
 services:
   n1:
     <<: *node
-    # A node listens for the others at its own name.
     hostname: n1
     environment: {<<: *settings, ESTOQUE_ID: n1, ESTOQUE_PEER_ADDRESS: "n1:7001"}
     ports: ["127.0.0.1:7011:7002", "127.0.0.1:7021:7003"]

@@ -81,11 +81,8 @@ spec:
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            - name: POD_NAMESPACE
-              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-            # The whole name: a pod knows its own before the cluster's DNS does.
             - name: ESTOQUE_PEER_ADDRESS
-              value: $(POD_NAME).estoque.$(POD_NAMESPACE).svc.cluster.local:7001
+              value: $(POD_NAME).estoque:7001
             - name: ESTOQUE_MEMBERS
               value: n1=estoque-0.estoque:7001,n2=estoque-1.estoque:7001,n3=estoque-2.estoque:7001
           ports:

@@ -172,6 +172,24 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no valid certificate in {{ $value | humanizeDuration }}"
           action: "Put a new one into its `--certificates` folder: it is taken within ten seconds. Without one nobody connects to the node any more."
+      - alert: EstoqueBackupOld
+        expr: time() - estoque_backup_timestamp_seconds > 26 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "the last proven backup of {{ $labels.instance }} is older than a day"
+          action: "`journalctl -u estoque-backup` says why; `systemctl start estoque-backup` takes one."
+      - alert: EstoqueArchiveBehind
+        expr: estoque_archive_lag_seconds > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has archived nothing for five minutes"
+          action: "Its log says why. It catches up by itself while its log still has the entries."
+      - alert: EstoqueArchiveGap
+        expr: increase(estoque_archive_gaps_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "the archive of {{ $labels.instance }} lacks entries"
+          action: "Take a backup now: a restore stops at the gap, unless another node has archived them."
       - alert: EstoqueClockWrong
         expr: abs(estoque_clock_seconds_ahead) > 0
         for: 1m

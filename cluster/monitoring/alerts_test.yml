@@ -44,6 +44,9 @@ tests:
       - {alertname: EstoqueStoreQuarantine, eval_time: 20m}
       - {alertname: EstoqueFactsRefused, eval_time: 20m}
       - {alertname: EstoqueCertificateEnds, eval_time: 20m}
+      - {alertname: EstoqueBackupOld, eval_time: 20m}
+      - {alertname: EstoqueArchiveBehind, eval_time: 20m}
+      - {alertname: EstoqueArchiveGap, eval_time: 20m}
       - {alertname: EstoqueClockWrong, eval_time: 20m}
       - {alertname: EstoqueClocksDisputed, eval_time: 20m}
       - {alertname: EstoqueLedgerTimeAhead, eval_time: 20m}
@@ -479,6 +482,48 @@ tests:
             exp_annotations:
               summary: "n1 has no valid certificate in 10d 0h 0m 0s"
               action: "Put a new one into its `--certificates` folder: it is taken within ten seconds. Without one nobody connects to the node any more."
+
+  - name: EstoqueBackupOld fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_backup_timestamp_seconds{job="estoque",instance="n1"}', values: '-100000x80'}
+      - {series: 'estoque_backup_timestamp_seconds{job="estoque",instance="n2"}', values: '1x80'}
+    alert_rule_test:
+      - alertname: EstoqueBackupOld
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "the last proven backup of n1 is older than a day"
+              action: "`journalctl -u estoque-backup` says why; `systemctl start estoque-backup` takes one."
+
+  - name: EstoqueArchiveBehind fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_archive_lag_seconds{job="estoque",instance="n1"}', values: '0+15x80'}
+      - {series: 'estoque_archive_lag_seconds{job="estoque",instance="n2"}', values: '4x80'}
+    alert_rule_test:
+      - alertname: EstoqueArchiveBehind
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1 has archived nothing for five minutes"
+              action: "Its log says why. It catches up by itself while its log still has the entries."
+
+  - name: EstoqueArchiveGap fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_archive_gaps_total{job="estoque",instance="n1"}', values: '0x20 1x60'}
+      - {series: 'estoque_archive_gaps_total{job="estoque",instance="n2"}', values: '0x80'}
+    alert_rule_test:
+      - alertname: EstoqueArchiveGap
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "the archive of n1 lacks entries"
+              action: "Take a backup now: a restore stops at the gap, unless another node has archived them."
 
   - name: EstoqueClockWrong fires
     interval: 15s

@@ -192,6 +192,12 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
   /// Clears the value of `ports`. Subsequent reads from it will return its default value.
   package mutating func clearPorts() {_uniqueStorage()._ports = nil}
 
+  /// By node id: the version of its program, for the node that is asked and those that it is connected to.
+  package var versions: Dictionary<String,String> {
+    get {_storage._versions}
+    set {_uniqueStorage()._versions = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -780,7 +786,7 @@ nonisolated extension ProtoGetStatusRequest: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".GetStatusResponse"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}role\0\u{1}term\0\u{3}leader_id\0\u{3}commit_position\0\u{3}applied_position\0\u{3}stored_position\0\u{3}log_first_position\0\u{3}log_last_position\0\u{3}staleness_ms\0\u{1}ready\0\u{3}write_refusal\0\u{1}members\0\u{3}cluster_id\0\u{3}configuration_position\0\u{1}joint\0\u{1}joining\0\u{3}given_up\0\u{3}transfer_target_id\0\u{1}removed\0\u{2}\u{a}clocks\0\u{1}ports\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}role\0\u{1}term\0\u{3}leader_id\0\u{3}commit_position\0\u{3}applied_position\0\u{3}stored_position\0\u{3}log_first_position\0\u{3}log_last_position\0\u{3}staleness_ms\0\u{1}ready\0\u{3}write_refusal\0\u{1}members\0\u{3}cluster_id\0\u{3}configuration_position\0\u{1}joint\0\u{1}joining\0\u{3}given_up\0\u{3}transfer_target_id\0\u{1}removed\0\u{2}\u{a}clocks\0\u{1}ports\0\u{1}versions\0")
 
   fileprivate class _StorageClass {
     var _nodeID: String = String()
@@ -805,6 +811,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
     var _removed: Bool = false
     var _clocks: ProtoClocks? = nil
     var _ports: ProtoPorts? = nil
+    var _versions: Dictionary<String,String> = [:]
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -837,6 +844,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
       _removed = source._removed
       _clocks = source._clocks
       _ports = source._ports
+      _versions = source._versions
     }
   }
 
@@ -877,6 +885,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
         case 20: try { try decoder.decodeSingularBoolField(value: &_storage._removed) }()
         case 30: try { try decoder.decodeSingularMessageField(value: &_storage._clocks) }()
         case 31: try { try decoder.decodeSingularMessageField(value: &_storage._ports) }()
+        case 32: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &_storage._versions) }()
         default: break
         }
       }
@@ -955,6 +964,9 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
       try { if let v = _storage._ports {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 31)
       } }()
+      if !_storage._versions.isEmpty {
+        try visitor.visitMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: _storage._versions, fieldNumber: 32)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -986,6 +998,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
         if _storage._removed != rhs_storage._removed {return false}
         if _storage._clocks != rhs_storage._clocks {return false}
         if _storage._ports != rhs_storage._ports {return false}
+        if _storage._versions != rhs_storage._versions {return false}
         return true
       }
       if !storagesAreEqual {return false}

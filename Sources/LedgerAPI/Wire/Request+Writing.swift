@@ -1,4 +1,5 @@
 package import Ledger
+import SwiftProtobuf
 
 /// The client's half: requests in protobuf's format, the hottest two straight from the ledger's
 /// values.
@@ -17,6 +18,12 @@ extension Request {
         var message = message
         message.validateOnly = true
         return message.wireBytes
+    }
+
+    /// The command's name, and the request in protobuf's JSON.
+    package func described() throws -> (kind: String, json: String) {
+        let kind = Mirror(reflecting: command).children.first?.label ?? "unknown"
+        return (kind, try message.jsonString())
     }
 
     private var message: any CommandMessage {

@@ -7,7 +7,9 @@ extension ConnectionHandler: FeedClient {
     func follow(_ exchange: Exchange, _ target: RequestTarget) {
         let request: FeedRequest
         do throws(Problem) {
-            guard [.GET, .HEAD].contains(exchange.head.method) else { throw .methodNotAllowed(exchange.route) }
+            guard [.GET, .HEAD].contains(exchange.head.method) else {
+                throw .methodNotAllowed(exchange.route)
+            }
             guard feed.hasStarted else { throw Problem(.notReady) }
             request = try FeedRequest(
                 isPoll: exchange.route == .changesPoll,

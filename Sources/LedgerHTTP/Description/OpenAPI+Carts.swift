@@ -131,6 +131,7 @@ extension OpenAPI {
         "peerAddress": ["type": "string"],
         "connection": ["type": "string"],
         "mode": optionalText,
+        "version": optionalText,
         "position": [
             "type": ["integer", "null"], "description": "What the leader knows that it has.",
         ],

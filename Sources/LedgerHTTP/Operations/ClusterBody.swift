@@ -145,6 +145,7 @@ extension ByteBuffer {
         writeStaticString(",\"state\":")
         writeStatus(status)
         writePosition(",\"unansweredMs\":", unanswered?.millisecondsRoundedUp)
+        writeText(",\"version\":", status?.versions[member.id])
         writeStaticString("}")
     }
 

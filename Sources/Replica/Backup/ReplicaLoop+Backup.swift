@@ -12,11 +12,11 @@ struct PendingBackup {
 
 /// Copies for backups are made, kept and offered to peers like those that a peer has asked for.
 extension ReplicaLoop {
-    /// Gives a backup a copy that includes everything acknowledged before; one backup at a time.
-    func backUp(_ run: BackupRun, deadline: NIODeadline) {
+    /// Gives a backup a copy that has what such a read would see; one backup at a time.
+    func backUp(_ run: BackupRun, _ consistency: Consistency, deadline: NIODeadline) {
         guard lastBackup == nil else { return run.fail(.read(.overloaded)) }
         lastBackup = run
-        whenReadable(.linearizable, deadline: deadline) { [unowned self] failure in
+        whenReadable(consistency, deadline: deadline) { [unowned self] failure in
             if let failure { return run.fail(.read(failure)) }
             let position = Position(core.appliedIndex.rawValue)
             whenStored(position, deadline: deadline) { [unowned self] isStored in

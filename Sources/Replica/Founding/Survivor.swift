@@ -16,13 +16,15 @@ import Threads
 package final class Survivor {
     /// Everything up to here is in its log; whether the others had more, it can't know.
     package let lastPosition: Position
+    package let node: NodeID
+    package var cluster: String { found.clusterID.description }
 
     private let log: LogStore
     private let found: RecoveredFiles
 
     /// Opens a stopped node's files, which nobody else can do meanwhile.
     package init(
-        _ node: NodeID,
+        _ expected: NodeID? = nil,
         in directory: DataDirectory,
         logger: Logger
     ) throws {
@@ -36,6 +38,7 @@ package final class Survivor {
                 reason: "no node has run there"
             )
         }
+        node = expected ?? identity.node
         var settings = NodeSettings(
             id: node,
             dataDirectory: directory.path,
@@ -64,8 +67,7 @@ package final class Survivor {
             try FileManager.default.removeItem(atPath: draft.path)
         }
         try fileSystem.createDirectory(draft.path)
-        try copyDatabase(to: draft.database)
-        try applyLog(to: draft.database)
+        try copyLedger(to: draft.database)
         let position = try cluster.found(in: draft, after: log.hardState.term)
         try fileSystem.syncDirectory(draft.path)
         try fileSystem.rename(draft.path, to: place)
@@ -86,34 +88,31 @@ package final class Survivor {
         _ = try end.wait { $0 }.get()
     }
 
-    /// Brings a database to the log's end.
+    /// Makes a database elsewhere that has everything up to the log's end, as one file.
     ///
     /// What the old cluster has acknowledged is there, since a majority had it, or was lost with the others. Some
     /// of it nobody was told of: such requests were without an answer, and are known by their ids.
-    private func applyLog(to path: String) throws {
-        let file = StoreFile(path: path, cluster: found.clusterID.description)
-        var state = try file.openState()
-        let writer = try file.openWriter()
-        var changes = LedgerChanges()
-        var membership = writer.header.membership
-        var next = LogIndex(state.header.position.rawValue).next
-        while next <= log.lastIndex {
-            let entries = try log.reader.entries(
-                from: next,
-                through: log.lastIndex,
-                payloadBytesMax: 4 << 20
-            )
-            guard let last = entries.last else { throw ReplicaHalt.missingEntry(next) }
-            for entry in entries {
-                let effect = try state.take(entry, changes: &changes)
-                if let members = effect.members { membership = Membership.encode(members) }
-            }
-            changes.removeAll()
-            let generation = state.seal(term: last.term.rawValue, membership: membership)
-            try writer.write([generation])
-            state.committed(through: generation.number)
-            next = last.index.next
+    package func copyLedger(to path: String) throws {
+        try copyDatabase(to: path)
+        let file = StoreFile(path: path, cluster: cluster)
+        try file.apply {
+            try log.reader.entries(from: $0, through: log.lastIndex, payloadBytesMax: 4 << 20)
         }
+        try file.adopt { _ in }
+    }
+
+    /// The same, with what a backup says of it.
+    package func backUp(to path: String) throws -> BackupDescription {
+        try copyLedger(to: path)
+        let file = try PosixFileSystem().open(path, create: false)
+        let byteCount = UInt64(try file.size())
+        let checksum = try SnapshotDescription.checksum(of: file, byteCount: byteCount)
+        return BackupDescription(
+            position: lastPosition,
+            digest: try StoreFile(path: path, cluster: cluster).openWholeReader().digest { false },
+            byteCount: byteCount,
+            checksum: UInt32(truncatingIfNeeded: checksum)
+        )
     }
 
     /// Lets the new cluster's files take the old ones' place, as far as that isn't done; false if there are none.
@@ -129,7 +128,11 @@ package final class Survivor {
         let replaced = "\(directory.path)/replaced-by-\(identity?.cluster.description ?? "unknown")"
         try fileSystem.createDirectory(replaced)
         let companions = StoreFile.companions(of: directory.database)
-        let beside = [directory.peers, directory.incoming, directory.progress] + companions
+        let beside =
+            [
+                directory.peers, directory.marks, directory.archived, directory.incoming,
+                directory.progress,
+            ] + companions
         // The log comes last: where it is the new one, everything else is, too.
         for (from, to, old) in [
             (new.database, directory.database, beside), (new.log, directory.log, []),

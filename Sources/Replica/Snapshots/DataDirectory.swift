@@ -4,6 +4,8 @@
 /// DATA/log/…                segments, hard state, the directory's identity
 /// DATA/ledger.sqlite        the ledger, with the position it holds
 /// DATA/peers                the incarnation of each member's directory, as first met
+/// DATA/marks                how far this disk and the neighbours' have come
+/// DATA/archived             the position up to which entries are in the archive
 /// DATA/incoming.sqlite      a state that is being brought here
 /// DATA/incoming.progress    how much of it is here durably
 /// DATA/install              there while the incoming state takes the place of the ledger
@@ -18,6 +20,8 @@ package struct DataDirectory: Sendable {
     package var log: String { path + "/log" }
     package var database: String { path + "/ledger.sqlite" }
     package var peers: String { path + "/peers" }
+    package var marks: String { path + "/marks" }
+    package var archived: String { path + "/archived" }
     package var incoming: String { path + "/incoming.sqlite" }
     package var progress: String { path + "/incoming.progress" }
     package var marker: String { path + "/install" }

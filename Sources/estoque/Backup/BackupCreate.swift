@@ -1,45 +1,114 @@
 import ArgumentParser
+import Foundation
+import Ledger
 import LedgerAPI
 import LedgerClient
+import LedgerStore
+import Replica
 import Synchronization
 import SystemPackage
 
-/// Takes a backup out of a running node.
+/// Takes a backup out of a node.
 struct BackupCreate: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
-        abstract: "Write a backup of a running cluster into a file.",
+        abstract: "Write a backup into a file, or as a new generation into a directory.",
         discussion: """
             Any node can be asked, also a learner; it copies its database while it goes on working, and needs room \
             for that copy on its disk. Everything that was acknowledged before is in the backup. The file appears, \
             or replaces an old one, once it is whole.
 
+            In a directory it gets a name of its own once it is proven, as 'estoque backup verify' does; backup.prom \
+            there tells Prometheus of it.
+
             Example: estoque backup create ledger.backup --node 10.0.0.2:7002
             """
     )
 
-    @Argument(help: "The file; - is standard output.", completion: .file())
+    @Argument(help: "The file, or a directory; - is standard output.", completion: .file())
     var file: String
 
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Generations that stay in a directory; older ones go, with their archived entries (default: all).",
+            valueName: "number"
+        )
+    )
+    var keep: Int?
+
+    @OptionGroup var source: LoneNodeOptions
     @OptionGroup var connection: ConnectionOptions
 
+    func validate() throws {
+        guard let keep else { return }
+        guard keep > 0 else { throw ValidationError("--keep must be 1 at least") }
+        guard BackupFolder(file) != nil else {
+            throw ValidationError("--keep is for a directory, and there is none at \(file)")
+        }
+    }
+
     func run() async throws {
-        let output: FreshFile
-        do { output = try FreshFile(file) } catch { throw CommandFailure("\(error)") }
-        let receiver = BackupReceiver(output.descriptor)
+        let (path, label): (String, BackupLabel)
+        do {
+            if let folder = BackupFolder(file) {
+                (path, label) = try await addGeneration(to: folder)
+            } else {
+                (path, label) = (file, try await write(to: file))
+            }
+        } catch let error as ImportFileError {
+            throw CommandFailure("\(error)")
+        }
+        source.warn()
+        let note =
+            "Everything up to position \(label.position) is in \(path == file ? "the backup" : path)."
+        guard file != "-" else { return Terminal.err(note) }
+        Report(json: label.json + ["file": .string(path)], tables: [], notes: [note])
+            .print(as: connection.output)
+    }
+
+    /// Nothing is deleted for a backup that isn't proven.
+    private func addGeneration(to folder: BackupFolder) async throws -> (String, BackupLabel) {
+        let draft = folder.path(of: "unproven-\(UUID().uuidString).backup")
+        let label = try await write(to: draft)
+        let report = try BackupFile(draft).check()
+        guard report.violationCount == 0, report.digest.description == label.digest else {
+            throw CommandFailure(
+                "the books of \(label.node) are wrong; ask another node, and see: estoque backup verify \(draft)"
+            )
+        }
+        let path = try folder.adopt(draft, label)
+        if let keep { try folder.prune(label.cluster, keeping: keep) }
+        return (path, label)
+    }
+
+    private func write(to path: String) async throws -> BackupLabel {
+        let output = try FreshFile(path)
+        let label =
+            if let data = source.data {
+                try StoppedNode(data: data).backUp(to: output.descriptor)
+            } else {
+                try await fetch(to: output.descriptor)
+            }
+        try output.finish()
+        return label
+    }
+
+    private func fetch(to output: FileDescriptor) async throws -> BackupLabel {
+        let receiver = BackupReceiver(output, isUnconfirmed: source.withoutQuorum)
+        var request = ProtoBackupRequest()
+        request.withoutQuorum = source.withoutQuorum
         try await connection.withClient { client in
+            // The stream itself has no deadline; this keeps to --timeout.
+            _ = try await source.position(at: client)
             try await client.stream(
                 ServicePath.backup,
-                ProtoBackupRequest(),
+                request,
                 isRepeatable: true,
                 onMessage: receiver.take
             )
         }
-        let label = try receiver.finish()
-        do { try output.finish() } catch { throw CommandFailure("\(error)") }
-        let note = "Everything up to position \(label.position) is in the backup."
-        guard file != "-" else { return Terminal.err(note) }
-        Report(json: label.json, tables: [], notes: [note]).print(as: connection.output)
+        return try receiver.finish()
     }
 }
 
@@ -52,8 +121,12 @@ private final class BackupReceiver: Sendable {
     }
 
     private let state: Mutex<State>
+    private let isUnconfirmed: Bool
 
-    init(_ output: FileDescriptor) { state = Mutex(State(output: output)) }
+    init(_ output: FileDescriptor, isUnconfirmed: Bool) {
+        state = Mutex(State(output: output))
+        self.isUnconfirmed = isUnconfirmed
+    }
 
     /// False when it can't be written.
     func take(_ message: ProtoBackupResponse) -> Bool {
@@ -61,7 +134,8 @@ private final class BackupReceiver: Sendable {
             do {
                 switch message.event {
                 case .begun(let description):
-                    state.packer = try BackupPacker(BackupLabel(description), to: state.output)
+                    let label = BackupLabel(description, isUnconfirmed: isUnconfirmed)
+                    state.packer = try BackupPacker(label, to: state.output)
                 case .piece(let bytes): try state.packer?.add(Array(bytes))
                 case nil: break
                 }

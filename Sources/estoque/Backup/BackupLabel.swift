@@ -1,4 +1,7 @@
+import Ledger
 import LedgerAPI
+import Raft
+import Replica
 
 /// What a backup file says of itself, in the comment of its gzip header: `head -c 400 FILE` shows it.
 ///
@@ -13,6 +16,11 @@ struct BackupLabel: Equatable, Sendable {
     var checksum: UInt32
     var cluster: String
     var node: String
+    /// It is what one node had, and no majority was asked.
+    var isUnconfirmed = false
+
+    static let unconfirmedNote =
+        "Not confirmed by a majority: this is what one node knew, and the others may have acknowledged more."
 
     /// Of the file's form; raised when an earlier program can't read it.
     private static let version = "1"
@@ -22,7 +30,7 @@ struct BackupLabel: Equatable, Sendable {
         let sum = String(checksum, radix: 16)
         return """
             \(Self.name) \(Self.version) position=\(position) digest=\(digest) bytes=\(byteCount) crc32c=\(sum) \
-            cluster=\(cluster) node=\(node)
+            cluster=\(cluster) node=\(node)\(isUnconfirmed ? " confirmed=no" : "")
             """
     }
 
@@ -52,9 +60,21 @@ struct BackupLabel: Equatable, Sendable {
         self.checksum = checksum
         self.cluster = String(cluster)
         self.node = String(node)
+        isUnconfirmed = fields["confirmed"] == "no"
     }
 
-    init(_ proto: ProtoBackupDescription) {
+    init(_ description: BackupDescription, of survivor: Survivor) {
+        position = description.position.rawValue
+        digest = description.digest.description
+        byteCount = description.byteCount
+        checksum = description.checksum
+        cluster = survivor.cluster
+        node = survivor.node.name
+        isUnconfirmed = true
+    }
+
+    init(_ proto: ProtoBackupDescription, isUnconfirmed: Bool = false) {
+        self.isUnconfirmed = isUnconfirmed
         position = proto.position
         digest = proto.digest
         byteCount = proto.byteCount
@@ -71,6 +91,7 @@ struct BackupLabel: Equatable, Sendable {
             "bytes": .number(byteCount),
             "cluster": .string(cluster),
             "node": .string(node),
+            "confirmed": .bool(!isUnconfirmed),
         ]
     }
 }

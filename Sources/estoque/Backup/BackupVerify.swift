@@ -25,17 +25,7 @@ struct BackupVerify: AsyncParsableCommand {
 
     func run() async throws {
         let backup = try BackupFile(file)
-        let directory = FileManager.default.temporaryDirectory
-            .appendingPathComponent("estoque-backup-\(UUID().uuidString)").path
-        try FileManager.default.createDirectory(
-            atPath: directory,
-            withIntermediateDirectories: false,
-            attributes: [.posixPermissions: 0o700]
-        )
-        defer { try? FileManager.default.removeItem(atPath: directory) }
-        let path = "\(directory)/ledger.sqlite"
-        try backup.unpack(to: path)
-        let report = try Self.check(StoreFile(path: path, cluster: backup.label.cluster))
+        let report = try backup.check()
         let isSame = report.digest.description == backup.label.digest
         let isWell = isSame && report.violationCount == 0
         var notes = report.violations.map { "invariant \($0.invariant): \($0.detail)" }
@@ -52,14 +42,22 @@ struct BackupVerify: AsyncParsableCommand {
                 "The backup is whole and its books are right, up to position \(report.position)."
             )
         }
+        if backup.label.isUnconfirmed { notes.append(BackupLabel.unconfirmedNote) }
         Report(json: backup.label.json + found, tables: [], notes: notes).print(as: output)
         guard isSame else {
             throw CommandFailure("the backup's ledger is not the one that the node had")
         }
         guard isWell else { throw CommandFailure("the backup's books are wrong, as named above") }
     }
+}
 
-    private static func check(_ file: StoreFile) throws(CommandFailure) -> VerifyReport {
+extension BackupFile {
+    /// Unpacks it among the temporary files, and checks every invariant of its ledger.
+    func check() throws -> VerifyReport {
+        let directory = try WorkDirectory(named: nil)
+        defer { directory.removeIfTemporary() }
+        let file = StoreFile(path: "\(directory.path)/ledger.sqlite", cluster: label.cluster)
+        try unpack(to: file.path)
         do throws(StoreError) {
             _ = try file.verifyImmutable()
             return try file.openWholeReader().verify()

@@ -21,6 +21,7 @@ struct NodeConfiguration {
     var wire: SecureWire?
     /// Callers may do what they were granted, and nothing else.
     var hasRoles: Bool
+    var archive: ArchiveSettings?
     var logLevel: Logger.Level
     var logsJSON: Bool
     var httpLimits = HTTPLimits()
@@ -111,6 +112,9 @@ struct NodeConfiguration {
                 )
             }
         }
+        archive = try Self.archive(settings)
+        node.isArchived = archive != nil
+        node.version = Estoque.version
         wire = try Self.wire(settings)
         node.peerSecurity = wire.map { PeerSecurity($0) }
         let level = settings.text("logLevel") ?? "notice"
@@ -164,6 +168,7 @@ struct NodeConfiguration {
         access        \(hasRoles ? "roles" : "open")
         visitors      \(Self.text(httpLimits.visitors))
         proxies       \(trustedProxies)
+        archive       \(archive?.description ?? "none")
         certificates  \(wire.map { "valid until \($0.validUntil.formatted(.iso8601))" } ?? "none")
         """
     }
@@ -202,6 +207,18 @@ struct NodeConfiguration {
         ]
         .compactMap { $0 }
         return parts.isEmpty ? "no limits" : parts.joined(separator: ", ")
+    }
+
+    private static func archive(_ settings: Settings) throws -> ArchiveSettings? {
+        let seconds = try settings.number("archiveSeconds", in: 1...60, flag: "--archive-seconds")
+        let destination: ArchiveSettings.Destination
+        switch (settings.text("archive"), settings.text("archiveCommand")) {
+        case (let directory?, nil): destination = .directory(directory)
+        case (nil, let command?): destination = .command(command)
+        case (nil, nil) where seconds == nil: return nil
+        default: throw ValidationError("an archive needs one of --archive and --archive-command")
+        }
+        return ArchiveSettings(destination: destination, seconds: seconds ?? 5)
     }
 
     private static func wire(_ settings: Settings) throws -> SecureWire? {

@@ -160,6 +160,33 @@ struct NodeOptions: ParsableArguments {
     )
     var trustedProxies: String?
 
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Where committed entries are kept for 'estoque restore', beside the backups and on another machine's disk.",
+            valueName: "directory"
+        )
+    )
+    var archive: String?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "In place of that: a shell command that keeps the file \"$1\", and ends with 0 once it is safe.",
+            valueName: "command"
+        )
+    )
+    var archiveCommand: String?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "So often entries are archived, 1 to 60 (default: 5).",
+            valueName: "seconds"
+        )
+    )
+    var archiveSeconds: String?
+
     @Option(name: .long, help: "trace, debug, info, notice, warning, error or critical.")
     var logLevel: String?
 
@@ -177,7 +204,8 @@ struct NodeOptions: ParsableArguments {
             "allowPlaintext": allowPlaintext ? "true" : nil, "access": access,
             "visitorHolds": visitorHolds, "visitorShare": visitorShare,
             "visitorHoldsAll": visitorHoldsAll, "trustedProxies": trustedProxies,
-            "peerListen": peerListen,
+            "peerListen": peerListen, "archive": archive, "archiveCommand": archiveCommand,
+            "archiveSeconds": archiveSeconds,
         ]
     }
 

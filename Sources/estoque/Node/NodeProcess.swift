@@ -71,8 +71,16 @@ struct NodeProcess {
             host: configuration.http.host,
             port: configuration.http.port
         )
-        http.prepareChannel = configuration.wire?.preparation(for: configuration.sharesPort ? .rpcAndHTTP : .http)
-        let doorkeeper = try configuration.hasRoles ? doorkeeper(of: node, logger) : nil
+        http.prepareChannel = configuration.wire?.preparation(
+            for: configuration.sharesPort ? .rpcAndHTTP : .http
+        )
+        let doorkeeper =
+            try configuration.hasRoles
+            ? Doorkeeper(
+                of: node,
+                admin: AdminToken.prepare(in: configuration.node.dataDirectory),
+                logger
+            ) : nil
         http.doorkeeper = doorkeeper
         http.trustedProxies = configuration.trustedProxies
         http.limits = configuration.httpLimits
@@ -92,6 +100,10 @@ struct NodeProcess {
             http.takeHTTP2 = { try acceptor.take($0) }
             rpc = .sharing(acceptor)
         }
+        let data = DataDirectory(path: configuration.node.dataDirectory)
+        let archive = configuration.archive.map {
+            ArchiveService($0, of: node, in: data, logger: logger)
+        }
         // Stopped in reverse order: others are sent elsewhere, the calls in flight end, then the node does.
         var running: [any Service] = [
             ReplicaService(node: node),
@@ -101,13 +113,16 @@ struct NodeProcess {
                 eventLoopGroup: httpLoops,
                 logger: logger,
                 samples: { [wire = configuration.wire] in
-                    services.samples + (doorkeeper?.samples ?? [])
-                        + (wire.map { [$0.expirySample] } ?? [])
+                    let optional = [
+                        doorkeeper?.samples, archive?.samples, wire.map { [$0.expirySample] },
+                    ]
+                    return services.samples + optional.flatMap { $0 ?? [] } + [Self.versionSample]
                 }
             ),
         ]
         // The HTTP server waits for the end of all connections that it has accepted.
         running.insert(rpc, at: configuration.sharesPort ? 2 : 1)
+        if let archive { running.insert(archive, at: 1) }
         if let wire = configuration.wire {
             running.append(CertificateWatch(wire: wire, logger: logger))
         }
@@ -157,16 +172,13 @@ struct NodeProcess {
         try? await loops.shutdownGracefully()
     }
 
-    /// Whoever has the token of this machine is an admin here; all others are in the ledger.
-    private func doorkeeper(of node: ReplicaNode, _ logger: Logger) throws -> Doorkeeper {
-        let token = try AdminToken.prepare(in: configuration.node.dataDirectory)
-        node.access.admit(token.digest, as: Ledger.Actor(unchecked: "admin"))
-        return Doorkeeper(node.access, logger: logger) {
-            node.status.isReady ? nil : "the node has no state yet, and so knows nobody"
-        } certificateName: { channel in
-            SecureWire.callerName(on: channel).flatMap { Ledger.Actor($0) }
-        }
-    }
+    private static let versionSample = NodeMetrics.Sample(
+        "estoque_build_info",
+        .gauge,
+        1,
+        help: "The version of the program.",
+        labels: [("version", Estoque.version)]
+    )
 
     private func warn(of ports: PortStatus, _ logger: Logger) {
         if !ports.plaintext.isEmpty {
@@ -180,6 +192,18 @@ struct NodeProcess {
                 "no roles: whoever reaches these ports reads and changes everything",
                 metadata: ["addresses": "\(ports.unguarded.joined(separator: ", "))"]
             )
+        }
+    }
+}
+
+extension Doorkeeper {
+    /// Whoever has the token of this machine is an admin here; all others are in the ledger.
+    convenience init(of node: ReplicaNode, admin token: BearerToken, _ logger: Logger) {
+        node.access.admit(token.digest, as: Ledger.Actor(unchecked: "admin"))
+        self.init(node.access, logger: logger) {
+            node.status.isReady ? nil : "the node has no state yet, and so knows nobody"
+        } certificateName: { channel in
+            SecureWire.callerName(on: channel).flatMap { Ledger.Actor($0) }
         }
     }
 }

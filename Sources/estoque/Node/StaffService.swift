@@ -22,7 +22,10 @@ struct StaffService: Service {
         logger: Logger
     ) {
         // An address for everybody is none to ask at.
-        let node = PeerAddress(host: ledger.isWildcard ? "127.0.0.1" : ledger.host, port: ledger.port)
+        let node = PeerAddress(
+            host: ledger.isWildcard ? "127.0.0.1" : ledger.host,
+            port: ledger.port
+        )
         shelf = ImportShelf(
             directory: "\(directory)/imports",
             node: "\(node)",

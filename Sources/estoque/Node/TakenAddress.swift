@@ -29,7 +29,10 @@ enum TakenAddress {
         }
     }
 
-    private static func failure(at address: PeerAddress, on loops: any EventLoopGroup) async -> CInt? {
+    private static func failure(
+        at address: PeerAddress,
+        on loops: any EventLoopGroup
+    ) async -> CInt? {
         do {
             let listener = try await ServerBootstrap(group: loops)
                 .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)

@@ -1,5 +1,6 @@
 """Backups of a cluster that sells, new clusters of them, and a way on when most nodes are lost."""
 import contextlib
+import csv
 import json
 import subprocess
 import threading
@@ -26,10 +27,11 @@ def kill(node):
 
 
 @contextlib.contextmanager
-def founded(cluster, directory, name, make_data):
+def founded(cluster, directory, name, make_data, rpc_port=None):
     """The node of a new cluster, whose data `make_data` makes; it ends with the block."""
     reserved = reserve_ports(3)
     node = Node(name, directory, [one.getsockname()[1] for one in reserved])
+    node.rpc_port = rpc_port or node.rpc_port
     node.peer = f"127.0.0.1:{node.peer_port}"
     try:
         node.id = make_data(node)["clusterId"]
@@ -125,11 +127,11 @@ def a_backup_taken_while_selling_makes_a_new_cluster(cluster):
 
 
 @contextlib.contextmanager
-def killed_later(cluster):
-    """Three nodes of their own that a check kills; none is left behind."""
-    own = Cluster(cluster.binary, cluster.nodes[0].directory, ("k1", "k2", "k3"))
+def killed_later(cluster, names=("k1", "k2", "k3"), settings_of=lambda node: ()):
+    """Nodes of their own that a check kills; none is left behind."""
+    own = Cluster(cluster.binary, cluster.nodes[0].directory, names)
     try:
-        own.start()
+        own.start(settings_of)
         yield own
     finally:
         for node in own.nodes:
@@ -162,3 +164,32 @@ def a_survivor_goes_on_when_the_others_are_lost(cluster):
         with founded(own, survivor.directory, survivor.name, accept) as first:
             assert level(first, sku, location).on_hand == 50
             grown_and_sound(own, first, ("k4", "k5"), sku, location)
+
+
+def exported(cluster, what, *source):
+    """The rows of an export, and what was said beside them."""
+    done = subprocess.run([cluster.binary, "export", what, "-", *map(str, source)], capture_output=True, timeout=60)
+    assert done.returncode == 0, done.stderr
+    return list(csv.DictReader(done.stdout.decode("utf-8-sig").splitlines(keepends=True))), done.stderr.decode()
+
+
+@check
+def a_lone_node_gives_exports_and_backups_running_or_stopped_and_says_what_they_are(cluster):
+    with killed_later(cluster, ("l1", "l2", "l3")) as own:
+        lone, *others = own.nodes
+        sku, location = stocked(lone, 50)
+        known = own.leader().status().commit_position
+        eventually(lambda: lone.status().stored_position >= known, 10, "its database has it")
+        for node in others:
+            kill(node)
+        file, at = lone.directory / "lone.backup", ("--node", f"127.0.0.1:{lone.rpc_port}")
+        refused = subprocess.run([own.binary, "backup", "create", file, *at, "--timeout", "2s"], capture_output=True)
+        assert refused.returncode == 69 and b"--without-quorum" in refused.stderr and not file.exists(), refused
+        assert "another process uses" in run(own, "backup", "create", file, "--data", lone.directory / lone.name, code=1)
+        for source in ((*at, "--without-quorum"), ("--data", lone.directory / lone.name)):
+            (row,), said = exported(own, "stock", *source)
+            assert (row["sku"], row["book"]) == (sku, "50") and "Not confirmed" in said, (row, said)
+            run(own, "backup", "create", file, *source)
+            proof = run(own, "backup", "verify", file)
+            assert proof["isWell"] and proof["position"] >= known and not proof["confirmed"], proof
+            kill(lone)

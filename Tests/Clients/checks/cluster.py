@@ -109,11 +109,11 @@ class Node:
 
 
 class Cluster:
-    """Three nodes: n1, n2 and n3 unless other names are given."""
+    """The nodes n1, n2 and n3, unless other names are given."""
 
     def __init__(self, binary, directory, names=("n1", "n2", "n3")):
         self.binary = binary
-        self.reserved = reserve_ports(9)
+        self.reserved = reserve_ports(3 * len(names))
         ports = [one.getsockname()[1] for one in self.reserved]
         self.nodes = [Node(name, directory, ports[3 * i:3 * i + 3]) for i, name in enumerate(names)]
 

@@ -13,10 +13,11 @@ IMAGE = (CONTAINERS / "Containerfile").read_text()
 
 
 def member(cluster, environment, *arguments):
-    """Who a container's node would be: its id, where it listens, and where the members say that they are."""
+    """Who a container's node would be: its id, where it is reached, and where the members say that they are."""
     done = subprocess.run([cluster.binary, "node", "check-config", *arguments], text=True, timeout=20,
                           env=dict(re.findall(r"(ESTOQUE_\w+)=(\S+)", IMAGE)) | environment, capture_output=True)
     assert done.returncode == 0, done.stderr
+    assert "peer listen   0.0.0.0:7001" in done.stdout, done.stdout
     told = dict(re.findall(r"^(id|peer address|members) +(\S+)$", done.stdout, re.M))
     return told["id"], told["peer address"], dict(one.split("=") for one in told["members"].split(","))
 
@@ -37,7 +38,7 @@ def pods_find_each_other_and_are_probed_where_nodes_answer(cluster):
     pods = parts["StatefulSet"]["spec"]
     container, = pods["template"]["spec"]["containers"]
     for number in range(pods["replicas"]):
-        pod = {"POD_NAME": f"estoque-{number}", "POD_NAMESPACE": "shops"}
+        pod = {"POD_NAME": f"estoque-{number}"}
 
         def filled(text):
             return re.sub(r"\$\((\w+)\)", lambda name: pod[name[1]], text)
@@ -46,7 +47,7 @@ def pods_find_each_other_and_are_probed_where_nodes_answer(cluster):
         settings = cluster.nodes[0].directory / pathlib.Path(filled(container["args"][-1])).name
         settings.write_text(parts["ConfigMap"]["data"][settings.name])
         node, address, members = member(cluster, environment, "--config", settings)
-        assert address == f"estoque-{number}.estoque.shops.svc.cluster.local:7001", address
+        assert address == f"estoque-{number}.estoque:7001", address
         assert members[node] == f"estoque-{number}.estoque:7001" and len(members) == 3, members
     for probe in ("startupProbe", "readinessProbe", "livenessProbe"):
         assert http_ask(cluster.nodes[0], container[probe]["httpGet"]["path"]).status == 200, probe

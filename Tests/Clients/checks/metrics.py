@@ -64,8 +64,9 @@ def metrics_named_in_rules_and_dashboard_exist(cluster):
     expressions += [entry for entry in re.findall(r"(?<=expr: )(?:\|\n(?: {10,}.*\n)+|.*)", rules)]
     assert len(expressions) > 50, len(expressions)
     named = {name for expression in expressions for name in NAME.findall(expression)}
-    # Nodes with certificates have it; the check of TLS asks one for it.
-    missing = sorted(named - known_names - {"estoque_certificate_expiry_timestamp_seconds"})
+    # They come with certificates, archives and backups, whose checks ask for them.
+    missing = sorted(named - known_names - {"estoque_certificate_expiry_timestamp_seconds", "estoque_archive_lag_seconds",
+                                            "estoque_archive_gaps_total", "estoque_backup_timestamp_seconds"})
     assert not missing, missing
     # And each rule is tried: by a name of its own among those that must fire.
     tried = (MONITORING / "alerts_test.yml").read_text()

@@ -167,6 +167,7 @@ extension FakeNode: LedgerBooks {
     ) -> VerifyRun? { nil }
 
     func backup(
+        _ consistency: Consistency,
         deadline: NIODeadline,
         tell: @escaping @Sendable (BackupEvent) -> Void
     ) -> BackupRun { preconditionFailure("no test asks it") }

@@ -53,9 +53,9 @@ export function nodesTable(state) {
 
 /** The table of members, with their part in the configuration. */
 export function membersTable({ members }) {
-  return table("members", ["node", "part", "sending", "address"], members.map((member) => h("tr", {},
+  return table("members", ["node", "part", "sending", "address", "programVersion"], members.map((member) => h("tr", {},
     h("th", { scope: "row" }, member.id), cell(named(member.part)), cell(member.mode ? named(member.mode) : null),
-    cell(h("code", {}, member.peerAddress)))));
+    cell(h("code", {}, member.peerAddress)), cell(member.version))));
 }
 
 /** A table with a caption for those who don't see its heading. */

@@ -65,7 +65,7 @@ struct ConnectionOptions: ParsableArguments {
         }
     }
 
-    /// Connects for the time of `body`, which prints as it goes; what the client throws becomes the command's failure.
+    /// Connects for the time of `body`, which prints as it goes.
     func streaming<Value>(
         actor: Ledger.Actor = CommandLineActor.fallback,
         attemptTimeout: Duration = ClientOptions().attemptTimeout,
@@ -78,12 +78,19 @@ struct ConnectionOptions: ParsableArguments {
         options.certificates = try certificates.read()
         options.token = try token.read()
         let client = EstoqueClient(nodes: try nodes(), actor: actor, options: options)
+        return try await client.closing(after: body)
+    }
+}
+
+extension EstoqueClient {
+    /// What the client throws in `body` becomes the command's failure.
+    func closing<Value>(after body: (EstoqueClient) async throws -> Value) async throws -> Value {
         do {
-            let value = try await body(client)
-            await client.close()
+            let value = try await body(self)
+            await close()
             return value
         } catch {
-            await client.close()
+            await close()
             guard let error = error as? EstoqueError else { throw error }
             throw CommandFailure(error)
         }

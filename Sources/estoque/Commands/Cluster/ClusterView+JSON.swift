@@ -12,7 +12,7 @@ extension ClusterView {
             "givenUp": best?.givenUp.map(\.json) ?? .null,
             "transferTarget": .text(best?.transferTarget),
             "warnings": .array(warnings.map(JSONValue.string)),
-            "members": .array(members.map(\.json)),
+            "members": .array(members.map { $0.json + ["version": .text(version(of: $0.node))] }),
             "asked": .array(asked.map(\.json)),
         ]
     }

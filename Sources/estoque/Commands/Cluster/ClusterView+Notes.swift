@@ -13,6 +13,7 @@ extension ClusterView {
         if leader == nil, reports.contains(where: \.isInside) {
             notes.append("No leader is known: writes wait for an election.")
         }
+        if let versionNote { notes.append(versionNote) }
         if let certificateNote { notes.append(certificateNote) }
         notes += goingOn + warnings
         for member in members {

@@ -25,7 +25,8 @@ extension NodeReport {
             transferTarget: proto.hasTransferTargetID ? proto.transferTargetID : nil,
             isRemoved: proto.removed,
             clocks: Clocks(proto.clocks),
-            ports: proto.hasPorts ? Ports(proto.ports) : nil
+            ports: proto.hasPorts ? Ports(proto.ports) : nil,
+            versions: proto.versions
         )
     }
 }

@@ -87,6 +87,8 @@ struct NodeReport: Equatable, Sendable {
     var clocks = Clocks()
     /// Nil where another node tells of it.
     var ports: Ports?
+    /// Of the programs, by node.
+    var versions: [String: String] = [:]
 }
 
 extension NodeReport {

@@ -28,10 +28,16 @@ struct ExportOptions: ParsableArguments {
     )
     var file: String
 
+    @OptionGroup var source: LoneNodeOptions
     @OptionGroup var connection: ConnectionOptions
 
     /// Pages that the nodes give at once.
     static let pageSize = 1_000
+
+    func withClient(_ body: (EstoqueClient) async throws -> Void) async throws {
+        guard let data = source.data else { return try await connection.streaming(body) }
+        try await StoppedNode(data: data).withClient(body)
+    }
 
     /// Reads page after page of what there is now, and maybe some that comes meanwhile.
     func read<Row>(
@@ -41,7 +47,7 @@ struct ExportOptions: ParsableArguments {
     ) async throws {
         var request = PageRequest(
             size: Self.pageSize,
-            minPosition: try await client.position(),
+            minPosition: try await source.position(at: client),
             timeout: connection.chosenTimeout ?? .seconds(30)
         )
         repeat {
@@ -74,7 +80,7 @@ struct ExportOptions: ParsableArguments {
             var progress = ProgressLine(total: nil, isShown: Terminal.errIsTerminal)
             var rows = 0
             try writer.write(header)
-            try await connection.streaming { client in
+            try await withClient { client in
                 try await body(client) { records in
                     for record in records { try writer.write(record) }
                     rows += 1
@@ -83,6 +89,7 @@ struct ExportOptions: ParsableArguments {
             }
             try writer.close()
             progress.clear()
+            source.warn()
             let lines = "\(rows) row\(rows == 1 ? "" : "s")"
             Terminal.err("\(lines) in \(progress.elapsed.milliseconds) ms")
         }
@@ -111,7 +118,7 @@ struct AttributeColumns: ParsableArguments {
     ) async throws -> [String] {
         guard names.isEmpty else { return names }
         var found: Set<String> = []
-        try await options.connection.streaming { client in
+        try await options.withClient { client in
             try await options.read(client, next) { rows in
                 for row in rows {
                     for attribute in attributes(row) { found.insert(attribute.name) }

@@ -1,0 +1,62 @@
+import Raft
+import RaftLog
+
+/// The marks of a node's own disk and of its neighbours', as a file keeps them.
+struct DiskMarks: Equatable, Sendable {
+    private var marks: [NodeID: DiskMark] = [:]
+    /// "MRK1".
+    private static let magic: UInt32 = 0x314B_524D
+
+    subscript(node: NodeID) -> DiskMark {
+        get { marks[node] ?? DiskMark() }
+        set { marks[node] = newValue }
+    }
+
+    /// Reads the file, and counts one more start in it.
+    init(starting node: NodeID, in directory: DataDirectory) throws(NodeStartError) {
+        let (fileSystem, path) = (PosixFileSystem(), directory.marks)
+        let bytes: [UInt8]?
+        do {
+            bytes = try fileSystem.exists(path) ? fileSystem.contents(of: path) : nil
+        } catch {
+            throw .dataDirectory(path: path, reason: "\(error)")
+        }
+        if let bytes {
+            guard let found = Self.decode(bytes) else {
+                throw .dataDirectory(
+                    path: path,
+                    reason:
+                        "it is damaged; let a new node take this one's place (`estoque cluster replace`)"
+                )
+            }
+            marks = found
+        }
+        var next = self
+        next[node].starts += 1
+        next[node].lot = .random(in: .min ... .max)
+        // A node starts on a full disk too; then it tells nobody of a start that it might forget.
+        if (try? next.save(in: directory)) != nil { self = next }
+    }
+
+    func save(in directory: DataDirectory) throws(FileSystemError) {
+        var payload: [UInt8] = []
+        for (node, mark) in marks {
+            payload.appendText(node.name)
+            mark.encode(into: &payload)
+        }
+        let bytes = CheckedRecord.encode(Self.magic, payload)
+        try PosixFileSystem().replace(directory.marks, in: directory.path, with: bytes)
+    }
+
+    private static func decode(_ bytes: [UInt8]) -> [NodeID: DiskMark]? {
+        guard let payload = CheckedRecord.decode(magic, bytes) else { return nil }
+        var reader = TextReader(payload.span.bytes)
+        var marks: [NodeID: DiskMark] = [:]
+        while !reader.isAtEnd {
+            guard let node = reader.text().flatMap({ NodeID($0) }), let mark = reader.diskMark()
+            else { return nil }
+            marks[node] = mark
+        }
+        return marks
+    }
+}
