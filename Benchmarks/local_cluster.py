@@ -26,7 +26,9 @@ def free_ports(count):
 class Cluster:
     """Nodes on loopback, by name."""
 
-    def __init__(self, directory, settings_of=lambda name: ()):
+    def __init__(self, directory, settings_of=lambda name: (), program=ESTOQUE):
+        # What nodes run from their next start on.
+        self.program = program
         self.directory = directory
         self.settings_of = settings_of
         self.nodes = {}
@@ -56,7 +58,7 @@ class Cluster:
 
     def start(self, name, joining=False):
         node = self.nodes[name]
-        words = [ESTOQUE, "node", "start", "--id", name, "--data", f"{self.directory}/{name}",
+        words = [self.program, "node", "start", "--id", name, "--data", f"{self.directory}/{name}",
                  "--members", self.founding, "--peer-address", node["peer"],
                  "--rpc-address", node["rpc"], "--http-address", node["http"], *self.settings_of(name)]
         if joining:
