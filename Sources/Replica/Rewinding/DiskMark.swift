@@ -54,9 +54,9 @@ extension MarksFrame {
     init?(decoding bytes: RawSpan) {
         var reader = TextReader(bytes)
         guard let own = reader.diskMark(), let yours = reader.diskMark(),
-            let version = reader.text(), reader.isAtEnd,
-            version.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
+            let version = reader.text(), reader.isAtEnd
         else { return nil }
-        self.init(own: own, yours: yours, version: version)
+        // It is shown in terminals.
+        self.init(own: own, yours: yours, version: version.filter { (" "..."~").contains($0) })
     }
 }

@@ -1593,9 +1593,9 @@ export function nodesTable(state) {
 
 /** The table of members, with their part in the configuration. */
 export function membersTable({ members }) {
-  return table("members", ["node", "part", "sending", "address"], members.map((member) => h("tr", {},
+  return table("members", ["node", "part", "sending", "address", "programVersion"], members.map((member) => h("tr", {},
     h("th", { scope: "row" }, member.id), cell(named(member.part)), cell(member.mode ? named(member.mode) : null),
-    cell(h("code", {}, member.peerAddress)))));
+    cell(h("code", {}, member.peerAddress)), cell(member.version))));
 }
 
 /** A table with a caption for those who don't see its heading. */
@@ -4477,6 +4477,7 @@ export const words = {
     OVERSOLD: "more promised than there is", NEGATIVE_ON_HAND: "less than nothing on hand", UNKNOWN_ITEM: "unknown item",
     UNMATCHED: "document doesn’t match", EDIT: "price changed on both sides", FORK: "two databases for one store",
     cluster: "Cluster {id}",
+    programVersion: "Version",
     onHand: "on hand", reserved: "reserved", unavailable: "set aside", onItsWay: "on its way",
     UPSERT_ITEM: "item", UPSERT_LOCATION: "location", RECEIVE: "receipt", ADJUST: "adjustment", SELL: "sale",
     RESERVE: "hold", EXTEND: "extension", CONFIRM: "confirmation", FULFILL: "handover", RELEASE: "release", EXPIRE: "expiry",
@@ -4713,6 +4714,7 @@ export const words = {
     OVERSOLD: "prometido mais do que há", NEGATIVE_ON_HAND: "menos que nada em mãos", UNKNOWN_ITEM: "item desconhecido",
     UNMATCHED: "documento não confere", EDIT: "preço mudado dos dois lados", FORK: "dois bancos de dados para uma loja",
     cluster: "Cluster {id}",
+    programVersion: "Versão",
     onHand: "em mãos", reserved: "reservado", unavailable: "separado", onItsWay: "a caminho",
     UPSERT_ITEM: "item", UPSERT_LOCATION: "local", RECEIVE: "recebimento", ADJUST: "ajuste", SELL: "venda",
     RESERVE: "reserva", EXTEND: "prorrogação", CONFIRM: "confirmação", FULFILL: "entrega", RELEASE: "devolução", EXPIRE: "vencimento",
