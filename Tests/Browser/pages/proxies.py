@@ -6,8 +6,7 @@ import subprocess
 
 from playwright.sync_api import expect
 
-from checks.cluster import reserve_ports
-from checks.http_manners import listens
+from checks.cluster import listens, reserve_ports
 from checks.runner import check, eventually
 from pages.carts import hold, reservation
 from pages.faults import CANT_CONFIRM

@@ -5,8 +5,7 @@ import subprocess
 import types
 
 from checks.asking import new_id
-from checks.cluster import reserve_ports
-from checks.http_manners import listens
+from checks.cluster import listens, reserve_ports
 from checks.http_reads import http_ask
 from checks.runner import eventually
 

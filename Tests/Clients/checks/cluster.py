@@ -37,6 +37,11 @@ def reserve_ports(count):
     return sockets
 
 
+def listens(port):
+    with socket.socket() as one:
+        return one.connect_ex(("127.0.0.1", port)) == 0
+
+
 class Node:
     """One process, and a channel to it."""
 

@@ -7,7 +7,7 @@ import subprocess
 import sys
 
 from checks.asking import level
-from checks.cluster import reserve_ports
+from checks.cluster import listens, reserve_ports
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
 
@@ -21,11 +21,6 @@ def with_staff(cluster, name):
             for one in (port, node.http_port):
                 eventually(lambda: listens(one), 10, "it listens")
             yield node, port
-
-
-def listens(port):
-    with socket.socket() as one:
-        return one.connect_ex(("127.0.0.1", port)) == 0
 
 
 def until_closed(port, *lines):
