@@ -7,6 +7,7 @@ import (
 	"log"
 	"os"
 	"strconv"
+	"sync"
 	"time"
 
 	estoque "estoque/v1"
@@ -22,9 +23,9 @@ func main() {
 	sku := os.Args[2]
 	calls, _ := strconv.Atoi(os.Args[3])
 	rate, _ := strconv.Atoi(os.Args[4])
-	start := time.Now()
-	for call := 0; call < calls; call++ {
-		time.Sleep(time.Until(start.Add(time.Duration(call) * time.Second / time.Duration(rate))))
+	callers, _ := strconv.Atoi(os.Args[5])
+	ask := func(call int) {
+		var err error
 		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 		end := "read"
 		if call%5 == 0 {
@@ -42,5 +43,18 @@ func main() {
 		}
 		fmt.Println(end)
 	}
+	start := time.Now()
+	var running sync.WaitGroup
+	running.Add(callers)
+	for first := 0; first < callers; first++ {
+		go func(first int) {
+			defer running.Done()
+			for call := first; call < calls; call += callers {
+				time.Sleep(time.Until(start.Add(time.Duration(call-first) * time.Second / time.Duration(rate))))
+				ask(call)
+			}
+		}(first)
+	}
+	running.Wait()
 	fmt.Printf("took %.0f s\n", time.Since(start).Seconds())
 }
