@@ -78,6 +78,11 @@ package struct StoreLimits: Equatable, Sendable {
     /// Room that a copy must leave on the disk, for the log above all.
     package var copyReserveBytes = 64 << 20
 
+    /// The patrol reads no faster than this.
+    package var patrolBytesPerSecond = 8 << 20
+    /// It rests so long between two rounds.
+    package var patrolPauseMilliseconds = 5_000
+
     /// Pages that the database may have, 0: as many as there is room for (for tests).
     package var pagesMax = 0
 

@@ -61,7 +61,7 @@ package struct HaltNote: Sendable, CustomStringConvertible {
         // Its name alone says enough, if the disk takes no more.
         try fileSystem.syncDirectory(directory.path)
         let time = Date().formatted(Date.ISO8601FormatStyle())
-        try file.write(Array("\(time) \(halt)\n".utf8).span.bytes, at: 0)
+        try file.write(Array("\(time) \(halt.explanation)\n".utf8).span.bytes, at: 0)
         try file.sync()
     }
 

@@ -31,7 +31,7 @@ extension ReplicaLoop {
         deadline: NIODeadline,
         _ done: @escaping (ReadResult<[ItemView?]>) -> Void
     ) {
-        guard !isStopped, exchange == nil else { return done(.failure(.notReady)) }
+        guard !isStopped, !isStateAway else { return done(.failure(.notReady)) }
         if let items = shared.view.read(skus)?.items { return done(stamped { items }) }
         guard fetches.waiting.count < limits.itemFetchesMax else {
             return done(.failure(.overloaded))
@@ -60,7 +60,7 @@ extension ReplicaLoop {
     private func fetchSlice() {
         var rows = limits.rowsFetchedPerSliceMax
         while rows > 0, var fetch = fetches.waiting.popFirst() {
-            guard !isStopped, exchange == nil else {
+            guard !isStopped, !isStateAway else {
                 fetch.done(.failure(.notReady))
                 continue
             }
@@ -71,7 +71,7 @@ extension ReplicaLoop {
             do throws(SQLiteLedgerState.Failure) {
                 try advance(&fetch, &rows)
             } catch {
-                stopAfter(ReplicaHalt(error))
+                stateFailed(error)
                 fetch.done(.failure(.notReady))
                 return
             }

@@ -12,6 +12,8 @@ struct NodeCounters {
     var elections: UInt64 = 0
     var leaderChanges: UInt64 = 0
     var handovers: UInt64 = 0
+    var damages: UInt64 = 0
+    var patrols: UInt64 = 0
     var snapshotsTaken: UInt64 = 0
     var snapshotsFailed: UInt64 = 0
     var snapshotsInstalled: UInt64 = 0

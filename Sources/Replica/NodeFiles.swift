@@ -20,19 +20,14 @@ struct NodeFiles: Sendable {
         _ settings: NodeSettings,
         logger: Logger
     ) throws(NodeStartError) -> NodeFiles {
-        let (logStore, found) = try RecoveredFiles.recover(settings, logger: logger)
+        let (logStore, recovered) = try RecoveredFiles.recover(
+            settings,
+            bearsDamage: true,
+            logger: logger
+        )
+        var found = recovered
         let reports = DiskReports()
-        let store: NodeStore
-        do throws(StoreError) {
-            store = try NodeStore(
-                found.storeFile,
-                header: found.header,
-                limits: settings.limits,
-                reports: reports
-            )
-        } catch {
-            throw .store(error)
-        }
+        let store = try openStore(&found, settings.limits, reports)
         let exchange = StateExchange(
             fileSystem: PosixFileSystem(),
             directory: found.directory,
@@ -51,5 +46,19 @@ struct NodeFiles: Sendable {
             ),
             reports: reports
         )
+    }
+
+    private static func openStore(
+        _ found: inout RecoveredFiles,
+        _ limits: NodeLimits,
+        _ reports: DiskReports
+    ) throws(NodeStartError) -> NodeStore {
+        do throws(StoreError) {
+            let header = found.damage == nil ? found.header : nil
+            return try NodeStore(found.storeFile, header: header, limits: limits, reports: reports)
+        } catch {
+            try found.bear(error)
+            return try openStore(&found, limits, reports)
+        }
     }
 }

@@ -54,18 +54,14 @@ extension ReplicaNode {
             heartbeatTicks: limits.heartbeatTicks
         )
         raft.limits.uncommittedBytesMax = 64 << 20
-        let state: SQLiteLedgerState
         let peers = try PeerDirectory(
             directory: files.found.directory,
             node: settings.id,
             settings: settings.members
         )
         let marks = try DiskMarks(starting: settings.id, in: files.found.directory)
-        do throws(StoreError) {
-            state = try files.found.storeFile.openState()
-        } catch {
-            throw NodeStartError.store(error)
-        }
+        var found = files.found
+        let state = try openState(&found)
         var replica = ReplicaSettings(raft: raft)
         replica.snapshotChunkBytes = limits.snapshots.pieceBytes
         replica.snapshotBytesPerSecond = limits.snapshots.bytesPerSecond
@@ -139,6 +135,7 @@ extension ReplicaNode {
             }
         )
         if settings.isArchived { loop.archivedThrough = 0 }
+        if let damage = found.damage { loop.stateFailed(damage) }
         loop.loadAccess()
         let bound = NIOLoopBound(loop, eventLoop: eventLoop)
         files.reports.connect(bound, on: eventLoop)
@@ -150,6 +147,15 @@ extension ReplicaNode {
             ports: settings.ports
         )
         return (bound, node)
+    }
+
+    private static func openState(_ found: inout RecoveredFiles) throws -> SQLiteLedgerState {
+        do throws(StoreError) {
+            if found.damage == nil { return try found.storeFile.openState() }
+        } catch {
+            try found.bear(error)
+        }
+        return try .placeholder()
     }
 
     /// Opening files blocks; it gets a thread of its own.

@@ -36,25 +36,33 @@ final class NodeStore: Sendable {
     private struct Threads {
         let writer: StoreWriter
         let checkpointer: Checkpointer
+        let patrol: PagePatrol?
         let progress: StoreProgress
     }
 
+    var damage: StoreError? { file.damage }
+
+    /// Without a header the file is damaged: it begins as if it had been closed for its exchange.
     init(
         _ file: StoreFile,
-        header: StoreHeader,
+        header: StoreHeader?,
         limits: NodeLimits,
         reports: DiskReports
     ) throws(StoreError) {
         self.file = file
         self.reports = reports
         readers = NIOThreadPool(numberOfThreads: 1)
-        readers.start()
         patience = .milliseconds(Int(clamping: limits.storePatienceMilliseconds))
-        let epoch = StoreEpoch(number: 1)
-        let threads = try Self.threads(file, header, epoch, readers, patience, reports)
+        let epoch = StoreEpoch(number: header == nil ? 2 : 1)
+        var threads: Threads?
+        if let header {
+            threads = try Self.threads(file, header, epoch, readers, patience, reports)
+        }
+        readers.start()
         state = Mutex(State(threads: threads, epoch: epoch))
         books = ReaderPool(file, threads: limits.bookThreads, jobsMax: limits.bookReadsMax)
         followers = ReaderPool(file, threads: 1, jobsMax: 1)
+        if header == nil { closeForExchange() }
     }
 
     private static func threads(
@@ -102,7 +110,18 @@ final class NodeStore: Sendable {
                     reports.send { $0.storeFailed(error, epoch: number) }
                 }
             }
-            return Threads(writer: writer, checkpointer: checkpointer, progress: progress)
+            let patrol = PagePatrol(file) { damage in
+                reports.send { loop in
+                    if let damage { return loop.storeFailed(damage, epoch: number) }
+                    loop.counters.patrols += 1
+                }
+            }
+            return Threads(
+                writer: writer,
+                checkpointer: checkpointer,
+                patrol: patrol,
+                progress: progress
+            )
         } catch {
             writer.stop(abandoning: true)
             throw error
@@ -177,6 +196,7 @@ final class NodeStore: Sendable {
         verification?.join()
         threads?.writer.stop(abandoning: true)
         threads?.checkpointer.stop(abandoning: true)
+        threads?.patrol?.stop()
         books.suspend()
         followers.suspend()
         waitForReaders()
@@ -188,6 +208,7 @@ final class NodeStore: Sendable {
             guard case .active = poolState else { return }
             let epoch = state.withLock { $0.epoch }
             do throws(StoreError) {
+                try file.beginChecking()
                 let header = try file.prepare()
                 let threads = try Self.threads(
                     file,
@@ -205,6 +226,7 @@ final class NodeStore: Sendable {
                 guard isWanted else {
                     threads.writer.stop()
                     threads.checkpointer.stop()
+                    threads.patrol?.stop()
                     return
                 }
                 let installed = HandedOver(try file.openState())
@@ -230,6 +252,7 @@ final class NodeStore: Sendable {
             verification?.cancel()
             copy?.cancel()
             verification?.join()
+            threads?.patrol?.stop()
             books.stop()
             followers.stop()
             let isWritten = threads?.writer.stop(within: .seconds(2)) ?? false

@@ -24,9 +24,11 @@ package enum PeerMessage: Equatable, Sendable {
     case clockQuery(id: UInt64)
     /// Microseconds since the Unix epoch.
     case clockReply(id: UInt64, wallMicroseconds: UInt64)
+    /// "My state is damaged: I need a copy that has this much."
+    case stateWanted(atLeast: LogIndex)
 
     /// The versions of the messages that a node understands; two nodes speak the highest that both know.
-    package static let versions: ClosedRange<UInt16> = 1...6
+    package static let versions: ClosedRange<UInt16> = 1...7
 
     /// The first version that comes with programs which read entries of a level.
     package static func version(of level: UInt8) -> UInt16 {
@@ -42,6 +44,7 @@ package enum PeerMessage: Equatable, Sendable {
     package var version: UInt16 {
         switch self {
         case .clockQuery, .clockReply: 2
+        case .stateWanted: 7
         default: 1
         }
     }
@@ -142,6 +145,8 @@ extension PeerMessage {
             bytes.append(contentsOf: chunk.bytes)
         case .snapshotGone(let position):
             Self.header(9, position, into: &bytes)
+        case .stateWanted(let index):
+            Self.header(12, index.rawValue, into: &bytes)
         case .clockQuery(let id):
             Self.header(10, id, into: &bytes)
         case .clockReply(let id, let wallMicroseconds):
@@ -184,6 +189,10 @@ extension PeerMessage {
             guard body.byteCount >= 8 else { throw .truncated }
             guard body.byteCount == 8 else { throw .trailingBytes }
             self = .clockReply(id: id, wallMicroseconds: Self.integer(body, at: 0))
+        case 12:
+            guard body.isEmpty else { throw .trailingBytes }
+            guard id <= .max >> 2 else { throw .badField }
+            self = .stateWanted(atLeast: LogIndex(id))
         default:
             throw .unknownKind(kind)
         }

@@ -18,11 +18,22 @@ struct RecoveredFiles: Sendable {
     /// Where the database stands.
     let header: StoreHeader
     let storeFile: StoreFile
+    /// Damage to the database is no reason to stay down: there are nodes that may have a sound one.
+    let mayHeal: Bool
+    /// Why the database can't be opened.
+    var damage: StoreError?
+
+    /// Takes note of damage that may heal, and throws all else.
+    mutating func bear(_ error: StoreError) throws(NodeStartError) {
+        guard mayHeal, error.isDamage else { throw .store(storeFile.damage ?? error) }
+        damage = error
+    }
 
     /// Brings a directory to order and checks it; makes it if there is none.
     static func recover(
         _ settings: NodeSettings,
         fileSystem: any FileSystem = PosixFileSystem(),
+        bearsDamage: Bool = false,
         logger: Logger
     ) throws(NodeStartError) -> sending (LogStore, RecoveredFiles) {
         let clusterID =
@@ -32,7 +43,8 @@ struct RecoveredFiles: Sendable {
         let storeFile = StoreFile(
             path: directory.database,
             cluster: clusterID.description,
-            limits: settings.limits.store
+            limits: settings.limits.store,
+            pageGuard: PageGuard()
         )
         do {
             try make(directory, fileSystem)
@@ -53,13 +65,17 @@ struct RecoveredFiles: Sendable {
                 log = try openLog(settings, clusterID)
             }
             try NodeSnapshots.prepareCopies(directory, fileSystem)
-            if let position = try storeFile.dropDamagedLog() {
-                logger.warning(
-                    "the database's write-ahead log is damaged; went back to its last checkpoint",
-                    metadata: ["store.position": "\(position)"]
-                )
+            let mayHeal = try bearsDamage && fileSystem.exists(directory.peers)
+            var header = StoreHeader()
+            var damage: StoreError?
+            do throws(StoreError) {
+                header = try open(storeFile, logger)
+            } catch {
+                guard mayHeal, error.isDamage else { throw storeFile.damage ?? error }
+                damage = error
+                header.ledger.position = Position(log.base.index.rawValue)
+                header.term = log.base.term.rawValue
             }
-            let header = try storeFile.prepare()
             let found = RecoveredFiles(
                 directory: directory,
                 clusterID: clusterID,
@@ -68,10 +84,14 @@ struct RecoveredFiles: Sendable {
                     log: log,
                     applied: LogIndex(header.ledger.position.rawValue),
                     membership: header.membership,
-                    founding: try foundation(settings)
+                    // Who the members were at the log's beginning only the database knew.
+                    founding: damage != nil && log.base.index > 0
+                        ? .empty : try foundation(settings)
                 ),
                 header: header,
-                storeFile: storeFile
+                storeFile: storeFile,
+                mayHeal: mayHeal,
+                damage: damage
             )
             return (log, found)
         } catch let error as NodeStartError {
@@ -83,6 +103,18 @@ struct RecoveredFiles: Sendable {
         } catch {
             throw .dataDirectory(path: directory.path, reason: "\(error)")
         }
+    }
+
+    private static func open(_ file: StoreFile, _ logger: Logger) throws(StoreError) -> StoreHeader
+    {
+        if let position = try file.dropDamagedLog() {
+            logger.warning(
+                "the database's write-ahead log is damaged; went back to its last checkpoint",
+                metadata: ["store.position": "\(position)"]
+            )
+        }
+        try file.beginChecking()
+        return try file.prepare()
     }
 
     /// Makes the directory where there is none, and its entry durable, like those above that come with it.

@@ -13,7 +13,7 @@ extension ReplicaCore {
         do {
             try state.beginReads()
         } catch {
-            halted = ReplicaHalt(error)
+            fail(ReplicaHalt(error))
             return
         }
         defer { state.endReads() }
@@ -28,7 +28,7 @@ extension ReplicaCore {
             left -= range.entries.count
             for entry in range.entries where entry.index > applied {
                 apply(entry)
-                guard halted == nil else { return }
+                guard halted == nil, damage == nil else { return }
             }
         }
         guard applied > before else { return }
@@ -73,7 +73,7 @@ extension ReplicaCore {
         do throws(ReplicaHalt) {
             effect = try state.take(entry, changes: &changes)
         } catch {
-            halted = error
+            fail(error)
             return
         }
         if let members = effect.members { configuration = members }

@@ -23,7 +23,9 @@ extension ReplicaCore {
             refuseQueued()
         } else if status.role == .leader {
             // While leadership is on its way nothing can be proposed: what comes meanwhile goes to whoever leads then.
-            guard clocks.isConfirmed(now: now), status.transferTarget == nil else { return }
+            guard clocks.isConfirmed(now: now), status.transferTarget == nil, damage == nil else {
+                return
+            }
             proposeAsLeader(wallMicroseconds: wallMicroseconds)
         } else if let leader = status.leader, leader != id {
             forwardAll(to: leader, now: now)
@@ -234,6 +236,8 @@ extension ReplicaCore {
             receiveRequest(for: position, offset: offset, from: sender)
         case .snapshotChunk(let position, let chunk):
             receive(chunk, of: position, from: sender)
+        case .stateWanted(let index):
+            receiveWish(atLeast: index, from: sender, now: now)
         case .snapshotGone(let position):
             receiveGone(position, from: sender)
         }
@@ -267,7 +271,8 @@ extension ReplicaCore {
     /// Something is due and nothing flows that would carry the time: the leader moves it on.
     mutating func proposeTickIfDue(wallMicroseconds: UInt64, now: NodeInstant) {
         guard let due = state.earliestExpiry, due.microseconds <= wallMicroseconds,
-            pending.isEmpty, queue.isEmpty, toApply.isEmpty, raft.status.role == .leader,
+            damage == nil, pending.isEmpty, queue.isEmpty, toApply.isEmpty,
+            raft.status.role == .leader,
             clocks.isConfirmed(now: now)
         else { return }
         var entry: [UInt8] = []

@@ -175,6 +175,7 @@ extension ReplicaCore {
         for batch in raftEffects.persist {
             guard let install = batch.install else { continue }
             installing = install
+            healing.damage = nil
             toApply.removeAll { $0.last <= install.last.index }
             isLoadingToApply = false
             sealed = []

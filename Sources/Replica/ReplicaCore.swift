@@ -82,6 +82,7 @@ package struct ReplicaCore<State: ReplicaState> {
     var snapshots = SnapshotTraffic()
     /// The exchange of the state that is under way.
     var installing: SnapshotInstall?
+    var healing = Healing()
     var halted: ReplicaHalt?
     /// What connected peers understand.
     var versions: [NodeID: UInt16] = [:]
@@ -148,6 +149,7 @@ package struct ReplicaCore<State: ReplicaState> {
         case .tick:
             watchApply()
             watchLeader(now: now)
+            askForState(now: now)
             stepRaft(.tick)
         case .raft(let envelope):
             stepRaft(.received(envelope))
@@ -214,6 +216,8 @@ package struct ReplicaCore<State: ReplicaState> {
             isApplyPaused = isPaused
         case .diskBlocked(let isBlocked):
             applyWatch.isDiskBlocked = isBlocked
+        case .stateDamaged(let reason):
+            fail(.damage(reason))
         }
     }
 

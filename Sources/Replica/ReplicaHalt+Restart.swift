@@ -16,14 +16,25 @@ extension ReplicaHalt {
         switch self {
         case .shortage: .restart
         case .unreadableEntry, .consensus(.unreadableConfiguration): .upgrade
-        case .consensus, .state, .missingEntry, .wentBackInTime: .admin
+        case .consensus, .state, .damage, .missingEntry, .wentBackInTime: .admin
         }
+    }
+
+    /// For the admin.
+    package var explanation: String {
+        guard case .damage(let reason) = self else { return "\(self)" }
+        return
+            "the database is damaged: \(reason). Where a sound node is left, start it, and then this one after "
+            + "`estoque node clear-halt`; otherwise go back to a backup with `estoque restore`"
     }
 
     /// Why the ledger's state, or the log, could not be read or written.
     init(_ error: any Error) {
-        let isShortage = (error as? StoreError).map(Self.isShortage) ?? false
-        self = isShortage ? .shortage("\(error)") : .state("\(error)")
+        switch error as? StoreError {
+        case let error? where error.isDamage: self = .damage(error.message)
+        case let error? where Self.isShortage(error): self = .shortage("\(error)")
+        default: self = .state("\(error)")
+        }
     }
 
     private static func isShortage(_ error: StoreError) -> Bool {

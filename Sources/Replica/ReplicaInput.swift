@@ -65,6 +65,8 @@ package enum ReplicaInput: Sendable {
     case applyPaused(Bool)
     /// A disk takes nothing (true), so that apply waits or will have to soon; or all do again.
     case diskBlocked(Bool)
+    /// The state machine's disk doesn't hold what was written.
+    case stateDamaged(String)
 }
 
 /// What a read waits for.
@@ -146,6 +148,8 @@ package enum ReplicaHalt: Error, Equatable, Sendable {
     case consensus(FatalViolation)
     /// The ledger's state or the log can't be read or written.
     case state(String)
+    /// The ledger's state is not what was written, and no other node has brought a sound one.
+    case damage(String)
     /// The ledger's state can't be had for want of something that a new process may have.
     case shortage(String)
     /// The log holds an entry that this version doesn't understand (rule 21).

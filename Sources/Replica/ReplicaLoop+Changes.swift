@@ -8,7 +8,7 @@ extension ReplicaLoop {
     func changedNames() -> ChangedNames {
         var names = ChangedNames()
         let changes = core.changes
-        guard exchange == nil, !changes.items.isEmpty || !changes.locations.isEmpty
+        guard !isStateAway, !changes.items.isEmpty || !changes.locations.isEmpty
         else { return names }
         do {
             for key in changes.items { names.skus[key] = try core.state.item(key)?.sku }
@@ -16,14 +16,14 @@ extension ReplicaLoop {
                 names.locations[key] = try core.state.location(key)?.id
             }
         } catch {
-            stopAfter(ReplicaHalt(error))
+            stateFailed(error)
         }
         return names
     }
 
     /// Lets followers have the turn's rows, once the readers' view shows them too.
     func publishChanges(_ names: ChangedNames) {
-        guard exchange == nil else { return }
+        guard !isStateAway else { return }
         shared.changes.publish(
             core.state.appendedRows(after: shared.changes.last),
             names,

@@ -232,7 +232,7 @@ extension ReplicaLoop {
                 help: "Frames from peers that could not be understood."
             ),
         ]
-        samples += troubleSamples()
+        samples += troubleSamples() + healingSamples()
         samples += logSamples()
         samples += snapshotSamples()
         samples += tallySamples()

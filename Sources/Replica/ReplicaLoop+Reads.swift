@@ -47,7 +47,7 @@ extension ReplicaLoop {
     func stamped<Value: Sendable>(
         _ read: () throws(SQLiteLedgerState.Failure) -> Value
     ) -> ReadResult<Value> {
-        guard exchange == nil else { return .failure(.notReady) }
+        guard !isStateAway else { return .failure(.notReady) }
         do {
             let value = try read()
             let status = shared.status()
@@ -63,7 +63,7 @@ extension ReplicaLoop {
                 )
             )
         } catch {
-            stopAfter(ReplicaHalt(error))
+            stateFailed(error)
             return .failure(.notReady)
         }
     }

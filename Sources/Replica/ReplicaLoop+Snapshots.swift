@@ -43,7 +43,8 @@ extension ReplicaLoop {
 
     private func takeSnapshot(for peer: NodeID) {
         let now = SystemClock.monotonic()
-        let base = core.raftStatus.snapshot.index
+        let base = core.oldestCopy(for: peer)
+        guard storedPosition.rawValue >= base.rawValue else { return }
         if let copy = shelf.offer(after: base, now: now, limits.snapshots) {
             offer(copy, to: [peer])
             return
@@ -55,6 +56,7 @@ extension ReplicaLoop {
 
     /// Begins a copy for a peer, or for a backup; false when there is nothing to be copied now.
     func beginCopy(for peer: NodeID?) -> Bool {
+        guard !isDamaged else { return false }
         let path = shelf.begin(
             for: peer,
             floor: LogIndex(storedPosition.rawValue),
@@ -180,22 +182,27 @@ extension ReplicaLoop {
     func beginExchangeIfDue() {
         for batch in effects.persist {
             guard let install = batch.install else { continue }
-            do throws(StoreError) {
-                core.state = try SQLiteLedgerState.placeholder()
-            } catch {
-                stopAfter(ReplicaHalt(error))
-                return
-            }
             exchange = Exchange(ticket: batch.ticket, last: install.last)
+            isDamaged = false
             storeEpoch += 1
-            marks.reset()
-            shared.publish(storedCompleteAsOf: nil, isStored: false)
-            snapshots.remove(shelf.removeAll())
-            digests.failAll()
-            failFetches()
-            shared.view.removeAll(at: Position(core.appliedIndex.rawValue))
-            publishStatus()
+            releaseState()
         }
+    }
+
+    /// Lets go of the state, and of all that shows it.
+    func releaseState() {
+        do throws(StoreError) {
+            core.state = try SQLiteLedgerState.placeholder()
+        } catch {
+            return stopAfter(ReplicaHalt(error))
+        }
+        marks.reset()
+        shared.publish(storedCompleteAsOf: nil, isStored: false)
+        snapshots.remove(shelf.removeAll())
+        digests.failAll()
+        failFetches()
+        shared.view.removeAll(at: Position(core.appliedIndex.rawValue))
+        publishStatus()
     }
 
     /// The files are exchanged, and this is the state in them.
@@ -204,7 +211,6 @@ extension ReplicaLoop {
         else { return }
         self.exchange = nil
         core.finishInstall(state)
-        loadAccess()
         // The file that was renamed had been made durable before.
         storeWatch.committed(at: SystemClock.monotonic())
         storedPosition = Position(last.index.rawValue)
@@ -216,6 +222,7 @@ extension ReplicaLoop {
             "installed a copy of the state",
             metadata: ["snapshot.index": "\(last.index)"]
         )
+        loadAccess()
         considerPause()
         if let ticket = exchange.durableTicket { step(.storageDone(ticket)) }
         scheduleTurn()
@@ -227,7 +234,7 @@ extension ReplicaLoop {
     func compactLog() {
         compaction.triedAt = SystemClock.monotonic()
         let allowed = LogIndex(checkpointedPosition.rawValue)
-        guard !isStopped, exchange == nil, !compaction.isRunning, allowed > 0 else { return }
+        guard !isStopped, !isStateAway, !compaction.isRunning, allowed > 0 else { return }
         let needed = [allowed, core.neededByPeers, shelf.floor, archivedThrough].compactMap { $0 }
         let plan = LogCompaction(
             wanted: needed.min() ?? allowed,

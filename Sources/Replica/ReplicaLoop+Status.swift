@@ -87,7 +87,7 @@ extension ReplicaLoop {
             logFirst: Position(raft.snapshot.index.rawValue + 1),
             logLast: Position(raft.last.index.rawValue),
             staleness: nil,
-            isReady: !isStopped && exchange == nil && hasState,
+            isReady: !isStopped && !isStateAway && hasState,
             writeRefusal: writeRefusal,
             members: members(raft)
         )

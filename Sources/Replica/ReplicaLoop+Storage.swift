@@ -32,7 +32,7 @@ extension ReplicaLoop {
 
     /// SQLite has everything up to `position`, in one transaction with the position itself.
     func stored(_ generation: UInt64, through position: Position, epoch: UInt64) {
-        guard !isStopped, epoch == storeEpoch else { return }
+        guard !isStopped, !isDamaged, epoch == storeEpoch else { return }
         storeWatch.committed(at: SystemClock.monotonic())
         storedPosition = max(storedPosition, position)
         core.state.committed(through: generation)
@@ -55,7 +55,7 @@ extension ReplicaLoop {
 
     func storeFailed(_ error: StoreError, epoch: UInt64) {
         guard epoch == storeEpoch else { return }
-        stopAfter(ReplicaHalt(error))
+        stateFailed(error)
     }
 
     func digested(_ digest: LedgerDigest) {
@@ -67,7 +67,7 @@ extension ReplicaLoop {
 
     /// One transaction in 20 ms, or after some thousand entries, whichever is first.
     func sealIfDue() {
-        guard exchange == nil else { return }
+        guard !isStateAway else { return }
         let entries = core.unsealedEntries
         if entries > 0, !core.state.isBacklogFull {
             let now = SystemClock.monotonic()
@@ -168,7 +168,7 @@ extension ReplicaLoop {
             done()
             return
         }
-        if exchange == nil {
+        if !isStateAway {
             core.seal()
             writeSealed()
         }
@@ -187,17 +187,21 @@ extension ReplicaLoop {
         }
     }
 
+    func failReaders() {
+        let readers = self.readers
+        self.readers = [:]
+        for reader in readers.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
+            reader.value(.notReady)
+        }
+    }
+
     private func failEverything() {
         isStopped = true
         ticker?.cancel()
         for submission in submissions.removeAll() {
             submission.done(submission.index, .result(.unknown))
         }
-        let readers = self.readers
-        self.readers = [:]
-        for reader in readers.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
-            reader.value(.notReady)
-        }
+        failReaders()
         let admins = self.admins
         self.admins = [:]
         for admin in admins.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {

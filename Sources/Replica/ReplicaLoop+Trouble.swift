@@ -11,6 +11,7 @@ extension ReplicaLoop {
     var writeRefusal: String? {
         if isLogFull { return "the log's disk is full (\(peers.directory.log))" }
         let database = peers.directory.database
+        if isDamaged { return "the database is damaged, and waits for a copy (\(database))" }
         // A leader with nobody to hand over to goes on for as long as there is room.
         guard let trouble = storeWatch.trouble,
             trouble == .full || isApplyPaused || core.raftStatus.role != .leader
@@ -70,6 +71,7 @@ extension ReplicaLoop {
 
     /// Applied, and not in the database yet.
     var unstoredEntries: Int {
+        guard !isDamaged else { return 0 }
         let applied = core.appliedIndex.rawValue
         return Int(clamping: applied - min(storedPosition.rawValue, applied))
     }
@@ -79,13 +81,15 @@ extension ReplicaLoop {
         let database = StoreWatch.Trouble.allCases.map { trouble in
             (disk: "database", cause: trouble.rawValue, isSo: storeWatch.trouble == trouble)
         }
-        let troubles = [(disk: "log", cause: "full", isSo: isLogFull)] + database
+        let damage = (disk: "database", cause: "damaged", isSo: isDamaged)
+        let troubles = [(disk: "log", cause: "full", isSo: isLogFull), damage] + database
         return troubles.map { disk, cause, isSo in
             NodeMetrics.Sample(
                 "estoque_disk_trouble",
                 .gauge,
                 isSo ? 1 : 0,
-                help: "1 while a disk takes nothing: full, held by another process, or stalled.",
+                help:
+                    "1 while a disk takes nothing: full, held by another process, stalled, or damaged.",
                 labels: [(name: "disk", value: disk), (name: "cause", value: cause)]
             )
         } + [

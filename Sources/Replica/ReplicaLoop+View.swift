@@ -32,13 +32,13 @@ extension ReplicaLoop {
     /// Brings what changed since the last time into the readers' view, and lets them know how
     /// complete it is: in this order, never the other.
     func bringViewUpToDate() {
-        guard exchange == nil else { return }
+        guard !isStateAway else { return }
         let position = Position(core.appliedIndex.rawValue)
         do {
             let changes = shared.view.count == 0 ? [] : try viewChanges()
             shared.view.advance(to: position, by: changes)
         } catch {
-            stopAfter(ReplicaHalt(error))
+            stateFailed(error)
             return
         }
         for key in core.changes.access { publishAccess(key) }

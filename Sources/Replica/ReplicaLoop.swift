@@ -53,6 +53,8 @@ final class ReplicaLoop {
     var isApplyPaused = false
     /// The log's disk is full: no more is written for now; what is in flight waits, reads go on.
     var isLogFull = false
+    /// From when damage was found until a copy takes the database's place.
+    var isDamaged = false
     var storeWatch: StoreWatch
     /// What the core was told of both disks.
     var isDiskBlocked = false
@@ -163,6 +165,7 @@ final class ReplicaLoop {
             stopAfter(halt)
             return
         }
+        noteDamage()
         if !effects.persist.isEmpty {
             beginExchangeIfDue()
             log.append(effects.persist)
@@ -283,7 +286,7 @@ final class ReplicaLoop {
         deadline: NIODeadline,
         _ ready: @escaping (ReadFailure?) -> Void
     ) {
-        guard !isStopped else {
+        guard !isStopped, !isDamaged else {
             ready(.notReady)
             return
         }

@@ -198,7 +198,7 @@ extension ReplicaLoop {
         deadline: NIODeadline,
         _ done: @escaping (Bool) -> Void
     ) {
-        guard !isStopped, exchange == nil else { return done(false) }
+        guard !isStopped, !isStateAway else { return done(false) }
         guard storedPosition < position else { return done(true) }
         let latest = NIODeadline.now() + .milliseconds(limits.storedWaitMilliseconds)
         marks.wait(for: position, deadline: min(deadline, latest), done)

@@ -200,6 +200,7 @@ import Testing
         .adminReply(id: 1, .refused(AdminRefusal(.retired, "gone"))),
         .snapshotRequest(LogPosition(index: 7, term: 2), offset: 99),
         .snapshotGone(LogPosition(index: 7, term: 2)), .clockQuery(id: 5),
+        .stateWanted(atLeast: 77),
         .clockReply(id: 5, wallMicroseconds: 1_700_000_000_000_000),
         .snapshotChunk(
             LogPosition(index: 7, term: 2),

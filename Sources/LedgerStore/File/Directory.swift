@@ -77,7 +77,7 @@ enum Directory {
         try body(descriptor, path)
     }
 
-    private static func failure(_ call: String, _ path: String) -> StoreError {
+    static func failure(_ call: String, _ path: String) -> StoreError {
         let code = errno
         // After a sync that failed, what had been written may be gone: trying again is no cure.
         let hasNoRoom = [ENOSPC, EDQUOT].contains(code) && call != "fsync"

@@ -8,14 +8,19 @@ extension StoreFile {
     /// See ``CheckpointNote``.
     var notePath: String { Self.notePath(of: path) }
 
-    private static func notePath(of path: String) -> String {
+    private static func notePath(of path: String) -> String { beside(path, "checkpoint-") }
+
+    /// See ``PageSums``.
+    static func sumsPath(of path: String) -> String { beside(path, "sums-") }
+
+    private static func beside(_ path: String, _ prefix: String) -> String {
         let name = path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex
-        return path[..<name] + "checkpoint-" + path[name...]
+        return path[..<name] + prefix + path[name...]
     }
 
     /// The files that belong to a database and are beside it.
     package static func companions(of path: String) -> [String] {
-        [path + "-wal", path + "-shm", notePath(of: path)]
+        [path + "-wal", path + "-shm", notePath(of: path), sumsPath(of: path)]
     }
 
     /// Proves that file and log are one state, before anything is made of them.

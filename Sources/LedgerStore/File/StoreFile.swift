@@ -7,11 +7,19 @@ package struct StoreFile: Sendable {
     /// The name of the cluster that the store belongs to.
     package let cluster: String
     package let limits: StoreLimits
+    /// Checks its pages, from ``beginChecking()`` on; files that pass through have a checksum of the whole instead.
+    let pageGuard: PageGuard?
 
-    package init(path: String, cluster: String, limits: StoreLimits = StoreLimits()) {
+    package init(
+        path: String,
+        cluster: String,
+        limits: StoreLimits = StoreLimits(),
+        pageGuard: PageGuard? = nil
+    ) {
         self.path = path
         self.cluster = cluster
         self.limits = limits
+        self.pageGuard = pageGuard
     }
 
     /// Creates the file if it isn't there, and checks that it is this cluster's store.
@@ -54,7 +62,8 @@ package struct StoreFile: Sendable {
             path: path,
             mode: .write,
             busyMilliseconds: limits.busyMilliseconds,
-            user: user
+            user: user,
+            pageGuard: pageGuard
         )
         // The page size counts only before the file's first page is written; a log's mode stays.
         try connection.execute(
@@ -83,7 +92,8 @@ package struct StoreFile: Sendable {
             path: path,
             mode: .read,
             busyMilliseconds: limits.busyMilliseconds,
-            user: user
+            user: user,
+            pageGuard: pageGuard
         )
         connection.leaveLogAlone()
         try connection.execute("PRAGMA cache_size = -\(cacheBytes / 1_024)")

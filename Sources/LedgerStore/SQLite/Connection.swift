@@ -21,6 +21,8 @@ package final class Connection {
     let handle: OpaquePointer
     private let path: String
     private let user: String
+    /// It must outlive the handle.
+    private let pageGuard: PageGuard?
     private let walPagesSeen: UnsafeMutablePointer<Int32>
 
     /// Opens a file; `user` is the name under which the connection is listed.
@@ -28,14 +30,16 @@ package final class Connection {
         path: String,
         mode: Mode,
         busyMilliseconds: Int32,
-        user: String = #fileID
+        user: String = #fileID,
+        pageGuard: PageGuard? = nil
     ) throws(StoreError) {
         try self.init(
             path,
             of: path,
             SQLITE_OPEN_READWRITE | (mode == .write ? SQLITE_OPEN_CREATE : 0),
             busyMilliseconds: busyMilliseconds,
-            user: user
+            user: user,
+            pageGuard: pageGuard
         )
         if mode == .read { try execute("PRAGMA query_only = ON") }
     }
@@ -57,12 +61,13 @@ package final class Connection {
         of path: String,
         _ mode: Int32,
         busyMilliseconds: Int32,
-        user: String
+        user: String,
+        pageGuard: PageGuard? = nil
     ) throws(StoreError) {
         DatabaseUsers.add(user, of: path)
         var handle: OpaquePointer?
         let flags = mode | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE
-        let code = sqlite3_open_v2(name, &handle, flags, nil)
+        let code = sqlite3_open_v2(name, &handle, flags, pageGuard?.name)
         guard code == SQLITE_OK, let handle else {
             defer {
                 sqlite3_close(handle)
@@ -73,6 +78,7 @@ package final class Connection {
         self.handle = handle
         self.path = path
         self.user = user
+        self.pageGuard = pageGuard
         walPagesSeen = .allocate(capacity: 1)
         walPagesSeen.initialize(to: 0)
         sqlite3_busy_timeout(handle, busyMilliseconds)
@@ -206,9 +212,12 @@ extension StoreError {
         self.init(kind, sqliteCode: code, "\(text) (\(what))")
     }
 
+    /// Whether the file is not what was written, so that a sound copy would help.
+    package var isDamage: Bool { code == .corrupt || sqliteCode == SQLITE_NOTADB }
+
     /// SQLITE_IOERR_SHMSIZE, a macro that Swift does not import.
     private static let indexSizeCode = SQLITE_IOERR | 19 << 8
     /// SQLITE_IOERR_FSYNC and SQLITE_IOERR_DIR_FSYNC: what had been written may be gone, so trying again is
     /// no cure.
-    private static let syncCodes = [SQLITE_IOERR | 4 << 8, SQLITE_IOERR | 5 << 8]
+    static let syncCodes = [SQLITE_IOERR | 4 << 8, SQLITE_IOERR | 5 << 8]
 }

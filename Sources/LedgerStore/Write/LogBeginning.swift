@@ -59,6 +59,23 @@ struct LogBeginning {
         }
     }
 
+    /// Gives each page that was written since the log began anew, with its number and its place in the log.
+    func forEachPage(
+        _ body: (_ number: Int, _ offset: Int, ArraySlice<UInt8>) -> Void
+    ) throws(StoreError) {
+        guard let salts else { return }
+        let count = Self.frameHeaderBytes + pageBytes
+        var offset = Self.headerBytes
+        while let frame = try Directory.read(path, at: offset, count: count), frame.count == count,
+            frame[8..<16].reduce(UInt64(0), { $0 << 8 | UInt64($1) }) == salts
+        {
+            let number = Int(Checksum.number(frame, 0, isBigEndian: true))
+            guard number > 0 else { return }
+            body(number, offset + Self.frameHeaderBytes, frame[Self.frameHeaderBytes...])
+            offset += count
+        }
+    }
+
     /// The sum that SQLite carries on from frame to frame.
     private struct Checksum: Equatable {
         private var first: UInt32

@@ -7,6 +7,8 @@
 /// Invariant: `match < next`; in `replicate`, everything in `match + 1 ..< next` is in flight.
 struct Progress: Sendable {
     let id: NodeID
+    /// It has lost its state, and is owed the next copy whatever its log has.
+    var wantsState = false
     var isVoter: Bool
     var isOutgoing: Bool
     private(set) var mode = ReplicationMode.probe

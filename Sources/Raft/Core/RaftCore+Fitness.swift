@@ -9,6 +9,9 @@ extension RaftCore {
     /// What peers are told of the state machine: nothing that they would count on.
     var toldApplied: LogIndex { isUnfit ? 0 : appliedIndex }
 
+    /// Up to here entries needn't stay in memory for the state machine; one that waits for a copy reads them later.
+    var releasedIndex: LogIndex { lacksState ? commitIndex : appliedIndex }
+
     /// A disk that is full now and then would otherwise take leadership each time that it isn't.
     mutating func beUnfit() {
         unfitUntil = now.advanced(by: 10 * settings.electionTicks)
@@ -28,7 +31,8 @@ extension RaftCore {
     }
 
     mutating func handOverIfUnfit(_ effects: inout Effects) {
-        guard isApplyBlocked, transfer == nil, now >= handOverAfter, peers.contains(where: isFit)
+        guard isApplyBlocked || lacksState, transfer == nil, now >= handOverAfter,
+            peers.contains(where: isFit)
         else { return }
         handOverAfter = now.advanced(by: 4 * settings.electionTicks)
         startTransfer(to: nil, reporting: false, &effects)

@@ -29,7 +29,7 @@ extension RaftCore {
         }
         acknowledge(&effects)
         handOut(&effects)
-        log.trimWindow(through: min(appliedIndex, storage.durableIndex), limits: limits)
+        log.trimWindow(through: min(releasedIndex, storage.durableIndex), limits: limits)
     }
 
     /// Steps some inputs and flushes once: what a driver does with everything that has gathered.
@@ -101,7 +101,7 @@ extension RaftCore {
     /// node's own log, or a crash would leave a position that the log cannot explain.
     private mutating func handOut(_ effects: inout Effects) {
         let through = min(commitIndex, storage.durableIndex)
-        guard through > handedOutIndex else { return }
+        guard through > handedOutIndex, !lacksState else { return }
         var first = handedOutIndex.next
         if first < log.window.first {
             let last = min(through, log.window.first.previous)

@@ -111,7 +111,7 @@ extension RaftCore {
 
     /// Bytes that can be taken before what is held has become durable and applied (rule 25).
     var room: Int {
-        let first = max(min(appliedIndex, storage.durableIndex).next, log.window.first)
+        let first = max(min(releasedIndex, storage.durableIndex).next, log.window.first)
         return max(
             cannotSettle ? 1 : 0,
             limits.unsettledBytesMax - log.window.byteCount(from: first, through: log.lastIndex)
@@ -120,7 +120,7 @@ extension RaftCore {
 
     /// Whether what is held waits for more: entries of older terms commit only with one of the
     /// leader's own above them (rule 5), so that must be let in, however full it is here.
-    private var cannotSettle: Bool { log.last.term < term && appliedIndex >= commitIndex }
+    private var cannotSettle: Bool { log.last.term < term && releasedIndex >= commitIndex }
 
     /// What of an append fits into memory: the leader sends the rest again once there is room.
     ///

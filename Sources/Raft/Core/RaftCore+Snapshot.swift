@@ -15,15 +15,23 @@ extension RaftCore {
         effects.takeSnapshots.append(peers[place].id)
     }
 
+    mutating func stateWanted(by peer: NodeID, _ effects: inout Effects) {
+        guard role == .leader, !lacksState, let place = place(of: peer) else { return }
+        peers[place].wantsState = true
+        effects.takeSnapshots.append(peer)
+    }
+
     mutating func snapshotTaken(_ taken: SnapshotTaken, _ effects: inout Effects) {
-        guard role == .leader, let place = place(of: taken.peer), peers[place].mode == .snapshot
+        guard role == .leader, let place = place(of: taken.peer),
+            peers[place].mode == .snapshot || peers[place].wantsState
         else { return }
         // A copy from before the log's beginning would leave a gap; the peer's silence, or its next
         // heartbeat, leads to another one.
         guard taken.last.index <= commitIndex, log.term(at: taken.last.index) == taken.last.term
         else { return }
         let offer = SnapshotOffer(last: taken.last, configuration: taken.configuration)
-        peers[place].offer(offer, now: now)
+        peers[place].wantsState = false
+        if peers[place].mode == .snapshot { peers[place].offer(offer, now: now) }
         reply(.snapshot(offer), to: taken.peer, &effects)
     }
 
@@ -103,7 +111,7 @@ extension RaftCore {
         _ effects: inout Effects
     ) {
         let last = offer.last
-        if last.index <= commitIndex || log.term(at: last.index) == last.term {
+        if !isMended(by: last), last.index <= commitIndex || log.term(at: last.index) == last.term {
             advanceCommit(to: last.index)
             answerInstalled(&effects, to: leader)
             return
@@ -132,8 +140,11 @@ extension RaftCore {
 
     mutating func snapshotFetched(_ position: LogPosition, _ effects: inout Effects) {
         guard let fetch = fetching, fetch.last == position else { return }
+        // The disk can keep what follows a position only once it has that; the next offer finds the copy here.
+        guard position.index < staged.from || log.term(at: position.index) != position.term
+        else { return snapshotFetchFailed(position, &effects) }
         fetching = nil
-        guard position.index > commitIndex else {
+        guard position.index > commitIndex || isMended(by: position) else {
             if let leader { answerInstalled(&effects, to: leader) }
             return
         }
@@ -170,7 +181,8 @@ extension RaftCore {
             keepsSuffix: keepsSuffix
         )
         installTicket = nextTicket
-        commitIndex = position.index
+        lacksState = false
+        advanceCommit(to: position.index)
         handedOutIndex = position.index
         appliedIndex = position.index
         effects.events.append(.snapshotInstalling(position))
@@ -199,6 +211,9 @@ extension RaftCore {
             &effects
         )
     }
+
+    /// Whether a copy can stand for a lost state: what was applied, and shown, is never taken back.
+    private func isMended(by copy: LogPosition) -> Bool { lacksState && copy.index >= appliedIndex }
 
     /// Whether the exchange for a snapshot is on its way to the disk.
     var isInstalling: Bool { installTicket.map { !storage.isDone($0) } ?? false }

@@ -56,6 +56,11 @@ extension RaftCore {
         case .applyBlocked(let isBlocked):
             isApplyBlocked = isBlocked
             if isBlocked { beUnfit() }
+        case .stateLost:
+            lacksState = true
+            beUnfit()
+        case .stateWanted(let peer):
+            stateWanted(by: peer, &effects)
         case .leaderLate(let isLate):
             leaderIsLate(isLate)
         case .compacted(let index):
@@ -70,7 +75,7 @@ extension RaftCore {
     private mutating func tick(_ effects: inout Effects) {
         now = now.next
         watchStorage(&effects)
-        if isApplyBlocked { beUnfit() }
+        if isApplyBlocked || lacksState { beUnfit() }
         if role == .leader {
             tickAsLeader(&effects)
         } else {

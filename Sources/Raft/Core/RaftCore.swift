@@ -37,6 +37,8 @@ public struct RaftCore: Sendable {
     var isStorageStalled = false
     /// The state machine can't apply what it is given.
     var isApplyBlocked = false
+    /// It has lost its contents, and waits for a copy (rule 28).
+    var lacksState = false
     /// Until then others should lead: it was so a while ago, and may be again.
     var unfitUntil: Tick = 0
     /// Elections that it left to others since it last heard of a leader.

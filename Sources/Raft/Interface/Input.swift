@@ -23,6 +23,10 @@ public enum Input: Sendable {
     case applied(through: LogIndex)
     /// The state machine can't apply what it is given, or soon won't be able to (true); or it can again.
     case applyBlocked(Bool)
+    /// The state machine has lost its contents: nothing is handed out until a copy has taken their place.
+    case stateLost
+    /// A peer says that of its own; a leader offers it a copy, and goes on sending it entries.
+    case stateWanted(peer: NodeID)
     /// The leader answers what it is asked long after it was asked (true), or in time again.
     case leaderLate(Bool)
     /// The log store has dropped the entries up to here, all of them applied.

@@ -10,10 +10,11 @@ extension ReplicaLoop {
 
     /// Lets the edges know what the state has there now.
     func publishAccess(_ key: StoreRecordKey) {
+        guard !isStateAway else { return }
         do throws(StoreError) {
             shared.access.take(try core.state.storeRecord(key), of: Int(key.place))
         } catch {
-            stopAfter(ReplicaHalt(error))
+            stateFailed(error)
         }
     }
 }

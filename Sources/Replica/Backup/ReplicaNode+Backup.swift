@@ -21,7 +21,7 @@ extension ReplicaNode {
                 loop.archivedThrough = archived
                 let first = max(archived.next, loop.log.firstIndex)
                 // Beyond what is durable the files may still have what a leader has cut off.
-                let last = min(loop.core.appliedIndex, loop.core.raftStatus.durableIndex)
+                let last = min(loop.core.raftStatus.commitIndex, loop.core.raftStatus.durableIndex)
                 guard !loop.isStopped, loop.exchange == nil, first <= last else {
                     return continuation.resume(returning: [])
                 }

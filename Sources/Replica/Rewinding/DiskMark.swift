@@ -1,7 +1,7 @@
-import Raft
+package import Raft
 
 /// How far a node's disk has come, in measures that never fall unless the disk goes back in time.
-struct DiskMark: Equatable, Sendable {
+package struct DiskMark: Equatable, Sendable {
     /// How often the node has started on it.
     var starts: UInt64 = 0
     /// Drawn at the last start: a copy that is started counts as its original did, and draws another.
@@ -10,13 +10,13 @@ struct DiskMark: Equatable, Sendable {
     var settled: LogIndex = 0
 
     /// Whether a disk at this mark, whose log ends at `last`, lacks something that it had at the other.
-    func hasForgotten(_ other: DiskMark, last: LogIndex) -> Bool {
+    package func hasForgotten(_ other: DiskMark, last: LogIndex) -> Bool {
         last < other.settled || starts < other.starts
             || (starts == other.starts && lot != other.lot)
     }
 
     /// Takes what is further in another mark, and nothing that is behind.
-    mutating func advance(to other: DiskMark) {
+    package mutating func advance(to other: DiskMark) {
         settled = max(settled, other.settled)
         if other.starts > starts { (starts, lot) = (other.starts, other.lot) }
     }

@@ -1,15 +1,33 @@
-import Raft
+package import Raft
 import RaftLog
 
 /// The marks of a node's own disk and of its neighbours', as a file keeps them.
-struct DiskMarks: Equatable, Sendable {
+package struct DiskMarks: Equatable, Sendable {
     private var marks: [NodeID: DiskMark] = [:]
     /// "MRK1".
     private static let magic: UInt32 = 0x314B_524D
 
-    subscript(node: NodeID) -> DiskMark {
+    package subscript(node: NodeID) -> DiskMark {
         get { marks[node] ?? DiskMark() }
         set { marks[node] = newValue }
+    }
+
+    /// They are told and saved so often, in nanoseconds.
+    package static let interval: UInt64 = 500_000_000
+
+    package init() {}
+
+    package mutating func countStart(of node: NodeID, lot: UInt64) {
+        self[node].starts += 1
+        self[node].lot = lot
+    }
+
+    /// Takes in what consensus has settled: here, and on a leader at its peers.
+    package mutating func advance(_ raft: Status, peers: [PeerStatus]) {
+        self[raft.id].advance(to: DiskMark(settled: min(raft.durableIndex, raft.commitIndex)))
+        for peer in peers {
+            self[peer.id].advance(to: DiskMark(settled: min(peer.match, raft.commitIndex)))
+        }
     }
 
     /// Reads the file, and counts one more start in it.
@@ -32,8 +50,7 @@ struct DiskMarks: Equatable, Sendable {
             marks = found
         }
         var next = self
-        next[node].starts += 1
-        next[node].lot = .random(in: .min ... .max)
+        next.countStart(of: node, lot: .random(in: .min ... .max))
         // A node starts on a full disk too; then it tells nobody of a start that it might forget.
         if (try? next.save(in: directory)) != nil { self = next }
     }

@@ -18,8 +18,6 @@ struct Neighbours {
 ///
 /// So a node that has gone back in time halts before it gives a vote to, or has one from, anybody who knows (rule 27).
 extension ReplicaLoop {
-    private static let marksEveryNanoseconds: UInt64 = 500_000_000
-
     func remindNewPeers() {
         for peer in neighbours.untold where network.version(of: peer) != nil {
             neighbours.untold.remove(peer)
@@ -31,7 +29,7 @@ extension ReplicaLoop {
     /// Tells and saves what has changed; an idle cluster does neither.
     func keepMarks() {
         let now = SystemClock.monotonic()
-        guard !isStopped, now.nanoseconds(since: neighbours.lookedAt) >= Self.marksEveryNanoseconds
+        guard !isStopped, now.nanoseconds(since: neighbours.lookedAt) >= DiskMarks.interval
         else { return }
         neighbours.lookedAt = now
         advanceMarks()
@@ -73,14 +71,7 @@ extension ReplicaLoop {
     }
 
     private func advanceMarks() {
-        let raft = core.raftStatus
-        let settled = min(raft.durableIndex, raft.commitIndex)
-        neighbours.marks[raft.id].advance(to: DiskMark(settled: settled))
-        guard raft.role == .leader else { return }
-        for peer in core.peerStatuses {
-            let settled = min(peer.match, raft.commitIndex)
-            neighbours.marks[peer.id].advance(to: DiskMark(settled: settled))
-        }
+        neighbours.marks.advance(core.raftStatus, peers: core.peerStatuses)
     }
 
     private func remind(_ peer: NodeID) {

@@ -98,7 +98,9 @@ extension World {
         let live = members.filter { $0.phase != .lost }
         let leaders = live.filter { $0.core?.raftStatus.role == .leader }
         let last = leaders.first?.core?.raftStatus.last.index
-        let agree = live.allSatisfy { $0.core != nil && $0.core?.appliedIndex == last }
+        let agree = live.allSatisfy {
+            !$0.isStateDamaged && $0.core != nil && $0.core?.appliedIndex == last
+        }
         let isSettled = !checks.committed.configuration.isJoint
         guard leaders.count == 1, agree, isSettled, let leader = leaders.first?.core else {
             schedule(.inspection, after: Span.milliseconds(20))

@@ -45,6 +45,8 @@ extension World {
             return
         }
         node.exchange = nil
+        if node.isStateDamaged { statistics.statesHealed += 1 }
+        node.isStateDamaged = false
         let position = Position(last.index.rawValue)
         node.core?.finishInstall(try checks.milestones.state(at: position, checks.committed))
         if let ticket = exchange.durableTicket { stepCore(node, .storageDone(ticket)) }

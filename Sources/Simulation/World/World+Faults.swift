@@ -25,12 +25,14 @@ extension World {
         case .failingWrite, .failingSync: breakDisk(kind)
         case .slowDisk, .slowState, .fullDisk: slowDown(kind)
         case .bitRot: rot()
+        case .stateRot: rotState(of: anyNode())
+        case .rewind: copyDisk(of: anyNode())
         case .stop: stopInOrder()
         case .clockJump: setClocks()
         }
     }
 
-    private func note(_ kind: FaultKind, _ slots: [Int]) {
+    func note(_ kind: FaultKind, _ slots: [Int]) {
         trace.add(now, nil, .fault(kind, slots))
         fingerprint.add(kind.rawValue)
         for slot in slots { fingerprint.add(slot) }

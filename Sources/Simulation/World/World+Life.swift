@@ -80,6 +80,7 @@ extension World {
         node.lastSeal = node.clock.reading(at: now)
         node.ticks = node.clock.ticks(of: plan.clock.tick, at: now)
         openIncoming(node)
+        countStart(of: node)
         statistics.starts += 1
         trace.add(now, node.slot, .started(applied: point.position, last: log.lastIndex))
         schedule(.tick(node.life), after: node.chance.span(in: 0...plan.clock.tick))
@@ -225,6 +226,8 @@ extension World {
         trace.add(now, node.slot, .halted(halt))
         switch halt {
         case .consensus(.storageFailed): break
+        case .damage where node.isStateDamaged: break
+        case .wentBackInTime where node.forgotten != nil: break
         case .state where node.isRotten: break
         default: throw Violation(.noHalt, "\(node.id) halts: \(halt)")
         }

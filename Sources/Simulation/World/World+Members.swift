@@ -33,7 +33,10 @@ extension World {
     }
 
     private func changeMembers() {
-        guard let change = randomChange() else { return }
+        // A new member would remember nothing of a disk that has gone back.
+        guard !members.contains(where: { $0.forgotten != nil && $0.phase != .lost }),
+            let change = randomChange()
+        else { return }
         trace.add(now, nil, .change(change))
         let expecting = faults.chance.once(in: 4) ? checks.committed.configurationIndex : nil
         ask(.change(change, expecting: expecting.map { Position($0.rawValue) }))
@@ -82,7 +85,7 @@ extension World {
     private func randomChange() -> MembershipChange? {
         let configuration = checks.committed.configuration
         let unsound = nodes.filter {
-            configuration.isVoter($0.id) && ($0.phase == .lost || $0.isRotten)
+            configuration.isVoter($0.id) && !$0.isSound
         }
         if let lost = unsound.first, !faults.chance.once(in: 4) { return replacing(lost.id) }
         if !configuration.learners.isEmpty, faults.chance.once(in: 3) {
@@ -121,7 +124,7 @@ extension World {
         let configuration = checks.committed.configuration
         if let waiting = nodes.first(where: {
             $0.isSpare && !configuration.isMember($0.id) && !configuration.retired.contains($0.id)
-                && $0.phase != .lost && !$0.isRotten
+                && $0.isSound
         }) {
             return waiting.id
         }
@@ -145,14 +148,16 @@ extension World {
 
     // MARK: - What may be lost
 
+    var configurationsInForce: [Configuration] {
+        [checks.committed.configuration]
+            + nodes.compactMap { $0.record.issued.configurations.last?.configuration }
+    }
+
     /// Whether a node's disk may go without taking the cluster with it: in each configuration that
     /// is in force anywhere, a majority of voters stays sound.
     func mayLose(_ node: SimulatedNode) -> Bool {
-        let configurations =
-            [checks.committed.configuration]
-            + nodes.compactMap { $0.record.issued.configurations.last?.configuration }
-        let sound = nodes.filter { $0.phase != .lost && !$0.isRotten && $0.slot != node.slot }
-        return configurations.allSatisfy { configuration in
+        let sound = nodes.filter { $0.isSound && $0.slot != node.slot }
+        return configurationsInForce.allSatisfy { configuration in
             [configuration.voters, configuration.outgoing].allSatisfy { voters in
                 voters.isEmpty || sound.count { voters.contains($0.id) } > voters.count / 2
             }
@@ -163,7 +168,9 @@ extension World {
     var isHopeless: Bool {
         let configuration = checks.committed.configuration
         return [configuration.voters, configuration.outgoing].contains { voters in
-            let sound = nodes.count { voters.contains($0.id) && $0.phase != .lost }
+            let sound = nodes.count {
+                voters.contains($0.id) && $0.phase != .lost && !$0.isStateDamaged
+            }
             return !voters.isEmpty && sound <= voters.count / 2
         }
     }

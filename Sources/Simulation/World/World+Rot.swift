@@ -6,7 +6,7 @@ extension World {
     /// Damages a log, as long as a majority of logs stays sound: what is lost elsewhere can't be
     /// brought back by any program.
     func rot() {
-        let sound = nodes.filter { $0.phase != .lost && !$0.isRotten && mayLose($0) }
+        let sound = nodes.filter { $0.isSound && mayLose($0) }
         guard !sound.isEmpty else { return }
         let node = faults.chance.pick(sound)
         guard damage(node) else { return }
@@ -14,6 +14,23 @@ extension World {
         fingerprint.add(node.slot)
         node.isRotten = true
         statistics.bitFlips += 1
+    }
+
+    /// Damages a state, as long as a majority stays sound.
+    func rotState(of node: SimulatedNode) {
+        guard node.phase == .running, node.isSound, mayLose(node) else { return }
+        note(.stateRot, [node.slot])
+        node.isStateDamaged = true
+        statistics.statesDamaged += 1
+    }
+
+    /// Damage is found after a while, and again in each life.
+    func patrol(_ node: SimulatedNode) {
+        guard node.isStateDamaged, node.core?.damage == nil, node.core?.isInstalling == false,
+            node.chance.once(in: 5)
+        else { return }
+        stepCore(node, .stateDamaged("a bit has turned over"))
+        remove(node.shelf.removeAll(), node)
     }
 
     /// Flips a bit where something was written.

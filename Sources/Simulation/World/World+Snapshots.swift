@@ -37,7 +37,7 @@ extension World {
 
     /// A copy is offered that is young enough, or one is made.
     private func takeCopy(_ node: SimulatedNode, for peer: NodeID) {
-        guard let base = node.core?.raftStatus.snapshot.index else { return }
+        guard let base = node.core?.oldestCopy(for: peer) else { return }
         let reading = node.clock.reading(at: now)
         if let copy = node.shelf.offer(after: base, now: reading, plan.snapshots.limits) {
             stepCore(node, .snapshotTaken(peer: peer, copy.description.last, copy.configuration))
@@ -56,7 +56,7 @@ extension World {
         guard let node = node(life), node.shelf.making?.path == path else { return }
         let reading = node.clock.reading(at: now)
         let point = node.stored[node.stored.count - 1]
-        guard point.position > Position(0),
+        guard point.position > Position(0), !node.isStateDamaged,
             let configuration = Membership.decode(point.membership),
             let description = try write(point, to: path, node)
         else {

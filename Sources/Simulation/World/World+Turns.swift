@@ -25,7 +25,10 @@ extension World {
         watchState(node)
         settleLogIfIdle(node)
         tidyCopies(node)
+        patrol(node)
+        keepMarks(node)
         try turn(node)
+        rewindIfDue(node)
     }
 
     func takeTurn(_ life: Life) throws(Violation) {
@@ -110,12 +113,13 @@ extension World {
         }
     }
 
-    func deliver(_ parcel: Parcel) {
+    func deliver(_ parcel: Parcel) throws(Violation) {
         let node = nodes[Int(parcel.to)]
         guard node.core != nil, network.isCurrent(parcel) else {
             statistics.messagesLost += 1
             return
         }
+        guard try remind(node, by: nodes[Int(parcel.from)]) else { return }
         fingerprint.add(parcel.bytes)
         switch parcel.kind {
         case .raft:

@@ -49,6 +49,9 @@ final class World {
     /// By how much the wall clocks of all nodes were set, at once.
     var commonStepMicroseconds: Int64 = 0
 
+    /// False only to show that the checks would notice.
+    var heedsReminders = true
+
     var checks: Checks
     var statistics = RunStatistics()
     var trace: Trace
@@ -60,6 +63,10 @@ final class World {
         var chance = Chance(seed: options.seed)
         var plan = SwarmPlan(nodes: options.nodes, &chance)
         plan.switchOn(options.knownBug)
+        if options.knownBug == nil, !plan.faults.isEmpty {
+            var apart = Chance(seed: ~options.seed)
+            plan.faults += FaultKind.drawnApart.filter { _ in apart.once(in: 2) }
+        }
         self.options = options
         self.plan = plan
         let ids = (1...plan.nodes).map { NodeID(stringLiteral: "n\($0)") }
@@ -150,7 +157,7 @@ final class World {
         case .fetchBegun(let life, let fetch): fetchBegun(life, fetch)
         case .chunkWritten(let life, let position, let chunk):
             chunkWritten(life, position, chunk)
-        case .parcel(let parcel): deliver(parcel)
+        case .parcel(let parcel): try deliver(parcel)
         case .unreachable(let life, let peer): unreachable(life, peer)
         case .request(let attempt, let wish): try arrive(attempt, wish)
         case .reply(let attempt, let reply): try hear(reply, to: attempt)

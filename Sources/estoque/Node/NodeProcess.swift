@@ -234,7 +234,7 @@ private struct FarewellService: Service {
 private struct HaltService: Service {
     struct Halted: Error, CustomStringConvertible {
         let halt: ReplicaHalt
-        var description: String { "halted: \(halt)" }
+        var description: String { "halted: \(halt.explanation)" }
     }
 
     private static let stopSeconds = 8

@@ -21,6 +21,8 @@ enum ScriptTrace {
             "loaded peer=\(loaded.peer) from=\(loaded.from) entries=\(terms(loaded.entries))"
         case .applied(let index): "applied through=\(index)"
         case .applyBlocked(let isBlocked): "apply-blocked=\(isBlocked)"
+        case .stateLost: "state-lost"
+        case .stateWanted(let peer): "state-wanted peer=\(peer)"
         case .leaderLate(let isLate): "leader-late=\(isLate)"
         case .compacted(let index): "compacted through=\(index)"
         case .snapshotTaken(let taken): "snapshot-taken peer=\(taken.peer) last=\(taken.last)"

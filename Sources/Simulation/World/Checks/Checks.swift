@@ -204,7 +204,9 @@ struct Checks {
             )
         }
         let hash = committed.trail.hash(at: index)
-        let holders = nodes.filter { $0.record.durable.log.hash(at: index) == hash }.map(\.id)
+        let holders = nodes.filter {
+            ($0.forgotten ?? $0.record.durable.log).hash(at: index) == hash
+        }.map(\.id)
         var deciders = [status.configuration.configuration]
         // One that the leader appended later in the same turn had no say yet.
         if status.configuration.index > index, let before = node.record.configuration {

@@ -61,6 +61,8 @@ struct SimulatedNetwork: Sendable {
             || links[Int(parcel.from)][Int(parcel.to)].connection == parcel.connection
     }
 
+    func isOpen(from: Int, to: Int) -> Bool { links[from][to].cuts == 0 }
+
     mutating func cut(_ pairs: [LinkPair]) {
         for pair in pairs { links[pair.from][pair.to].cuts += 1 }
     }

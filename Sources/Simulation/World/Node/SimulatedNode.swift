@@ -19,7 +19,7 @@ final class SimulatedNode {
 
     let slot: Int
     let id: NodeID
-    let disk = FaultyFileSystem()
+    var disk = FaultyFileSystem()
     var clock: SimulatedClock
     var chance: Chance
     var phase = Phase.down
@@ -86,6 +86,15 @@ final class SimulatedNode {
     var ticks: UInt64 = 0
     /// A byte of its log was damaged.
     var isRotten = false
+    /// Until a copy has taken its state's place.
+    var isStateDamaged = false
+    var marks = DiskMarks()
+    var savedMarks = DiskMarks()
+    var marksKeptAt = WorldTime.zero
+    /// What its disk will go back to.
+    var copy: DiskCopy?
+    /// The log that it had before it did.
+    var forgotten: LogTrail?
     /// The machine was without power since its log was last opened.
     var hasLostPower = false
 
@@ -99,6 +108,8 @@ final class SimulatedNode {
 
     /// Transactions take for ever: the disk is full, or somebody holds the file.
     var isStateStuck: Bool { stateDelay == .max }
+
+    var isSound: Bool { phase != .lost && !isRotten && !isStateDamaged && forgotten == nil }
 
     var life: Life { Life(slot: Int32(slot), number: starts) }
 

@@ -40,4 +40,11 @@ enum FaultKind: Int, CaseIterable, Sendable {
     case clockJump
     /// A node is told to stop, and starts again.
     case stop
+    /// A node finds its state damaged.
+    case stateRot
+    /// A disk is copied, and later goes back in time to that copy.
+    case rewind
+
+    /// Drawn apart from the rest of a world, and not where a known mistake is looked for: its seed stays good.
+    static let drawnApart: [FaultKind] = [.stateRot, .rewind]
 }

@@ -143,6 +143,8 @@ extension SwarmPlan {
     /// Each fault is there in about half of the worlds, and one world in sixteen has none.
     private static func faults(_ chance: inout Chance) -> [FaultKind] {
         guard !chance.once(in: 16) else { return [] }
-        return FaultKind.allCases.filter { _ in chance.once(in: 2) }
+        return FaultKind.allCases.filter {
+            !FaultKind.drawnApart.contains($0) && chance.once(in: 2)
+        }
     }
 }

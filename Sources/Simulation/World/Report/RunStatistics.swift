@@ -35,6 +35,9 @@ package struct RunStatistics: Hashable, Sendable {
     package var fullDisks = 0
     package var bitFlips = 0
     package var rotRefusals = 0
+    package var statesDamaged = 0
+    package var statesHealed = 0
+    package var rewinds = 0
     package var logReads = 0
 
     package var partitions = 0
@@ -65,7 +68,7 @@ package struct RunStatistics: Hashable, Sendable {
             \.snapshotsTaken, \.snapshotsInstalled, \.fetchesResumed, \.fetchesFailed,
             \.exchangesCompleted, \.hopelessClusters, \.starts, \.stops, \.kills, \.powerCuts,
             \.pauses, \.clockSteps, \.halts, \.tornWrites, \.lostWrites, \.failedWrites,
-            \.fullDisks, \.bitFlips,
+            \.fullDisks, \.bitFlips, \.statesDamaged, \.statesHealed, \.rewinds,
             \.rotRefusals, \.logReads, \.partitions, \.messagesSent, \.messagesLost,
             \.messagesRepeated, \.commandsAnswered, \.commandsRefusedByRule, \.commandsReplayed,
             \.commandsNotApplied, \.commandsUnknown, \.staleReads, \.boundedReads, \.sessionReads,
@@ -89,12 +92,12 @@ package struct RunStatistics: Hashable, Sendable {
                 + "\(hopelessClusters) clusters lost",
             "states     \(compactions) compactions, \(snapshotsTaken) snapshots taken, "
                 + "\(snapshotsInstalled) installed, \(exchangesCompleted) completed on a start, "
-                + "\(fetchesResumed) fetches resumed, \(fetchesFailed) failed",
+                + "\(fetchesResumed) fetches resumed, \(fetchesFailed) failed; \(statesDamaged) damaged, \(statesHealed) healed",
             "processes  \(starts) starts, \(stops) stopped, \(kills) killed, \(powerCuts) power cuts, "
                 + "\(pauses) paused, \(halts) halted; \(clockSteps) clocks set wrong",
             "disks      \(tornWrites) torn writes cut off, \(lostWrites) writes lost, "
                 + "\(failedWrites) failed, \(fullDisks) times full, \(storageStalls) stalls, "
-                + "\(bitFlips) bits flipped, \(rotRefusals) logs refused, \(logReads) log reads",
+                + "\(bitFlips) bits flipped, \(rotRefusals) logs refused, \(logReads) log reads, \(rewinds) gone back in time",
             "network    \(messagesSent) messages, \(messagesLost) lost, "
                 + "\(messagesRepeated) repeated, \(partitions) partitions",
             "commands   \(commandsAnswered) answered (\(commandsRefusedByRule) refused by a rule, "
