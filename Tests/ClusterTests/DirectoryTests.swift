@@ -47,6 +47,8 @@ extension ClusterTests {
                             atPath: data + "/ledger.sqlite" + suffix
                         )
                     }
+                    // One that knows of others asks them for a copy.
+                    try FileManager.default.removeItem(atPath: data + "/peers")
                     let garbage = Data(repeating: 0x5A, count: 8_192)
                     try garbage.write(to: URL(fileURLWithPath: data + "/ledger.sqlite"))
                     return ["the database can't be opened"]

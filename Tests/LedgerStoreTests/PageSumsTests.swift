@@ -1,6 +1,5 @@
 import Foundation
 import Ledger
-import LedgerTesting
 import TestSupport
 import Testing
 import Threads

@@ -219,10 +219,7 @@ import Testing
         }
     }
 
-    /// What SQLite itself can't see is left out here: bits inside of the ledger's rows, which have no
-    /// checksum on the disk.
-    ///
-    /// A whole file that is sent to another node has one.
+    /// Without sums of its pages, as after an earlier program.
     @Test func `of the database's head, or of its position`() throws {
         let sample = try Sample()
         let url = URL(filePath: sample.files.database)

@@ -190,6 +190,13 @@ groups:
         annotations:
           summary: "the archive of {{ $labels.instance }} lacks entries"
           action: "Take a backup now: a restore stops at the gap, unless another node has archived them."
+      - alert: EstoqueDatabaseDamaged
+        # The last part is for damage that was found at a start, before the first scrape.
+        expr: increase(estoque_store_damages_total[1h]) > 0 or (estoque_store_damages_total > 0 unless estoque_store_damages_total offset 1h)
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found its database damaged"
+          action: "It takes a copy from the leader by itself. Check its disk and memory."
       - alert: EstoqueClockWrong
         expr: abs(estoque_clock_seconds_ahead) > 0
         for: 1m

@@ -47,6 +47,7 @@ tests:
       - {alertname: EstoqueBackupOld, eval_time: 20m}
       - {alertname: EstoqueArchiveBehind, eval_time: 20m}
       - {alertname: EstoqueArchiveGap, eval_time: 20m}
+      - {alertname: EstoqueDatabaseDamaged, eval_time: 20m}
       - {alertname: EstoqueClockWrong, eval_time: 20m}
       - {alertname: EstoqueClocksDisputed, eval_time: 20m}
       - {alertname: EstoqueLedgerTimeAhead, eval_time: 20m}
@@ -524,6 +525,20 @@ tests:
             exp_annotations:
               summary: "the archive of n1 lacks entries"
               action: "Take a backup now: a restore stops at the gap, unless another node has archived them."
+
+  - name: EstoqueDatabaseDamaged fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_store_damages_total{job="estoque",instance="n1"}', values: '0x20 1x60'}
+      - {series: 'estoque_store_damages_total{job="estoque",instance="n2"}', values: '0x80'}
+    alert_rule_test:
+      - alertname: EstoqueDatabaseDamaged
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1 has found its database damaged"
+              action: "It takes a copy from the leader by itself. Check its disk and memory."
 
   - name: EstoqueClockWrong fires
     interval: 15s
