@@ -46,6 +46,9 @@ let package = Package(
         // What the threads of the edges have in common.
         .target(name: "Threads"),
 
+        // The status codes of gRPC, for the wire and for the API above it.
+        .target(name: "GRPCCodes"),
+
         // floor 1
         .target(name: "Raft"),
         .target(name: "Ledger"),
@@ -54,6 +57,7 @@ let package = Package(
         .target(
             name: "GRPCWire",
             dependencies: [
+                "GRPCCodes",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHTTP2", package: "swift-nio-http2"),
@@ -91,10 +95,10 @@ let package = Package(
         .target(
             name: "LedgerAPI",
             dependencies: [
-                "Ledger", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+                "GRPCCodes", "Ledger", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
                 .product(name: "Crypto", package: "swift-crypto"),
             ],
-            exclude: ["Protos"]
+            exclude: ["Protos", "Errors/generate"]
         ),
 
         // What clients saw, and whether a correct ledger could have done it; knows no node.

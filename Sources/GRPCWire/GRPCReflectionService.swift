@@ -109,7 +109,7 @@ package struct GRPCReflectionService: Sendable {
     }
 
     private func writeError(
-        _ code: GRPCStatusCode,
+        _ code: StatusCode,
         _ message: String,
         to writer: inout ProtobufWriter
     ) {

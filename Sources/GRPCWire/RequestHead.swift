@@ -82,7 +82,7 @@ struct RequestHead {
         }
     }
 
-    private mutating func refuse(_ httpStatus: String, _ code: GRPCStatusCode, _ message: String) {
+    private mutating func refuse(_ httpStatus: String, _ code: StatusCode, _ message: String) {
         refusal = Refusal(httpStatus: httpStatus, status: GRPCStatus(code, message))
     }
 

@@ -63,7 +63,7 @@ enum StatusHeaders {
             switch name {
             case "grpc-status":
                 hasStatus = true
-                status.code = Int(value).flatMap(GRPCStatusCode.init(rawValue:)) ?? .unknown
+                status.code = Int(value).flatMap(StatusCode.init(rawValue:)) ?? .unknown
             case "grpc-message": message = PercentEncoding.decode(value)
             case "grpc-status-details-bin": details = Base64.decode(value) ?? []
             default: break
@@ -77,7 +77,7 @@ enum StatusHeaders {
     ///
     /// Source: gRPC, "HTTP to gRPC Status Code Mapping".
     static func status(forHTTP httpStatus: String) -> GRPCStatus {
-        let code: GRPCStatusCode =
+        let code: StatusCode =
             switch httpStatus {
             case "400": .internal
             case "401": .unauthenticated

@@ -69,64 +69,6 @@ public struct LevelView: Equatable, Sendable {
     }
 }
 
-/// Why the ledger said no: one vocabulary for gRPC, HTTP and the command line.
-public enum Refusal: Equatable, Sendable {
-    case insufficientStock([Shortage])
-    case itemNotFound(SKU)
-    case itemArchived(SKU)
-    case locationNotFound(LocationID)
-    case locationClosed(LocationID)
-    case reservationNotFound(ReservationID)
-    case reservationExists(ReservationID)
-    case reservationExpired(ReservationID)
-    case reservationClosed(ReservationID, Reservation.State)
-    case maxTTLReached(ReservationID, latest: LogTime)
-    case holdQuotaExceeded(Owner, limit: Int)
-    case exceedsOpenQuantity([Shortage])
-    case versionMismatch(current: UInt64)
-    case reasonRequired
-    case quantityOverflow(SKU, LocationID)
-    case stockRemains(SKU?, LocationID?)
-    case idempotencyKeyReused(RequestID)
-    case exceedsUnavailable([Shortage])
-    case saleNotFound(SaleID)
-    case saleExists(SaleID)
-    case exceedsSoldQuantity([Shortage])
-    /// Every line of a count was made against another version; the levels as they are.
-    case countOutdated([LevelView])
-    case transferNotFound(TransferID)
-    case transferExists(TransferID)
-    case transferClosed(TransferID, Transfer.State)
-    /// More than is still to be shipped; no lines when nothing is.
-    case exceedsRequested([Shortage])
-    /// More than is on its way; no lines when nothing is.
-    case exceedsInTransit([Shortage])
-    /// The first command of a batch that was refused, and why; nothing of the batch was done.
-    indirect case batchRefused(index: Int, Refusal)
-    /// No agent was ever registered there.
-    case storeNotRegistered(LocationID)
-    /// Another agent holds the store; an operator can let this one take over.
-    case storeTaken(LocationID, instance: Reference, epoch: UInt32)
-    /// Its chain forked; nothing is taken in until an operator lets an agent take over.
-    case storeFrozen(LocationID)
-    /// The agent speaks in an epoch that is over; or that never was.
-    case epochFenced(LocationID, current: UInt32)
-    /// Facts before the first one that was sent are missing.
-    case sequenceGap(LocationID, expected: UInt64)
-    /// The chain that was sent is another than the one that was taken in: the store is frozen now.
-    case forked(LocationID, sequence: UInt64)
-    /// Rights of another epoch than the current one.
-    case staleEpoch(LocationID, current: UInt32)
-    /// No such conflict is open.
-    case conflictNotFound(StoreRecordKey)
-    /// It ends when what is wrong is put right, and not by anybody's word.
-    case conflictStands(StoreRecordKey)
-    /// No such fact was put aside.
-    case factNotFound(FactMark)
-    /// Not a command that the edge would have let into the log; `Request.validate()` names all of it.
-    case malformed(FieldViolation)
-}
-
 /// A line that could not be had in full.
 public struct Shortage: Equatable, Sendable {
     /// The item.

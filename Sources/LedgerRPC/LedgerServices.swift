@@ -140,7 +140,7 @@ extension GRPCStatus {
     /// A problem in gRPC's terms; a refusal carries where it was applied.
     init(_ problem: Problem, of answer: Answer? = nil) {
         self.init(
-            GRPCStatusCode(rawValue: problem.code.rawValue) ?? .unknown,
+            problem.code,
             problem.message,
             details: problem.statusBytes(of: answer)
         )

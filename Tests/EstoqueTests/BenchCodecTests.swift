@@ -166,13 +166,13 @@ import Testing
     }
 
     @Test(arguments: [
-        (GRPCStatusCode.unavailable, false), (.deadlineExceeded, false),
+        (StatusCode.unavailable, false), (.deadlineExceeded, false),
         (.resourceExhausted, false),
         (.internal, false), (.cancelled, false), (.failedPrecondition, true), (.notFound, true),
         (.invalidArgument, true), (.alreadyExists, true),
     ])
     func `a call that failed is asked again where that helps`(
-        code: GRPCStatusCode,
+        code: StatusCode,
         isFinal: Bool
     ) {
         let end = CommandEnd(GRPCStatus(code, "because"))

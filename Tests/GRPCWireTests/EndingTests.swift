@@ -11,7 +11,7 @@ struct EndingTests {
 
     /// A method that never answers and notes how its calls begin and end.
     private func waiting(
-        _ cancellations: Probe<GRPCStatusCode>,
+        _ cancellations: Probe<StatusCode>,
         arrivals: Probe<Bool>? = nil
     ) -> GRPCRouter {
         var router = EchoServer.router
@@ -26,7 +26,7 @@ struct EndingTests {
 
     @Test
     func `a deadline ends a call on both sides`() async throws {
-        let cancellations = Probe<GRPCStatusCode>()
+        let cancellations = Probe<StatusCode>()
         try await EchoServer.run(router: waiting(cancellations)) { _, client in
             let end = await #expect(throws: GRPCCallEnd.self) {
                 try await client.call("/test.W/Wait", ByteBuffer(), deadline: .now() + .seconds(1))
@@ -40,7 +40,7 @@ struct EndingTests {
 
     @Test
     func `the server itself answers DEADLINE_EXCEEDED to a client that only waits`() async throws {
-        let cancellations = Probe<GRPCStatusCode>()
+        let cancellations = Probe<StatusCode>()
         try await EchoServer.run(router: waiting(cancellations)) { server, _ in
             let peer = try await RawPeer.connect(to: server)
             let fields = RawPeer.requestHeaders.map {
@@ -77,10 +77,10 @@ struct EndingTests {
 
     @Test
     func `a cancelled task cancels its call on the server`() async throws {
-        let cancellations = Probe<GRPCStatusCode>()
+        let cancellations = Probe<StatusCode>()
         let arrivals = Probe<Bool>()
         try await EchoServer.run(router: waiting(cancellations, arrivals: arrivals)) { _, client in
-            let code = try await withThrowingTaskGroup(of: GRPCStatusCode?.self) { group in
+            let code = try await withThrowingTaskGroup(of: StatusCode?.self) { group in
                 group.addTask {
                     do throws(GRPCCallEnd) {
                         _ = try await client.call("/test.W/Wait", ByteBuffer())
@@ -100,7 +100,7 @@ struct EndingTests {
 
     @Test
     func `a lost connection ends its calls on both sides`() async throws {
-        let cancellations = Probe<GRPCStatusCode>()
+        let cancellations = Probe<StatusCode>()
         try await EchoServer.run(router: waiting(cancellations)) { server, client in
             let reply = client.unary("/test.W/Wait", ByteBuffer())
             // Behind it on the same connection, so that the first one is surely there.
@@ -242,7 +242,7 @@ struct EndingTests {
 
     @Test
     func `shutdown cuts off what does not end in its grace`() async throws {
-        let cancellations = Probe<GRPCStatusCode>()
+        let cancellations = Probe<StatusCode>()
         try await EchoServer.run(router: waiting(cancellations)) { server, client in
             let reply = client.unary("/test.W/Wait", ByteBuffer())
             _ = try await client.call(EchoServer.unary, ByteBuffer())

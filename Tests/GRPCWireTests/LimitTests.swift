@@ -135,7 +135,7 @@ struct LimitTests {
         var limits = GRPCLimits()
         limits.pendingOutputBytesMax = 1_000_000
         var router = EchoServer.router
-        let cancellations = Probe<GRPCStatusCode>()
+        let cancellations = Probe<StatusCode>()
         router.serverStreaming("/test.L/Flood") { _, call in
             call.onEvent = { event in
                 if case .cancelled(let status) = event { cancellations.note(status.code) }

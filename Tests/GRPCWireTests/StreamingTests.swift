@@ -7,7 +7,7 @@ import Testing
 struct StreamingTests {
     enum Seen: Hashable, Sendable {
         case message(String)
-        case end(GRPCStatusCode)
+        case end(StatusCode)
     }
 
     /// Begins a call whose messages and end are noted.
@@ -88,7 +88,7 @@ struct StreamingTests {
         router.serverStreaming("/test.S/Fill", sender)
         try await EchoServer.run(router: router) { _, client in
             let bytes = Probe<Int>()
-            let ends = Probe<GRPCStatusCode>()
+            let ends = Probe<StatusCode>()
             let call = try await client.eventLoop.submit {
                 let call = client.startCall("/test.S/Fill") { event in
                     if case .message(let message) = event { bytes.note(message.readableBytes) }
@@ -125,7 +125,7 @@ struct StreamingTests {
         }
         try await EchoServer.run(router: router) { _, client in
             let sent = Mutex(0)
-            let ends = Probe<GRPCStatusCode>()
+            let ends = Probe<StatusCode>()
             let total = 400
             try await client.eventLoop.submit {
                 var fill: () -> Void = {}

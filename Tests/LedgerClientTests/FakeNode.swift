@@ -202,7 +202,7 @@ extension GRPCStatus {
     /// What a node sends for a problem.
     init(_ problem: Problem, of answer: Answer? = nil) {
         self.init(
-            GRPCStatusCode(rawValue: problem.code.rawValue) ?? .unknown,
+            problem.code,
             problem.message,
             details: problem.statusBytes(of: answer)
         )

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import NIOCore
 import Raft
 import Replica
@@ -80,11 +81,11 @@ import Testing
         #expect(PrometheusText.number(value) == text)
     }
 
-    @Test(arguments: ProblemReason.allCases)
-    func `each reason has its own type and an error's status`(reason: ProblemReason) {
+    @Test(arguments: Reason.all)
+    func `each reason has its own type and an error's status`(reason: Reason) {
         #expect(reason.type.hasPrefix("urn:estoque:problem:"))
         #expect(reason.type.utf8.allSatisfy { $0 != 0x5F && !(0x41...0x5A).contains($0) })
-        #expect(ProblemReason.allCases.filter { $0.type == reason.type } == [reason])
+        #expect(Reason.all.filter { $0.type == reason.type } == [reason])
         #expect((400..<600).contains(reason.status))
         #expect([429, 503, 504].contains(reason.status) == (reason.retryAfter != nil))
         #expect("\(Reply.phrase(reason.status))" != "Unknown")

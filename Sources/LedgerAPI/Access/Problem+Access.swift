@@ -5,7 +5,6 @@ extension Problem {
     /// Nobody is known by what the caller shows.
     package static func unauthenticated(showsToken: Bool) -> Problem {
         Problem(
-            code: .unauthenticated,
             reason: .unauthenticated,
             message: showsToken
                 ? "nobody is known by this token"
@@ -16,7 +15,6 @@ extension Problem {
     /// The role is for other things.
     package static func roleForbids(_ grant: AccessGrant) -> Problem {
         Problem(
-            code: .permissionDenied,
             reason: .role,
             message: "\(grant.name) may not do this as \(grant.role)"
         )
@@ -25,7 +23,6 @@ extension Problem {
     /// It is about another store's goods.
     package static func outOfScope(_ grant: AccessGrant) -> Problem {
         Problem(
-            code: .permissionDenied,
             reason: .storeScope,
             message: "\(grant.name) may do this only at "
                 + grant.locations.prefix(10).map(\.text).joined(separator: ", ")

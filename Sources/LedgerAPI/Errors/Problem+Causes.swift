@@ -7,7 +7,6 @@ extension Problem {
         let first = invalid.violations.first
         let more = invalid.violations.count - 1
         self.init(
-            code: .invalidArgument,
             reason: .malformed,
             message: first.map {
                 "\($0.field): \($0.description)" + (more > 0 ? " (and \(more) more)" : "")
@@ -19,7 +18,6 @@ extension Problem {
     /// Bytes that are no message of the method's kind.
     package static var notAMessage: Problem {
         Problem(
-            code: .invalidArgument,
             reason: .malformed,
             message: "the bytes are no message of the method's request type"
         )
@@ -28,7 +26,6 @@ extension Problem {
     /// This node is not the leader, and could not reach the one it knows, if any.
     package static func notLeader(hint: String?, retryDelay: Milliseconds) -> Problem {
         Problem(
-            code: .unavailable,
             reason: .notLeader,
             message: hint.map { "this node is not the leader; ask \($0)" }
                 ?? "no leader is known here",
@@ -40,7 +37,6 @@ extension Problem {
     /// No quorum confirmed the request in time; nothing was written.
     package static func noQuorum(retryDelay: Milliseconds) -> Problem {
         Problem(
-            code: .unavailable,
             reason: .noQuorum,
             message: "no quorum answered in time",
             retryDelay: retryDelay
@@ -50,7 +46,6 @@ extension Problem {
     /// The node has not loaded its own state yet, or is stopping.
     package static func notReady(retryDelay: Milliseconds) -> Problem {
         Problem(
-            code: .unavailable,
             reason: .notReady,
             message: "the node is starting or stopping",
             retryDelay: retryDelay
@@ -60,7 +55,6 @@ extension Problem {
     /// Too much is in flight; nothing was written.
     package static func overloaded(retryDelay: Milliseconds) -> Problem {
         Problem(
-            code: .resourceExhausted,
             reason: .overloaded,
             message: "too much is in flight",
             retryDelay: retryDelay
@@ -70,7 +64,6 @@ extension Problem {
     /// Nobody knows whether it was, or will be, applied.
     package static var outcomeUnknown: Problem {
         Problem(
-            code: .deadlineExceeded,
             reason: .outcomeUnknown,
             message: "the outcome is unknown; ask again with the same request_id"
         )
@@ -79,7 +72,6 @@ extension Problem {
     /// A bounded read at a node that is older than asked, with its age where that is known.
     package static func stale(age: Milliseconds?, retryDelay: Milliseconds) -> Problem {
         Problem(
-            code: .unavailable,
             reason: .stale,
             message: age.map { "this node's state is up to \($0.rawValue) ms old" }
                 ?? "the age of this node's state is unknown",
@@ -91,7 +83,6 @@ extension Problem {
     /// A session read at a node that has not applied the position asked for yet.
     package static func sessionAhead(applied: Position, retryDelay: Milliseconds) -> Problem {
         Problem(
-            code: .unavailable,
             reason: .sessionAhead,
             message: "this node has applied no more than position \(applied.rawValue)",
             metadata: [MetadataName.appliedPosition: String(applied.rawValue)],
@@ -102,7 +93,6 @@ extension Problem {
     /// The node's database could not be read; its log says more.
     package static func unreadable(_ text: String) -> Problem {
         Problem(
-            code: .internal,
             reason: .storeFailed,
             message: "the database can't be read: \(text)"
         )
@@ -111,7 +101,6 @@ extension Problem {
     /// A read of an offer that was never made.
     package static func offerNotFound(_ sku: SKU, _ location: LocationID) -> Problem {
         Problem(
-            code: .notFound,
             reason: .offerNotFound,
             message: "nothing is different about \(sku) at \(location)",
             metadata: [MetadataName.sku: sku.text, MetadataName.location: location.text]
@@ -121,7 +110,6 @@ extension Problem {
     /// The caller may write only its own location.
     package static func storeScope(_ location: LocationID) -> Problem {
         Problem(
-            code: .permissionDenied,
             reason: .storeScope,
             message: "the caller may not write stock at \(location)",
             metadata: [MetadataName.location: location.text]
@@ -131,7 +119,6 @@ extension Problem {
     /// The caller's role may not use the method.
     package static func role(method: String) -> Problem {
         Problem(
-            code: .permissionDenied,
             reason: .role,
             message: "the caller may not use \(method)",
             metadata: [MetadataName.method: method]

@@ -3,156 +3,218 @@ package import Ledger
 extension Problem {
     /// What a client is told about a refusal.
     package init(_ refusal: Refusal) {
+        typealias Name = MetadataName
+        self.init(reason: Reason(refusal.reason), message: "")
         switch refusal {
-        case .insufficientStock, .exceedsOpenQuantity, .exceedsUnavailable,
-            .exceedsSoldQuantity, .exceedsRequested, .exceedsInTransit:
-            self.init(lines: refusal)
-        case .itemNotFound(let sku):
-            self.init(.notFound, .itemNotFound, "there is no item \(sku)", sku: sku)
-        case .itemArchived(let sku):
-            self.init(.failedPrecondition, .itemArchived, "item \(sku) is archived", sku: sku)
-        case .locationNotFound(let id):
-            self.init(.notFound, .locationNotFound, "there is no location \(id)", location: id)
-        case .locationClosed(let id):
-            self.init(
-                .failedPrecondition,
-                .locationClosed,
-                "location \(id) is closed",
-                location: id
-            )
+        case .insufficientStock(let lines):
+            list(lines, Detail.insufficientStock, "not enough stock", "available")
+        case .exceedsOpenQuantity(let lines):
+            list(lines, Detail.exceedsOpenQuantity, "more than is open", "open")
+        case .exceedsUnavailable(let lines):
+            list(lines, Detail.exceedsUnavailable, "more than is unavailable", "unavailable")
+        case .exceedsSoldQuantity(let lines):
+            list(lines, Detail.exceedsSoldQuantity, "more than was sold", "sold and not returned")
+        case .exceedsRequested(let lines):
+            let lead = lines.isEmpty ? "nothing is left to be shipped" : "more than was planned"
+            list(lines, Detail.exceedsRequested, lead, "unshipped")
+        case .exceedsInTransit(let lines):
+            let lead = lines.isEmpty ? "nothing is in transit" : "more than is in transit"
+            list(lines, Detail.exceedsInTransit, lead, "in transit")
+        case .itemNotFound(let sku): say("there is no item \(sku)", [Name.sku: sku])
+        case .itemArchived(let sku): say("item \(sku) is archived", [Name.sku: sku])
+        case .locationNotFound(let id): say("there is no location \(id)", [Name.location: id])
+        case .locationClosed(let id): say("location \(id) is closed", [Name.location: id])
         case .quantityOverflow(let sku, let id):
-            self.init(
-                .failedPrecondition,
-                .quantityOverflow,
+            say(
                 "the stock of \(sku) at \(id) would be more than can be counted",
-                sku: sku,
-                location: id
+                [Name.sku: sku, Name.location: id]
             )
         case .stockRemains(let sku, let id):
-            self.init(
-                .failedPrecondition,
-                .stockRemains,
+            say(
                 "there is still stock of \(sku?.text ?? "some item") at \(id?.text ?? "some location")",
-                sku: sku,
-                location: id
+                [Name.sku: sku, Name.location: id]
             )
         case .versionMismatch(let current):
-            self.init(
-                code: .aborted,
-                reason: .versionMismatch,
-                message: current == 0
-                    ? "there is no version yet" : "the current version is \(current)",
-                detail: .versionMismatch(current: current)
-            )
-        case .malformed(let violation):
-            self.init(InvalidRequest(violations: [violation]))
-        case .reasonRequired:
-            self.init(
-                code: .invalidArgument,
-                reason: .reasonRequired,
-                message: "it needs a reason"
-            )
+            message = current == 0 ? "there is no version yet" : "the current version is \(current)"
+            detail = .versionMismatch(current: current)
+        case .malformed(let violation): self = Problem(InvalidRequest(violations: [violation]))
+        case .reasonRequired: message = "it needs a reason"
         case .idempotencyKeyReused(let id):
-            self.init(
-                code: .invalidArgument,
-                reason: .idempotencyKeyReused,
-                message: "request_id \(id) was used before for something else",
-                metadata: [MetadataName.request: id.text]
-            )
+            say("request_id \(id) was used before for something else", [Name.request: id])
         case .holdQuotaExceeded(let owner, let limit):
-            self.init(
-                code: .resourceExhausted,
-                reason: .holdQuotaExceeded,
-                message: "\(owner.reference) has \(limit) open holds, which is the most allowed",
-                metadata: [
-                    MetadataName.ownerKind: owner.kind.word,
-                    MetadataName.ownerReference: owner.reference.text,
-                    MetadataName.limit: String(limit),
-                ],
-                retryDelay: Self.quotaRetryDelay
+            say(
+                "\(owner.reference) has \(limit) open holds, which is the most allowed",
+                [
+                    Name.ownerKind: owner.kind.word, Name.ownerReference: owner.reference,
+                    Name.limit: limit,
+                ]
             )
-        case .reservationNotFound, .reservationExists, .reservationExpired, .reservationClosed,
-            .maxTTLReached:
-            self.init(reservation: refusal)
-        case .saleNotFound, .saleExists, .transferNotFound, .transferExists, .transferClosed:
-            self.init(named: refusal)
-        case .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced, .sequenceGap, .forked,
-            .staleEpoch, .conflictNotFound, .conflictStands, .factNotFound:
-            self.init(store: refusal)
+        case .reservationNotFound(let id):
+            say("there is no reservation \(id)", [Name.reservation: id])
+        case .reservationExists(let id):
+            say("reservation \(id) exists already", [Name.reservation: id])
+        case .reservationExpired(let id):
+            say("reservation \(id) has expired", [Name.reservation: id])
+        case .reservationClosed(let id, let state):
+            say(
+                "reservation \(id) is \(state.word)",
+                [Name.reservation: id, Name.state: state.word]
+            )
+        case .maxTTLReached(let id, let latest):
+            say(
+                "reservation \(id) cannot be held any longer",
+                [Name.reservation: id, Name.latestExpireTime: latest.microseconds]
+            )
+        case .saleNotFound(let id): say("there is no sale \(id)", [Name.sale: id])
+        case .saleExists(let id): say("sale \(id) exists already", [Name.sale: id])
+        case .transferNotFound(let id): say("there is no transfer \(id)", [Name.transfer: id])
+        case .transferExists(let id): say("transfer \(id) exists already", [Name.transfer: id])
+        case .transferClosed(let id, let state):
+            say("transfer \(id) is \(state.word)", [Name.transfer: id, Name.state: state.word])
         case .countOutdated(let views):
-            self.init(
-                code: .aborted,
-                reason: .countOutdated,
-                message: "every line was counted against a level that has changed since",
-                detail: .countOutdated(views)
-            )
+            message = "every line was counted against a level that has changed since"
+            detail = .countOutdated(views)
         case .batchRefused(let index, let refusal):
             let problem = Problem(refusal)
-            self.init(
-                code: .failedPrecondition,
-                reason: .batchRefused,
-                message: "command \(index) of the batch: \(problem.reason): \(problem.message)",
-                detail: .batchRefused(index: index, problem)
+            message = "command \(index) of the batch: \(problem.reason): \(problem.message)"
+            detail = .batchRefused(index: index, problem)
+        case .storeNotRegistered(let id):
+            say("no agent is registered at \(id)", [Name.location: id])
+        case .storeTaken(let id, let instance, let epoch):
+            say(
+                "agent \(instance) holds \(id); an operator can let another one take over",
+                [Name.location: id, Name.instance: instance, Name.epoch: epoch]
+            )
+        case .storeFrozen(let id):
+            say(
+                "store \(id) is frozen, since its facts forked; it takes an operator",
+                [Name.location: id]
+            )
+        case .epochFenced(let id, let current):
+            say(
+                "store \(id) is in epoch \(current); register again",
+                [Name.location: id, Name.currentEpoch: current]
+            )
+        case .sequenceGap(let id, let expected):
+            say(
+                "fact \(expected) of \(id) is expected first",
+                [Name.location: id, Name.expectedSequence: expected]
+            )
+        case .forked(let id, let sequence):
+            say(
+                "fact \(sequence) of \(id) is of another chain than the one that was taken in",
+                [Name.location: id, Name.sequence: sequence]
+            )
+        case .staleEpoch(let id, let current):
+            say(
+                "store \(id) is in epoch \(current)",
+                [Name.location: id, Name.currentEpoch: current]
+            )
+        case .conflictNotFound(let key): say("no conflict \(key) is open", [Name.conflict: key])
+        case .conflictStands(let key):
+            say("conflict \(key) ends when what is wrong is put right", [Name.conflict: key])
+        case .factNotFound(let mark):
+            say(
+                "fact \(mark.sequence) of epoch \(mark.epoch) of \(mark.location) isn't put aside",
+                [
+                    Name.location: mark.location, Name.epoch: mark.epoch,
+                    Name.sequence: mark.sequence,
+                ]
             )
         }
+        retryDelay = reason.retryAfter.map { Milliseconds(UInt64($0) * 1_000) }
     }
 
-    /// Holds come free one by one as they end; asking sooner than this is of little use.
-    private static let quotaRetryDelay = Milliseconds(1_000)
+    private mutating func say(_ text: String, _ facts: [String: (any CustomStringConvertible)?]) {
+        message = text
+        metadata = facts.compactMapValues { $0?.description }
+    }
 
-    private init(
-        _ code: StatusCode,
-        _ reason: Reason,
-        _ message: String,
-        sku: SKU? = nil,
-        location: LocationID? = nil
+    /// For example: `not enough stock: 3 of A-1 at store-7 asked for, 1 available (and 2 more)`.
+    private mutating func list(
+        _ lines: [Shortage],
+        _ kind: ([Shortage]) -> Detail,
+        _ lead: String,
+        _ left: String
     ) {
-        self.init(code: code, reason: reason, message: message)
-        metadata[MetadataName.sku] = sku?.text
-        metadata[MetadataName.location] = location?.text
+        detail = kind(lines)
+        message = lead
+        guard let first = lines.first else { return }
+        let place = first.location.map { " at \($0)" } ?? ""
+        message +=
+            ": \(first.requested) of \(first.sku)\(place) asked for, \(first.available) \(left)"
+        if lines.count > 1 { message += " (and \(lines.count - 1) more)" }
+    }
+}
+
+extension Refusal {
+    /// The refusal that a problem tells of; nil when it tells of none, or of one that is unknown here.
+    package init?(_ problem: Problem) {
+        guard let reason = problem.reason.ofRefusal else { return nil }
+        let facts = Facts(metadata: problem.metadata)
+        let refusal: Refusal? =
+            switch reason {
+            case .insufficientStock, .exceedsOpenQuantity, .versionMismatch,
+                .exceedsUnavailable, .exceedsSoldQuantity, .exceedsRequested,
+                .exceedsInTransit, .countOutdated, .batchRefused:
+                problem.detail.flatMap(Self.init)
+            case .itemNotFound: facts.sku.map(Self.itemNotFound)
+            case .itemArchived: facts.sku.map(Self.itemArchived)
+            case .locationNotFound: facts.location.map(Self.locationNotFound)
+            case .locationClosed: facts.location.map(Self.locationClosed)
+            case .reservationNotFound: facts.reservation.map(Self.reservationNotFound)
+            case .reservationExists: facts.reservation.map(Self.reservationExists)
+            case .reservationExpired: facts.reservation.map(Self.reservationExpired)
+            case .reservationClosed:
+                facts.both(facts.reservation, facts.state).map(Self.reservationClosed)
+            case .maxTTLReached:
+                facts.both(facts.reservation, facts.latestExpireTime)
+                    .map { .maxTTLReached($0, latest: $1) }
+            case .holdQuotaExceeded:
+                facts.both(facts.owner, facts.limit).map { .holdQuotaExceeded($0, limit: $1) }
+            case .quantityOverflow:
+                facts.both(facts.sku, facts.location).map(Self.quantityOverflow)
+            case .stockRemains: .stockRemains(facts.sku, facts.location)
+            case .reasonRequired: .reasonRequired
+            case .malformed: problem.violations.first.map(Self.malformed)
+            case .saleNotFound: facts.sale.map(Self.saleNotFound)
+            case .saleExists: facts.sale.map(Self.saleExists)
+            case .transferNotFound: facts.transfer.map(Self.transferNotFound)
+            case .transferExists: facts.transfer.map(Self.transferExists)
+            case .transferClosed:
+                facts.both(facts.transfer, facts.transferState).map(Self.transferClosed)
+            case .idempotencyKeyReused: facts.request.map(Self.idempotencyKeyReused)
+            case .storeNotRegistered: facts.location.map(Self.storeNotRegistered)
+            case .storeFrozen: facts.location.map(Self.storeFrozen)
+            case .storeTaken:
+                facts.both(facts.location, facts.both(facts.instance, facts.epoch))
+                    .map { .storeTaken($0, instance: $1.0, epoch: $1.1) }
+            case .epochFenced: facts.both(facts.location, facts.currentEpoch).map(Self.epochFenced)
+            case .staleEpoch: facts.both(facts.location, facts.currentEpoch).map(Self.staleEpoch)
+            case .sequenceGap:
+                facts.both(facts.location, facts.expectedSequence).map(Self.sequenceGap)
+            case .forked: facts.both(facts.location, facts.sequence).map(Self.forked)
+            case .conflictNotFound: facts.conflict.map(Self.conflictNotFound)
+            case .conflictStands: facts.conflict.map(Self.conflictStands)
+            case .factNotFound: facts.mark.map(Self.factNotFound)
+            }
+        guard let refusal else { return nil }
+        self = refusal
     }
 
-    private init(reservation refusal: Refusal) {
-        switch refusal {
-        case .reservationNotFound(let id):
-            self.init(.notFound, .reservationNotFound, "there is no reservation \(id)", id)
-        case .reservationExists(let id):
-            self.init(.alreadyExists, .reservationExists, "reservation \(id) exists already", id)
-        case .reservationExpired(let id):
-            self.init(
-                .failedPrecondition,
-                .reservationExpired,
-                "reservation \(id) has expired",
-                id
-            )
-        case .reservationClosed(let id, let state):
-            self.init(
-                .failedPrecondition,
-                .reservationClosed,
-                "reservation \(id) is \(state.word)",
-                id
-            )
-            metadata[MetadataName.state] = state.word
-        case .maxTTLReached(let id, let latest):
-            self.init(
-                .failedPrecondition,
-                .maxTTLReached,
-                "reservation \(id) cannot be held any longer",
-                id
-            )
-            metadata[MetadataName.latestExpireTime] = String(latest.microseconds)
-        default:
-            preconditionFailure("\(refusal) is not about a reservation")
+    private init?(_ detail: Problem.Detail) {
+        switch detail {
+        case .insufficientStock(let shortages): self = .insufficientStock(shortages)
+        case .exceedsOpenQuantity(let shortages): self = .exceedsOpenQuantity(shortages)
+        case .versionMismatch(let current): self = .versionMismatch(current: current)
+        case .exceedsUnavailable(let shortages): self = .exceedsUnavailable(shortages)
+        case .exceedsSoldQuantity(let shortages): self = .exceedsSoldQuantity(shortages)
+        case .exceedsRequested(let shortages): self = .exceedsRequested(shortages)
+        case .exceedsInTransit(let shortages): self = .exceedsInTransit(shortages)
+        case .countOutdated(let views): self = .countOutdated(views)
+        case .batchRefused(let index, let problem):
+            guard let refusal = Refusal(problem) else { return nil }
+            self = .batchRefused(index: index, refusal)
         }
-    }
-
-    private init(
-        _ code: StatusCode,
-        _ reason: Reason,
-        _ message: String,
-        _ reservation: ReservationID
-    ) {
-        self.init(code: code, reason: reason, message: message)
-        metadata[MetadataName.reservation] = reservation.text
     }
 }

@@ -33,9 +33,9 @@ public struct Problem: Error, Equatable, Sendable {
     /// More on some reasons.
     public var detail: Detail?
 
-    /// Puts a problem together.
+    /// Without a code, it has that of its reason.
     public init(
-        code: StatusCode,
+        code: StatusCode? = nil,
         reason: Reason,
         message: String,
         metadata: [String: String] = [:],
@@ -43,7 +43,7 @@ public struct Problem: Error, Equatable, Sendable {
         retryDelay: Milliseconds? = nil,
         detail: Detail? = nil
     ) {
-        self.code = code
+        self.code = code ?? reason.code
         self.reason = reason
         self.message = message
         self.metadata = metadata

@@ -35,7 +35,7 @@ extension Problem {
 
     /// An end without details: the wire's own, or a proxy's.
     fileprivate init(bare end: GRPCCallEnd) {
-        let code = StatusCode(rawValue: end.status.code.rawValue) ?? .unknown
+        let code = end.status.code
         self.init(
             code: code,
             reason: Self.reason(code, mayHaveRun: end.mayHaveRun),
@@ -63,25 +63,23 @@ extension Problem {
     private static let leaderName = "leader"
 
     static func unreachable(_ message: String) -> Problem {
-        Problem(code: .unavailable, reason: .unreachable, message: message)
+        Problem(reason: .unreachable, message: message)
     }
 
     static var unreadableAnswer: Problem {
         Problem(
-            code: .internal,
             reason: .unreadableAnswer,
             message: "the answer is none that this version can read"
         )
     }
 
     static var cancelled: Problem {
-        Problem(code: .cancelled, reason: .cancelled, message: "the caller's task was cancelled")
+        Problem(reason: .cancelled, message: "the caller's task was cancelled")
     }
 
     /// More is under way than the session may have; nothing was sent.
     static var tooMuchUnderWay: Problem {
         Problem(
-            code: .resourceExhausted,
             reason: .overloaded,
             message: "too many commands are under way in this session"
         )
@@ -95,7 +93,6 @@ extension Problem {
     /// Its deadline passed while its answer was awaited.
     static var noAnswerInTime: Problem {
         Problem(
-            code: .deadlineExceeded,
             reason: .outcomeUnknown,
             message: "no answer came before the deadline"
         )

@@ -1,3 +1,4 @@
+import LedgerAPI
 import NIOCore
 
 /// One timer a connection, moved only when it would fire too late.

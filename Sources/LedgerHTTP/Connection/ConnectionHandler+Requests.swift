@@ -1,3 +1,4 @@
+import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import Replica

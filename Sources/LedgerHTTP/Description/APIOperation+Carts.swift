@@ -1,3 +1,6 @@
+import Ledger
+import LedgerAPI
+
 /// What carts may do, what watches over the cluster, and the pages themselves.
 extension APIOperation {
     static let carts: [APIOperation] = [
@@ -20,11 +23,7 @@ extension APIOperation {
             status: 201,
             content: .json("HoldAnswer"),
             body: "HoldRequest",
-            problems: writeProblems + [
-                .insufficientStock, .itemNotFound, .itemArchived, .locationNotFound,
-                .locationClosed, .reservationNotFound, .reservationExists, .reservationClosed,
-                .holdQuotaExceeded, .tooManyHolds, .quantityOverflow, .notReady,
-            ]
+            problems: problems(of: .reserve) + [.tooManyHolds]
         ),
         APIOperation(
             route: .hold,
@@ -40,10 +39,7 @@ extension APIOperation {
             example: "/v1/holds/2c80e766-d348-43e6-847c-fe45112c746e:extend",
             content: .json("HoldAnswer"),
             body: "HoldChange",
-            problems: writeProblems + [
-                .notFound, .reservationNotFound, .reservationExpired, .reservationClosed,
-                .maxTTLReached, .notReady,
-            ]
+            problems: problems(of: .extend, .confirm, .release) + [.notFound]
         ),
         APIOperation(
             route: .cluster,
@@ -73,7 +69,7 @@ extension APIOperation {
             content: .json("Session"),
             body: "SessionRequest",
             problems: [
-                .invalidArgument, .unauthenticated, .crossOrigin, .unsupportedMediaType,
+                .malformed, .unauthenticated, .crossOrigin, .unsupportedMediaType,
                 .bodyTooLarge,
             ]
         ),
@@ -100,8 +96,11 @@ extension APIOperation {
         ),
     ]
 
-    static let writeProblems: [ProblemReason] = [
-        .invalidArgument, .crossOrigin, .unsupportedMediaType, .bodyTooLarge,
-        .idempotencyKeyReused, .noLeader, .overloaded, .outcomeUnknown,
-    ]
+    /// What may happen to any write, and to these.
+    static func problems(of commands: JournalRow.Kind...) -> [Reason] {
+        Reason.all.filter { $0.commands.contains(where: commands.contains) } + [
+            .malformed, .crossOrigin, .unsupportedMediaType, .bodyTooLarge, .notLeader, .notReady,
+            .overloaded, .outcomeUnknown,
+        ]
+    }
 }

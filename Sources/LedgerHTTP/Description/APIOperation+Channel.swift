@@ -1,3 +1,5 @@
+import LedgerAPI
+
 extension APIOperation {
     /// Every resource there is; each route but `other` comes once.
     static let all: [APIOperation] = channel + feed + carts + shops + staff + operations
@@ -68,7 +70,7 @@ extension APIOperation {
                 """,
             example: "/v1/items?q=earl%20gr&page_size=20",
             content: .json("ItemList"),
-            problems: [.tooManyRequests, .unreadable]
+            problems: [.tooManyRequests, .storeFailed]
         ),
         APIOperation(
             route: .locations,
@@ -79,7 +81,7 @@ extension APIOperation {
             description: "In the order of their creation, the closed ones too.",
             example: "/v1/locations?page_size=100",
             content: .json("LocationList"),
-            problems: [.tooManyRequests, .unreadable]
+            problems: [.tooManyRequests, .storeFailed]
         ),
         APIOperation(
             route: .location,

@@ -1,6 +1,8 @@
+import LedgerAPI
+
 extension APIOperation {
-    private static let feedProblems: [ProblemReason] = [
-        .invalidArgument, .feedCompacted, .notReady, .overloaded,
+    private static let feedProblems: [Reason] = [
+        .malformed, .feedCompacted, .notReady, .overloaded,
     ]
 
     static let feed: [APIOperation] = [

@@ -1,3 +1,6 @@
+import Ledger
+import LedgerAPI
+
 /// What shops write.
 extension APIOperation {
     static let shops: [APIOperation] = [
@@ -10,7 +13,7 @@ extension APIOperation {
             With `sale`, which stands on the receipt, goods can come back later. What things were sold for isn't kept.
             """,
             body: "SaleRequest",
-            [.insufficientStock, .itemArchived, .saleExists]
+            .sell
         ),
         shop(
             .receipts,
@@ -18,7 +21,8 @@ extension APIOperation {
             id: "receiveGoods",
             "Takes in a delivery",
             "",
-            body: "ReceiptRequest"
+            body: "ReceiptRequest",
+            .receive
         ),
         shop(
             .returns,
@@ -27,7 +31,7 @@ extension APIOperation {
             "Takes back what was sold, or handed over for a reservation",
             "Names either the `sale` or the `reservation`. `soldAt` is where a line was sold, if elsewhere.",
             body: "ReturnRequest",
-            [.saleNotFound, .reservationNotFound, .exceedsSoldQuantity]
+            .returnGoods
         ),
         shop(
             .counts,
@@ -35,7 +39,8 @@ extension APIOperation {
             id: "count",
             "Corrects stock by what was counted",
             "`book` is what was shown as on hand when counting began: what was sold meanwhile stays sold.",
-            body: "CountRequest"
+            body: "CountRequest",
+            .count
         ),
         shop(
             .damage,
@@ -44,7 +49,7 @@ extension APIOperation {
             "Keeps goods that can't be sold apart",
             "They stay on hand until they are written off.",
             body: "StockRequest",
-            [.insufficientStock]
+            .markUnavailable
         ),
         shop(
             .writeOffs,
@@ -53,7 +58,7 @@ extension APIOperation {
             "Writes off what was kept apart",
             "",
             body: "StockRequest",
-            [.exceedsUnavailable]
+            .writeOff
         ),
         shop(
             .adjustments,
@@ -62,7 +67,7 @@ extension APIOperation {
             "Corrects stock by a difference, up or down",
             "It needs a `reason`.",
             body: "AdjustmentRequest",
-            [.insufficientStock, .reasonRequired]
+            .adjust
         ),
         shop(
             .prices,
@@ -70,7 +75,8 @@ extension APIOperation {
             id: "setPrice",
             "Sets what an item costs at a location",
             "With null the item's own price holds there again.",
-            body: "PriceRequest"
+            body: "PriceRequest",
+            .setOffer
         ),
         shop(
             .pickUp,
@@ -80,10 +86,7 @@ extension APIOperation {
             "Without `lines` everything that is open, wherever it is; `location` goes with `lines`.",
             example: "/v1/pickups/2c80e766-d348-43e6-847c-fe45112c746e/fulfill",
             body: "PickUpRequest",
-            [
-                .notFound, .reservationNotFound, .reservationExpired, .reservationClosed,
-                .exceedsOpenQuantity, .insufficientStock,
-            ]
+            .fulfill
         ),
         shop(
             .newTransfer,
@@ -92,7 +95,7 @@ extension APIOperation {
             "Plans to move goods to another location",
             "Nothing moves before it is shipped.",
             body: "TransferRequest",
-            [.transferExists, .itemArchived]
+            .createTransfer
         ),
         shop(
             .shipment,
@@ -102,10 +105,7 @@ extension APIOperation {
             "Without `lines` everything that wasn't shipped yet.",
             example: "/v1/transfers/t-1/ship",
             body: "ShipmentRequest",
-            [
-                .notFound, .transferNotFound, .transferClosed, .exceedsRequested,
-                .insufficientStock,
-            ]
+            .shipTransfer
         ),
         shop(
             .arrival,
@@ -115,7 +115,7 @@ extension APIOperation {
             "Without `lines` everything on its way arrived, fit to be sold.",
             example: "/v1/transfers/t-1/arrive",
             body: "ArrivalRequest",
-            [.notFound, .transferNotFound, .transferClosed, .exceedsInTransit]
+            .receiveTransfer
         ),
         shop(
             .itemUpsert,
@@ -124,7 +124,7 @@ extension APIOperation {
             "Creates an item, or replaces all of it",
             "For admins. What is left out is empty then, and the item ACTIVE.",
             body: "ItemRequest",
-            [.stockRemains]
+            .upsertItem
         ),
         shop(
             .locationUpsert,
@@ -133,7 +133,7 @@ extension APIOperation {
             "Creates a location, or replaces all of it",
             "For admins. Unless it says otherwise it is a STORE that is ACTIVE and sells online, of priority 100.",
             body: "LocationRequest",
-            [.stockRemains]
+            .upsertLocation
         ),
     ]
 
@@ -145,7 +145,7 @@ extension APIOperation {
         _ description: String,
         example: String? = nil,
         body: String,
-        _ problems: [ProblemReason] = []
+        _ command: JournalRow.Kind
     ) -> APIOperation {
         APIOperation(
             route: route,
@@ -158,10 +158,8 @@ extension APIOperation {
             example: example ?? path,
             content: .json("WriteAnswer"),
             body: body,
-            problems: writeProblems + problems + [
-                .storeScope, .staffOnly, .itemNotFound, .locationNotFound, .locationClosed,
-                .quantityOverflow, .notReady,
-            ]
+            problems: problems(of: command) + [.storeScope, .staffOnly]
+                + (path.contains("{") ? [.notFound] : [])
         )
     }
 }

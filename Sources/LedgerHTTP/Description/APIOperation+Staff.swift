@@ -1,3 +1,5 @@
+import LedgerAPI
+
 extension APIOperation {
     static let staff: [APIOperation] = [
         APIOperation(
@@ -12,7 +14,7 @@ extension APIOperation {
                 """,
             example: "/v1/stock/lisbon/earl-grey",
             content: .json("Stock"),
-            problems: [.itemNotFound, .locationNotFound, .tooManyRequests, .unreadable]
+            problems: [.itemNotFound, .locationNotFound, .tooManyRequests, .storeFailed]
         ),
         APIOperation(
             route: .offer,
@@ -37,7 +39,7 @@ extension APIOperation {
                 """,
             example: "/v1/movements?sku=earl-grey&order=oldest_first",
             content: .json("MovementList"),
-            problems: [.itemNotFound, .locationNotFound, .tooManyRequests, .unreadable]
+            problems: [.itemNotFound, .locationNotFound, .tooManyRequests, .storeFailed]
         ),
         APIOperation(
             route: .reservation,
@@ -81,7 +83,7 @@ extension APIOperation {
             description: "A store's agent sells while it is cut off, and tells afterwards.",
             example: "/v1/stores?page_size=50",
             content: .json("StoreList"),
-            problems: [.tooManyRequests, .unreadable]
+            problems: [.tooManyRequests, .storeFailed]
         ),
         APIOperation(
             route: .store,
@@ -92,7 +94,7 @@ extension APIOperation {
             description: "",
             example: "/v1/stores/lisbon",
             content: .json("Store"),
-            problems: [.locationNotFound, .storeNotRegistered, .tooManyRequests, .unreadable]
+            problems: [.locationNotFound, .storeNotRegistered, .tooManyRequests, .storeFailed]
         ),
         APIOperation(
             route: .conflicts,
@@ -103,7 +105,7 @@ extension APIOperation {
             description: "Of all stores, or with `location` of one. Who decides does so by gRPC.",
             example: "/v1/conflicts?location=lisbon",
             content: .json("ConflictList"),
-            problems: [.locationNotFound, .tooManyRequests, .unreadable]
+            problems: [.locationNotFound, .tooManyRequests, .storeFailed]
         ),
     ]
 
@@ -137,7 +139,7 @@ extension APIOperation {
             description: "A leader is known, and this node refuses no writes.",
             example: "/readyz/write",
             content: .textOrJSON("Health"),
-            problems: [.noLeader, .writesRefused]
+            problems: [.notLeader, .writesRefused]
         ),
         APIOperation(
             route: .metrics,

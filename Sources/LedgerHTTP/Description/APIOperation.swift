@@ -1,3 +1,5 @@
+import LedgerAPI
+
 /// One resource as its users know it: what `/openapi.json` and `/docs` tell of a ``Route``.
 struct APIOperation: Sendable {
     enum Group: String, CaseIterable, Sendable {
@@ -46,7 +48,7 @@ struct APIOperation: Sendable {
     /// The schema of the body, for what takes one.
     var body: String?
     /// Why it may be refused, beside what may happen to any request.
-    var problems: [ProblemReason] = []
+    var problems: [Reason] = []
     /// It knows `consistency`, and says how old its answer is.
     var isRead: Bool { route.isRead }
 

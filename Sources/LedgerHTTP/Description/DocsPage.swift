@@ -1,3 +1,5 @@
+import LedgerAPI
+
 /// The description of the API as a page: plain HTML, written by the node itself, without scripts.
 struct DocsPage {
     private(set) var html = ""
@@ -94,7 +96,7 @@ struct DocsPage {
     private mutating func problems(_ operation: APIOperation) {
         html += "<details><summary>Problems</summary>\n<dl>\n"
         for reason in OpenAPI.problems(of: operation) {
-            html += "<dt>\(reason.status) <code>\(reason.rawValue)</code></dt>"
+            html += "<dt>\(reason.status) <code>\(reason.httpWord)</code></dt>"
             html += "<dd>\(Self.prose(reason.title)).</dd>\n"
         }
         html += "</dl>\n</details>\n"

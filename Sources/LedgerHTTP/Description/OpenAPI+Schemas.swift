@@ -1,3 +1,5 @@
+import LedgerAPI
+
 extension OpenAPI {
     /// Every object says all that it may hold; a test holds the answers against it.
     static let schemas: JSONValue = .object(
@@ -99,11 +101,11 @@ extension OpenAPI {
         [
             "type": [
                 "type": "string", "format": "uri",
-                "enum": .list(ProblemReason.allCases.map { .text($0.type) }),
+                "enum": .list(Reason.all.map { .text($0.type) }),
             ],
             "title": ["type": "string"],
             "status": ["type": "integer"],
-            "reason": oneOf(ProblemReason.allCases.map(\.rawValue)),
+            "reason": oneOf(Reason.all.map(\.httpWord)),
             "detail": ["type": "string"],
             "parameter": ["type": "string", "description": "The parameter that is wrong."],
             "stalenessMs": [

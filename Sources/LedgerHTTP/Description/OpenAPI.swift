@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import NIOCore
 
 /// The description of the API in OpenAPI 3.1, put together from the resources' own.
@@ -90,8 +91,8 @@ enum OpenAPI {
     }
 
     /// What may happen to any request, to any read, and to this one.
-    static func problems(of operation: APIOperation) -> [ProblemReason] {
-        var reasons: [ProblemReason] = [
+    static func problems(of operation: APIOperation) -> [Reason] {
+        var reasons: [Reason] = [
             .malformedRequest, .requestTimeout, .targetTooLong, .headersTooLarge,
             .tooManyConnections,
         ]
@@ -99,13 +100,13 @@ enum OpenAPI {
         if operation.route.need != .nothing { reasons += [.unauthenticated, .role] }
         if operation.isRead {
             reasons += [
-                .invalidArgument, .stale, .sessionAhead, .noQuorum, .notReady, .overloaded,
+                .malformed, .stale, .sessionAhead, .noQuorum, .notReady, .overloaded,
             ]
         }
         if operation.route == .ready || operation.route == .readyForWrites {
             reasons.append(.notReady)
         }
-        return ProblemReason.allCases.filter { (reasons + operation.problems).contains($0) }
+        return Reason.all.filter { (reasons + operation.problems).contains($0) }
     }
 
     private static func success(of operation: APIOperation) -> JSONValue {
@@ -128,8 +129,8 @@ enum OpenAPI {
         return .object(members)
     }
 
-    private static func refusal(_ reasons: [ProblemReason]) -> JSONValue {
-        let lines = reasons.map { "\($0.rawValue): \($0.title)." }
+    private static func refusal(_ reasons: [Reason]) -> JSONValue {
+        let lines = reasons.map { "\($0.httpWord): \($0.title)." }
         var members: [JSONValue.Member] = [
             .init(name: "description", value: .text(lines.joined(separator: "\n\n")))
         ]

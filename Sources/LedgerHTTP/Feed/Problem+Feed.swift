@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 
 extension Problem {
     /// The cursor is older than what is kept; how to begin anew.

@@ -53,7 +53,7 @@ struct HoldBody: Decodable {
         } catch let DecodingError.valueNotFound(_, context) where !context.codingPath.isEmpty {
             throw .invalid(Self.path(context.codingPath), "is required")
         } catch {
-            throw Problem(.invalidArgument, detail: notJSON)
+            throw Problem(.malformed, detail: notJSON)
         }
     }
 

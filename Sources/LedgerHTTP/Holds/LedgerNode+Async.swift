@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import NIOCore
 import Replica
 
@@ -44,7 +45,7 @@ extension SubmitResult {
         case .answered(let answer):
             if case .refused(let refusal) = answer.outcome { throw Problem(refusal) }
             return answer
-        case .noLeader: throw Problem(.noLeader)
+        case .noLeader: throw Problem(.notLeader)
         case .overloaded: throw Problem(.overloaded)
         case .unknown: throw Problem(.outcomeUnknown)
         }
@@ -57,7 +58,7 @@ extension Problem {
         switch failure {
         case .notReady: Problem(.notReady)
         case .overloaded: Problem(.overloaded)
-        default: Problem(.noLeader)
+        default: Problem(.notLeader)
         }
     }
 }

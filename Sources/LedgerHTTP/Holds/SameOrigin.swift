@@ -1,4 +1,5 @@
 import Hummingbird
+import LedgerAPI
 
 /// Turns away what pages of other origins have a browser send here.
 ///

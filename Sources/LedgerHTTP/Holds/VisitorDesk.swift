@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import Logging
 import NIOCore
 import Replica

@@ -1,3 +1,4 @@
+import LedgerAPI
 package import NIOCore
 
 /// Files that staff bring in with a browser, and what becomes of them.
@@ -56,11 +57,11 @@ extension Problem {
     init(_ refusal: ImportRefusal) {
         switch refusal {
         case .unknown: self = .notFound
-        case .malformed(let what): self.init(.invalidArgument, detail: what)
+        case .malformed(let what): self.init(.malformed, detail: what)
         case .busy(let what): self.init(.overloaded, detail: what)
         case .tooLong(let max):
             self.init(.bodyTooLarge, detail: "at most \(max >> 20) MiB are taken")
-        case .failed(let what): self.init(.unreadable, detail: what)
+        case .failed(let what): self.init(.storeFailed, detail: what)
         }
     }
 }

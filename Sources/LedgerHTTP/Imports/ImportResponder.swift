@@ -1,4 +1,5 @@
 import Hummingbird
+import LedgerAPI
 import NIOCore
 
 /// Answers staff who bring in files, and takes what shops write.

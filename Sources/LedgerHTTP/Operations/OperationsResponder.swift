@@ -1,4 +1,5 @@
 import Hummingbird
+import LedgerAPI
 import Logging
 import NIOCore
 import Replica
@@ -141,7 +142,7 @@ struct OperationsResponder: HTTPResponder {
     private static func problemWithWrites(_ status: NodeStatus) -> Problem? {
         if !status.isReady { return Problem(.notReady) }
         if let refusal = status.writeRefusal { return Problem(.writesRefused, detail: refusal) }
-        return status.leader == nil ? Problem(.noLeader) : nil
+        return status.leader == nil ? Problem(.notLeader) : nil
     }
 
     private static let json = "application/json"

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import NIOCore
 import Replica
 
@@ -9,7 +10,7 @@ struct ReadResult: Sendable {
         /// Items at a location where none of them ever was: it may not even exist.
         case located(items: Stamped<[ItemView?]>, location: Stamped<Location?>)
         /// A body, or nil and what is not there.
-        case document(Stamped<ByteBuffer?>, missing: ProblemReason)
+        case document(Stamped<ByteBuffer?>, missing: Reason)
         case refused(Problem)
         case failed(ReadFailure)
     }

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import LedgerStore
 import NIOCore
 import Replica
@@ -98,7 +99,7 @@ extension ReadService {
 
     private static func document<Value: Sendable>(
         _ finish: @escaping Finish,
-        _ missing: ProblemReason,
+        _ missing: Reason,
         _ write: @escaping @Sendable (inout ByteBuffer, Value) -> Void
     ) -> @Sendable (Result<Stamped<Value?>, ReadFailure>) -> Void {
         { result in
@@ -142,7 +143,7 @@ extension ReadResult.Outcome {
         case .itemNotFound: self = .refused(Problem(.itemNotFound))
         case .locationNotFound: self = .refused(Problem(.locationNotFound))
         case .ahead(let applied): self = .failed(.sessionAhead(applied: applied))
-        case .store: self = .refused(Problem(.unreadable))
+        case .store: self = .refused(Problem(.storeFailed))
         case .cancelled: self = .failed(.notReady)
         }
     }

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import NIOCore
 import Replica
 
@@ -80,7 +81,7 @@ extension ReadService {
         return reply
     }
 
-    private static func notFound(_ reason: ProblemReason, _ freshness: Freshness) -> Reply {
+    private static func notFound(_ reason: Reason, _ freshness: Freshness) -> Reply {
         var reply = Problem(reason).reply
         reply.freshness = freshness
         return reply

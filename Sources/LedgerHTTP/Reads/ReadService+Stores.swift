@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import LedgerStore
 import NIOCore
 import Replica

@@ -16,7 +16,7 @@ extension Problem {
     /// The same words as over gRPC.
     init(_ problem: LedgerAPI.Problem) {
         self.init(
-            ProblemReason(rawValue: problem.reason.rawValue) ?? .invalidArgument,
+            problem.reason,
             detail: problem.violations.isEmpty ? problem.message : Self.text(problem.violations)
         )
         if !problem.violations.isEmpty {

@@ -1,3 +1,4 @@
+import LedgerAPI
 import NIOCore
 
 /// A refusal, as `application/problem+json` (RFC 9457) tells it.
@@ -11,7 +12,7 @@ struct Problem: Error, Equatable, Sendable {
         indirect case list([[Member]])
     }
 
-    var reason: ProblemReason
+    var reason: Reason
     /// What is wrong with this very request.
     var detail: String?
     /// Further members, in the order they are printed.
@@ -25,7 +26,7 @@ struct Problem: Error, Equatable, Sendable {
         var value: Detail
     }
 
-    init(_ reason: ProblemReason, detail: String? = nil) {
+    init(_ reason: Reason, detail: String? = nil) {
         self.reason = reason
         self.detail = detail
     }
@@ -36,14 +37,14 @@ struct Problem: Error, Equatable, Sendable {
     static func invalid(_ parameter: String, _ what: String) -> Problem {
         // The name may come from the client, so it is cut to a sensible length.
         let name = String(parameter.prefix(64))
-        var problem = Problem(.invalidArgument, detail: "\(name) \(what)")
+        var problem = Problem(.malformed, detail: "\(name) \(what)")
         problem.members = [Member(name: "parameter", value: .text(name))]
         return problem
     }
 
     /// A query that can't be read so far as to name the parameter.
     static func invalidQuery(_ detail: String) -> Problem {
-        Problem(.invalidArgument, detail: detail)
+        Problem(.malformed, detail: detail)
     }
 
     /// A method that the resource doesn't know.
@@ -57,7 +58,7 @@ struct Problem: Error, Equatable, Sendable {
     func encode(into buffer: inout ByteBuffer) {
         buffer.writeString("{\"type\":\"\(reason.type)\",\"title\":")
         buffer.writeJSONString(reason.title)
-        buffer.writeString(",\"status\":\(reason.status),\"reason\":\"\(reason.rawValue)\"")
+        buffer.writeString(",\"status\":\(reason.status),\"reason\":\"\(reason.httpWord)\"")
         if let detail {
             buffer.writeString(",\"detail\":")
             buffer.writeJSONString(detail)

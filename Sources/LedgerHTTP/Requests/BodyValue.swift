@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import NIOCore
 
 #if canImport(FoundationEssentials)
@@ -24,9 +25,9 @@ indirect enum BodyValue: Decodable, Equatable {
         do {
             value = try JSONDecoder().decode(BodyValue.self, from: Data(body.readableBytesView))
         } catch {
-            throw Problem(.invalidArgument, detail: notAnObject)
+            throw Problem(.malformed, detail: notAnObject)
         }
-        guard case .object = value else { throw Problem(.invalidArgument, detail: notAnObject) }
+        guard case .object = value else { throw Problem(.malformed, detail: notAnObject) }
         return value
     }
 

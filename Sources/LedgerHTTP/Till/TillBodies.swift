@@ -1,5 +1,6 @@
 import AgentCore
 import Ledger
+import LedgerAPI
 import NIOCore
 
 /// What a store's server tells, as JSON.

@@ -1,6 +1,7 @@
 import AgentCore
 import Hummingbird
 import Ledger
+import LedgerAPI
 import NIOCore
 import Replica
 import Synchronization

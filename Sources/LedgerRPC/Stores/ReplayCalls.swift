@@ -127,7 +127,6 @@ extension Problem {
     /// This node knows no more of it than when it was put aside.
     fileprivate static func unreadableFact(_ mark: FactMark, _ unread: UnreadFact) -> Problem {
         Problem(
-            code: .failedPrecondition,
             reason: .factUnreadable,
             message: "this node can't read facts of kind \(unread.kind) in version "
                 + "\(unread.version), or the fact breaks a rule",

@@ -66,35 +66,3 @@ extension JournalRow.Kind {
         }
     }
 }
-
-extension Refusal {
-    /// The sale that it is about.
-    var sale: SaleID? {
-        switch self {
-        case .saleNotFound(let id), .saleExists(let id): id
-        case .batchRefused(index: _, let refusal): refusal.sale
-        default: nil
-        }
-    }
-
-    /// The transfer that it is about.
-    var transfer: TransferID? {
-        switch self {
-        case .transferNotFound(let id), .transferExists(let id), .transferClosed(let id, _): id
-        case .batchRefused(index: _, let refusal): refusal.transfer
-        default: nil
-        }
-    }
-
-    /// The reservation that it is about.
-    var reservation: ReservationID? {
-        switch self {
-        case .reservationNotFound(let id), .reservationExists(let id),
-            .reservationExpired(let id), .reservationClosed(let id, _),
-            .maxTTLReached(let id, latest: _):
-            id
-        case .batchRefused(index: _, let refusal): refusal.reservation
-        default: nil
-        }
-    }
-}

@@ -21,7 +21,7 @@ extension CommandEnd {
 
     /// Whether asking again would bring no other answer.
     private static func isFinal(_ code: Int) -> Bool {
-        switch GRPCStatusCode(rawValue: code) {
+        switch StatusCode(rawValue: code) {
         case .invalidArgument, .notFound, .alreadyExists, .permissionDenied, .failedPrecondition,
             .aborted, .outOfRange, .unimplemented, .unauthenticated:
             true

@@ -1,0 +1,32 @@
+import Foundation
+import Ledger
+import LedgerAPI
+import Testing
+
+@Suite struct `The table of reasons` {
+    private func text(_ path: String) throws -> String {
+        let tests = URL(filePath: #filePath).deletingLastPathComponent()
+        return try String(contentsOf: tests.appending(path: "../../\(path)"), encoding: .utf8)
+    }
+
+    @Test(arguments: Refusal.Reason.allCases)
+    func `has a row for each refusal`(reason: Refusal.Reason) {
+        #expect(Reason.all.contains(Reason(reason)), "add it to ReasonTable.swift")
+    }
+
+    @Test func `lists all its rows`() throws {
+        let rows = try text("Sources/LedgerAPI/Errors/ReasonTable.swift").matches(
+            of: /\("([A-Z_]+)",/
+        )
+        #expect(Set(rows.map { String($0.1) }) == Set(Reason.all.map(\.rawValue)))
+    }
+
+    @Test func `is in the manual`() throws {
+        let lines = try text("docs/errors.md").split(separator: "\n")
+        for reason in Reason.all {
+            let parts = ["`\(reason)`", "\(reason.status)", reason.title]
+            let isThere = lines.contains { line in parts.allSatisfy { line.contains($0) } }
+            #expect(isThere, "\(reason): run Sources/LedgerAPI/Errors/generate")
+        }
+    }
+}
