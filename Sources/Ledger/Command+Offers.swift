@@ -73,3 +73,23 @@ public struct Batch: Equatable, Sendable {
     /// Puts the parts together.
     public init(commands: [Command]) { self.commands = commands }
 }
+
+extension SetOffer {
+    func edited(_ current: Offer?) -> Offer {
+        var offer = Offer(
+            sku: sku,
+            location: location,
+            price: price,
+            attributes: attributes.sortedByName,
+            version: (current?.version ?? 0) + 1
+        )
+        guard !fields.isEmpty else { return offer }
+        if !fields.contains(.price) { offer.price = current?.price }
+        if !fields.contains(.attributes) { offer.attributes = current?.attributes ?? [] }
+        return offer
+    }
+}
+
+extension [Attribute] {
+    var sortedByName: [Attribute] { sorted { $0.name.precedesByBytes($1.name) } }
+}

@@ -11,7 +11,7 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     case access = 2
 
     /// The greatest that this program understands.
-    public static let newest = EntryLevel.access
+    public static let newest = allCases[allCases.count - 1]
 
     /// By number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
@@ -19,13 +19,21 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
 
 extension Request {
     /// What a node must understand to read it.
-    public var level: EntryLevel {
-        if case .setAccess = command { return .access }
-        return command.namesArticlesFreely ? .articleNames : .first
-    }
+    public var level: EntryLevel { command.level }
 }
 
 extension Command {
+    fileprivate var level: EntryLevel {
+        let ofNames = namesArticlesFreely ? EntryLevel.articleNames : .first
+        return switch self {
+        case .setAccess: .access
+        case .upsertItem(let edit): max(edit.level, ofNames)
+        case .upsertLocation(let edit): edit.level
+        case .batch(let batch): batch.commands.map(\.level).max() ?? .first
+        default: ofNames
+        }
+    }
+
     /// Whether it has an article number that isn't plain.
     fileprivate var namesArticlesFreely: Bool {
         switch self {

@@ -8,6 +8,8 @@ public protocol LedgerRows {
     var header: LedgerHeader { get set }
 
     mutating func itemKey(_ sku: SKU) throws(Failure) -> ItemKey?
+    /// The item that has a code; if none has, it may be the one that had it last.
+    mutating func lastHolder(of code: ItemCode) throws(Failure) -> ItemKey?
     mutating func item(_ key: ItemKey) throws(Failure) -> Item?
     mutating func itemState(_ key: ItemKey) throws(Failure) -> Item.State?
     mutating func setItem(_ item: Item, key: ItemKey)

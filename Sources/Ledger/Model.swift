@@ -1,46 +1,3 @@
-/// A product of the catalogue.
-public struct Item: Equatable, Sendable {
-    /// Where it stands in its life.
-    public enum State: UInt8, Sendable {
-        case active = 1
-        case archived = 2
-    }
-
-    /// The item.
-    public var sku: SKU
-    /// What people call it.
-    public var title: String
-    /// Sorted by name, names unique.
-    public var attributes: [Attribute]
-    /// Minor units of `currency` (cents, pence).
-    public var price: Int64
-    /// ISO 4217, three capital letters; empty when the item has no price.
-    public var currency: String
-    /// Where it stands in its life.
-    public var state: State
-    /// 1 at creation, one more with each change.
-    public var version: UInt64
-
-    /// Puts the parts together.
-    public init(
-        sku: SKU,
-        title: String,
-        attributes: [Attribute],
-        price: Int64,
-        currency: String,
-        state: State,
-        version: UInt64
-    ) {
-        self.sku = sku
-        self.title = title
-        self.attributes = attributes
-        self.price = price
-        self.currency = currency
-        self.state = state
-        self.version = version
-    }
-}
-
 /// One named property of an item.
 public struct Attribute: Equatable, Sendable {
     /// What people call it.
@@ -51,55 +8,6 @@ public struct Attribute: Equatable, Sendable {
     public init(name: String, value: String) {
         self.name = name
         self.value = value
-    }
-}
-
-/// A store or a warehouse.
-public struct Location: Equatable, Sendable {
-    /// What kind it is.
-    public enum Kind: UInt8, Sendable {
-        case store = 1
-        case warehouse = 2
-    }
-    /// Where it stands in its life.
-    public enum State: UInt8, Sendable {
-        case active = 1
-        case draining = 2
-        case closed = 3
-    }
-
-    /// The identity that the client chose.
-    public var id: LocationID
-    /// What people call it.
-    public var name: String
-    /// What kind it is.
-    public var kind: Kind
-    /// Lower is tried first when the ledger places an order.
-    public var priority: Int32
-    /// Whether the digital channel may sell its stock.
-    public var sellsOnline: Bool
-    /// Where it stands in its life.
-    public var state: State
-    /// 1 at creation, one more with each change.
-    public var version: UInt64
-
-    /// Puts the parts together.
-    public init(
-        id: LocationID,
-        name: String,
-        kind: Kind,
-        priority: Int32,
-        sellsOnline: Bool,
-        state: State,
-        version: UInt64
-    ) {
-        self.id = id
-        self.name = name
-        self.kind = kind
-        self.priority = priority
-        self.sellsOnline = sellsOnline
-        self.state = state
-        self.version = version
     }
 }
 

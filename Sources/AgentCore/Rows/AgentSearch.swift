@@ -1,10 +1,16 @@
+package import Ledger
+
 /// How items are found: the same words, whatever keeps the rows.
 package enum AgentSearch {
     /// Words that are looked at.
     package static let wordsMax = 8
 
-    /// The text in which words are looked for.
-    package static func label(_ title: String) -> String { title.lowercased() }
+    /// Words are looked for in its first line, and codes in the others.
+    package static func label(_ item: Item) -> String {
+        item.title.lowercased() + item.codes.map(line).joined()
+    }
+
+    package static func line(of code: String) -> String { "\n\(ItemCode(code).text)\n" }
 
     /// The words of a question.
     package static func words(_ text: String) -> [String] {

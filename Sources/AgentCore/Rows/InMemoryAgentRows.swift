@@ -37,10 +37,13 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
 
     /// Items by words of their titles, or the beginning of their SKU.
     package func items(matching text: String, limit: Int) -> [Item] {
+        for case .item(let item) in (records[.item] ?? [:]).values where item.has(ItemCode(text)) {
+            return [item]
+        }
         let words = AgentSearch.words(text)
         let items = (records[.item] ?? [:]).values.compactMap { record -> Item? in
             guard case .item(let item) = record else { return nil }
-            let title = AgentSearch.label(item.title)
+            let title = item.title.lowercased()
             let isMatch =
                 item.sku.text.hasPrefix(text) || words.allSatisfy { title.contains($0) }
             return isMatch ? item : nil

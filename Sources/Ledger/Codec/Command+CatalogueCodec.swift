@@ -1,64 +1,3 @@
-/// Edits of the catalogue.
-extension UpsertItem {
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: sku)
-        bytes.append(text: title)
-        bytes.append(attributes: attributes)
-        bytes.append(signed: price)
-        bytes.append(text: currency)
-        bytes.append(state.rawValue)
-        bytes.append(versionIfAny: expectedVersion)
-        if !fields.isEmpty { bytes.append(fields.rawValue) }
-    }
-
-    static func read(
-        _ cursor: inout ByteCursor,
-        _ bytes: RawSpan,
-        options: Bool
-    ) throws(LedgerCodecError) -> UpsertItem {
-        UpsertItem(
-            sku: try cursor.identifier(bytes),
-            title: try cursor.text(bytes),
-            attributes: try cursor.attributes(bytes),
-            price: try cursor.signed(bytes),
-            currency: try cursor.text(bytes),
-            state: try cursor.enumeration(bytes),
-            expectedVersion: try cursor.versionIfAny(bytes),
-            fields: options ? try cursor.fieldMask(bytes, all: .all) : []
-        )
-    }
-}
-
-extension UpsertLocation {
-    func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: id)
-        bytes.append(text: name)
-        bytes.append(kind.rawValue)
-        bytes.append(signed: Int64(priority))
-        bytes.append(bool: sellsOnline)
-        bytes.append(state.rawValue)
-        bytes.append(versionIfAny: expectedVersion)
-        if !fields.isEmpty { bytes.append(fields.rawValue) }
-    }
-
-    static func read(
-        _ cursor: inout ByteCursor,
-        _ bytes: RawSpan,
-        options: Bool
-    ) throws(LedgerCodecError) -> UpsertLocation {
-        UpsertLocation(
-            id: try cursor.identifier(bytes),
-            name: try cursor.text(bytes),
-            kind: try cursor.enumeration(bytes),
-            priority: try cursor.signed32(bytes),
-            sellsOnline: try cursor.bool(bytes),
-            state: try cursor.enumeration(bytes),
-            expectedVersion: try cursor.versionIfAny(bytes),
-            fields: options ? try cursor.fieldMask(bytes, all: .all) : []
-        )
-    }
-}
-
 extension SetOffer {
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: sku)
@@ -151,13 +90,4 @@ extension ByteCursor {
         return Fields(rawValue: raw)
     }
 
-    /// A mask that is only written when it names fields.
-    fileprivate mutating func fieldMask<Fields: OptionSet>(
-        _ bytes: RawSpan,
-        all: Fields
-    ) throws(LedgerCodecError) -> Fields where Fields.RawValue == UInt8 {
-        let fields = try mask(bytes, all: all)
-        guard fields.rawValue != 0 else { throw .notCanonical }
-        return fields
-    }
 }

@@ -103,8 +103,8 @@ extension Command {
 
     private var hasOptions: Bool {
         switch self {
-        case .upsertItem(let command): !command.fields.isEmpty
-        case .upsertLocation(let command): !command.fields.isEmpty
+        case .upsertItem(let command): command.hasOptions
+        case .upsertLocation(let command): command.hasOptions
         case .sell(let command): command.sale != nil
         case .reserve(let command): command.hasOptions
         case .setOffer(let command): command.basePrice != nil

@@ -113,13 +113,13 @@ extension TransferLine {
 extension Sale: LedgerRecord {
     /// Appends the sale's bytes.
     public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
+        bytes.append(Self.newestFormat)
         bytes.append(sale: self)
     }
 
     /// The sale that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Sale {
-        var cursor = try ByteCursor(record: bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
         let sale = try cursor.sale(bytes)
         try cursor.expectEnd(bytes)
         return sale
@@ -129,13 +129,13 @@ extension Sale: LedgerRecord {
 extension Transfer: LedgerRecord {
     /// Appends the transfer's bytes.
     public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
+        bytes.append(Self.newestFormat)
         bytes.append(transfer: self)
     }
 
     /// The transfer that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Transfer {
-        var cursor = try ByteCursor(record: bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
         let transfer = try cursor.transfer(bytes)
         try cursor.expectEnd(bytes)
         return transfer
@@ -145,13 +145,13 @@ extension Transfer: LedgerRecord {
 extension Offer: LedgerRecord {
     /// Appends the offer's bytes.
     public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
+        bytes.append(Self.newestFormat)
         bytes.append(offer: self)
     }
 
     /// The offer that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Offer {
-        var cursor = try ByteCursor(record: bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
         let offer = try cursor.offer(bytes)
         try cursor.expectEnd(bytes)
         return offer

@@ -82,7 +82,7 @@ extension JournalRow: LedgerRecord {
                 isLate = kind.rawValue > RowFlag.kindMax, kind = flaggedKind, sequence, position,
                 logTime, count = movements.count
             ] in
-            $0.appendFormat()
+            $0.append(Self.newestFormat)
             if isLate { $0.append(RowFlag.all) }
             $0.append(kind)
             $0.append(varint: sequence)
@@ -94,7 +94,7 @@ extension JournalRow: LedgerRecord {
 
     /// The row that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> JournalRow {
-        var cursor = try ByteCursor(record: bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
         var flags = try cursor.byte(bytes)
         var number = flags & ~RowFlag.all
         if flags == RowFlag.all {

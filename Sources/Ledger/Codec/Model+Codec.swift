@@ -1,104 +1,39 @@
-/// The rows that a store keeps, as bytes: a format byte, then the value; the same value always has
-/// the same bytes.
+/// The rows that a store keeps, as bytes: the version of their kind, then the value.
+///
+/// A value is written in the oldest version that holds it. So it has the same bytes, and the same digest, in every
+/// program; and a newer version appears only behind an entry of a level that all members read.
 public protocol LedgerRecord: Equatable, Sendable {
-    /// Appends the value's bytes.
+    /// All from 1 up to this one are read.
+    static var newestFormat: UInt8 { get }
     func encode(into bytes: inout [UInt8])
     /// The value that exactly these bytes are.
     static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Self
 }
 
-/// The format byte of every record.
-enum RecordFormat {
-    static let current: UInt8 = 1
-}
-
-extension [UInt8] {
-    mutating func appendFormat() { append(RecordFormat.current) }
-}
-
-extension OutputSpan<UInt8> {
-    mutating func appendFormat() { append(RecordFormat.current) }
+extension LedgerRecord {
+    /// Of a kind that has never changed.
+    public static var newestFormat: UInt8 { 1 }
 }
 
 extension ByteCursor {
-    /// Begins a record: its format must be known.
-    init(record bytes: RawSpan) throws(LedgerCodecError) {
+    /// Begins a record: its version must be known.
+    init<Record: LedgerRecord>(_ kind: Record.Type, _ bytes: RawSpan) throws(LedgerCodecError) {
         self.init()
         let format = try byte(bytes)
-        guard format == RecordFormat.current else { throw .unknownVersion(format) }
-    }
-}
-
-extension Item: LedgerRecord {
-    /// Appends the item's bytes.
-    public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
-        bytes.append(identifier: sku)
-        bytes.append(text: title)
-        bytes.append(attributes: attributes)
-        bytes.append(signed: price)
-        bytes.append(text: currency)
-        bytes.append(state.rawValue)
-        bytes.append(varint: version)
-    }
-
-    /// The item that exactly these bytes are.
-    public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Item {
-        var cursor = try ByteCursor(record: bytes)
-        let item = Item(
-            sku: try cursor.identifier(bytes),
-            title: try cursor.text(bytes),
-            attributes: try cursor.attributes(bytes),
-            price: try cursor.signed(bytes),
-            currency: try cursor.text(bytes),
-            state: try cursor.enumeration(bytes),
-            version: try cursor.varint(bytes)
-        )
-        try cursor.expectEnd(bytes)
-        return item
-    }
-}
-
-extension Location: LedgerRecord {
-    /// Appends the location's bytes.
-    public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
-        bytes.append(identifier: id)
-        bytes.append(text: name)
-        bytes.append(kind.rawValue)
-        bytes.append(signed: Int64(priority))
-        bytes.append(bool: sellsOnline)
-        bytes.append(state.rawValue)
-        bytes.append(varint: version)
-    }
-
-    /// The location that exactly these bytes are.
-    public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Location {
-        var cursor = try ByteCursor(record: bytes)
-        let location = Location(
-            id: try cursor.identifier(bytes),
-            name: try cursor.text(bytes),
-            kind: try cursor.enumeration(bytes),
-            priority: try cursor.signed32(bytes),
-            sellsOnline: try cursor.bool(bytes),
-            state: try cursor.enumeration(bytes),
-            version: try cursor.varint(bytes)
-        )
-        try cursor.expectEnd(bytes)
-        return location
+        guard (1...Record.newestFormat).contains(format) else { throw .unknownVersion(format) }
     }
 }
 
 extension StockLevel: LedgerRecord {
     /// Appends the level's bytes.
     public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
+        bytes.append(Self.newestFormat)
         bytes.append(level: self)
     }
 
     /// The level that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> StockLevel {
-        var cursor = try ByteCursor(record: bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
         let level = try cursor.level(bytes)
         try cursor.expectEnd(bytes)
         return level
@@ -108,13 +43,13 @@ extension StockLevel: LedgerRecord {
 extension Reservation: LedgerRecord {
     /// Appends the reservation's bytes.
     public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
+        bytes.append(Self.newestFormat)
         bytes.append(reservation: self, at: LogTime(microseconds: 0))
     }
 
     /// The reservation that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Reservation {
-        var cursor = try ByteCursor(record: bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
         let reservation = try cursor.reservation(bytes, at: LogTime(microseconds: 0))
         try cursor.expectEnd(bytes)
         return reservation

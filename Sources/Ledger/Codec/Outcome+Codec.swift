@@ -182,13 +182,13 @@ extension Outcome: LedgerRecord {
 
     /// Appends the outcome's bytes.
     public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
+        bytes.append(Self.newestFormat)
         bytes.append(outcome: self, in: Self.alone)
     }
 
     /// The outcome that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Outcome {
-        var cursor = try ByteCursor(record: bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
         let outcome = try cursor.outcome(bytes, in: alone)
         try cursor.expectEnd(bytes)
         return outcome
@@ -201,7 +201,7 @@ extension Answer: LedgerRecord {
 
     /// Appends the answer's bytes.
     public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
+        bytes.append(Self.newestFormat)
         bytes.append(varint: position.rawValue)
         bytes.append(varint: logTime.microseconds)
         bytes.append((replayed ? Self.replayedFlag : 0) | (validated ? Self.validatedFlag : 0))
@@ -210,7 +210,7 @@ extension Answer: LedgerRecord {
 
     /// The answer that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Answer {
-        var cursor = try ByteCursor(record: bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
         let position = Position(try cursor.varint(bytes))
         let time = LogTime(microseconds: try cursor.varint(bytes))
         let flags = try cursor.byte(bytes)

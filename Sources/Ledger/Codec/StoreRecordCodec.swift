@@ -12,7 +12,7 @@ extension StoreRecord: LedgerRecord {
 
     /// Appends the row's bytes.
     public func encode(into bytes: inout [UInt8]) {
-        bytes.appendFormat()
+        bytes.append(Self.newestFormat)
         switch self {
         case .agent(let agent):
             bytes.append(Tag.agent.rawValue)
@@ -45,7 +45,7 @@ extension StoreRecord: LedgerRecord {
 
     /// The row that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> StoreRecord {
-        var cursor = try ByteCursor(record: bytes)
+        var cursor = try ByteCursor(Self.self, bytes)
         let record = try read(&cursor, bytes)
         try cursor.expectEnd(bytes)
         return record

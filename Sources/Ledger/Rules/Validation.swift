@@ -86,6 +86,29 @@ struct Validation {
             "currency",
             "must be three capital letters (ISO 4217), or empty when there is no price"
         )
+        for field in Item.fields {
+            if case .codes(let path) = field.shape {
+                check(codes: command.values[keyPath: path], field.name)
+            }
+        }
+    }
+
+    private mutating func check(codes: [String], _ field: String) {
+        require(codes.count <= ItemCode.perItemMax, field, "must be at most \(ItemCode.perItemMax)")
+        var seen = Set<ItemCode>()
+        for (index, code) in codes.prefix(ItemCode.perItemMax).enumerated() {
+            require(
+                ItemCode.lengths.contains(code.utf8.count) && NameRule.plain.accepts(code)
+                    && !code.contains(where: ItemCode.separators.contains),
+                "\(field)[\(index)]",
+                "must be 6 to 64 bytes of printable ASCII, without spaces and without , ; |"
+            )
+            require(
+                seen.insert(ItemCode(code)).inserted,
+                "\(field)[\(index)]",
+                "must not come twice"
+            )
+        }
     }
 
     mutating func check(attributes: [Attribute]) {

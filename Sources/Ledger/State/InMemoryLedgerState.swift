@@ -16,6 +16,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     public var header = LedgerHeader()
 
     private var itemKeys: [SKU: ItemKey] = [:]
+    private var holders: [ItemCode: ItemKey] = [:]
     private var items: [Item] = []
     private var locationKeys: [LocationID: LocationKey] = [:]
     private var locations: [Location] = []
@@ -43,6 +44,8 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     /// The key of a SKU.
     public func itemKey(_ sku: SKU) -> ItemKey? { itemKeys[sku] }
 
+    public func lastHolder(of code: ItemCode) -> ItemKey? { holders[code] }
+
     /// The item with this key.
     public func item(_ key: ItemKey) -> Item? {
         let index = Int(key.rawValue) - 1
@@ -51,6 +54,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
 
     /// Creates an item under the next key, or replaces the one with this key.
     public mutating func setItem(_ item: Item, key: ItemKey) {
+        for code in item.codes { holders[ItemCode(code)] = key }
         let index = Int(key.rawValue) - 1
         precondition((0...items.count).contains(index), "keys are given without gaps")
         if index == items.count {
@@ -302,5 +306,25 @@ extension InMemoryLedgerState {
         var digester = LedgerDigester()
         visit(&digester)
         return digester.finalize()
+    }
+}
+
+extension InMemoryLedgerState {
+    /// Does a command by the rules, and keeps no row of it in the journal: for rows that were copied from a ledger.
+    package mutating func rehearse(_ command: Command) -> Outcome {
+        let request = Request(
+            id: RequestID(unchecked: "-"),
+            actor: Actor(unchecked: "-"),
+            command: command
+        )
+        if let violation = request.firstViolation() { return .refused(.malformed(violation)) }
+        defer { (journal, answeredAt, soldAt, header.journalSequence) = ([], [:], [:], 0) }
+        var changes = LedgerChanges()
+        return LedgerRules.perform(
+            command,
+            CommandOrigin(request, .alone(digest: 0)),
+            &self,
+            &changes
+        )
     }
 }

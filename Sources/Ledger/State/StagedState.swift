@@ -25,6 +25,7 @@ struct StagedState<Base: LedgerState>: LedgerRows {
 
     private var stagedHeader: LedgerHeader
     private var itemKeys: [SKU: ItemKey] = [:]
+    private var holders: [ItemCode: ItemKey] = [:]
     private var items: [ItemKey: Item] = [:]
     private var locationKeys: [LocationID: LocationKey] = [:]
     private var locations: [LocationKey: Location] = [:]
@@ -92,6 +93,11 @@ extension StagedState {
         return try base.itemKey(sku)
     }
 
+    mutating func lastHolder(of code: ItemCode) throws(Failure) -> ItemKey? {
+        if let key = holders[code] { return key }
+        return try base.lastHolder(of: code)
+    }
+
     mutating func item(_ key: ItemKey) throws(Failure) -> Item? {
         if let item = items[key] { return item }
         return try base.item(key)
@@ -103,6 +109,7 @@ extension StagedState {
     }
 
     mutating func setItem(_ item: Item, key: ItemKey) {
+        for code in item.codes { holders[ItemCode(code)] = key }
         itemKeys[item.sku] = key
         items[key] = item
         writes.append(.item(item, key))

@@ -1,42 +1,7 @@
 package import Ledger
 
-/// From what a node answers to the ledger's values. Nil stands for an answer that makes no sense
-/// here: a broken server, or one that is newer and knows more states.
-extension Item {
-    package init?(_ proto: ProtoItem) {
-        guard let sku = SKU(proto.sku), let state = State(number: proto.state.rawValue) else {
-            return nil
-        }
-        self.init(
-            sku: sku,
-            title: proto.title,
-            attributes: [Attribute](map: proto.attributes),
-            price: proto.price,
-            currency: proto.currency,
-            state: state,
-            version: proto.version
-        )
-    }
-}
-
-extension Location {
-    package init?(_ proto: ProtoLocation) {
-        guard let id = LocationID(proto.locationID),
-            let kind = Kind(number: proto.kind.rawValue),
-            let state = State(number: proto.state.rawValue)
-        else { return nil }
-        self.init(
-            id: id,
-            name: proto.name,
-            kind: kind,
-            priority: proto.priority,
-            sellsOnline: proto.sellsOnline,
-            state: state,
-            version: proto.version
-        )
-    }
-}
-
+/// From what a node answers to the ledger's values; nil for an answer that makes no sense here: a broken server's, or
+/// that of one that is newer and knows more states.
 extension LevelView {
     package init?(_ proto: ProtoStockLevel) {
         guard let sku = SKU(proto.sku), let location = LocationID(proto.locationID) else {

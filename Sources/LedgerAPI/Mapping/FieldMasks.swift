@@ -8,19 +8,13 @@ protocol MaskedFields: OptionSet {
 
 extension UpsertItem.Fields: MaskedFields {
     static var names: [(path: String, field: Self)] {
-        [
-            ("title", .title), ("attributes", .attributes), ("price", .price),
-            ("state", .state),
-        ]
+        Item.fields.map { ($0.name, UpsertItem.mask(of: $0)) }
     }
 }
 
 extension UpsertLocation.Fields: MaskedFields {
     static var names: [(path: String, field: Self)] {
-        [
-            ("name", .name), ("kind", .kind), ("priority", .priority),
-            ("sells_online", .sellsOnline), ("state", .state),
-        ]
+        Location.fields.map { ($0.name, UpsertLocation.mask(of: $0)) }
     }
 }
 

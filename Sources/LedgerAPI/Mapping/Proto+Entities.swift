@@ -1,19 +1,5 @@
 package import Ledger
 
-/// From what the ledger holds to the messages that show it.
-extension ProtoItem {
-    package init(_ item: Item) {
-        self.init()
-        sku = item.sku.text
-        title = item.title
-        attributes = [String: String](attributes: item.attributes)
-        price = item.price
-        currency = item.currency
-        state = State(item.state)
-        version = item.version
-    }
-}
-
 extension ProtoItem.State {
     package init(_ state: Item.State) {
         switch state {
@@ -26,19 +12,6 @@ extension ProtoItem.State {
 extension [String: String] {
     init(attributes: [Attribute]) {
         self.init(attributes.map { ($0.name, $0.value) }) { _, last in last }
-    }
-}
-
-extension ProtoLocation {
-    package init(_ location: Location) {
-        self.init()
-        locationID = location.id.text
-        name = location.name
-        kind = Kind(location.kind)
-        priority = location.priority
-        sellsOnline = location.sellsOnline
-        state = State(location.state)
-        version = location.version
     }
 }
 

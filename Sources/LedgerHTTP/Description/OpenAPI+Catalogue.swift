@@ -1,3 +1,5 @@
+import Ledger
+
 extension OpenAPI {
     /// What the digital channel reads.
     static let catalogue: [JSONValue.Member] = [
@@ -72,14 +74,7 @@ extension OpenAPI {
         ]
     ])
 
-    private static let item: JSONValue = closed([
-        "sku": ref("SKU"),
-        "title": ["type": "string"],
-        "attributes": ref("Attributes"),
-        "price": ref("Price"),
-        "state": oneOf(["ACTIVE", "ARCHIVED"]),
-        "version": ref("Version"),
-    ])
+    private static let item = shown(Item.self)
 
     private static let itemLocations: JSONValue = closed([
         "sku": ref("SKU"),
@@ -98,21 +93,7 @@ extension OpenAPI {
         )
     )
 
-    private static let location: JSONValue = closed(
-        [
-            "location": ref("Identifier"),
-            "name": ["type": "string"],
-            "kind": oneOf(kinds),
-            "priority": [
-                "type": "integer", "description": "Lower is tried first when an order is placed.",
-            ],
-            "sellsOnline": ["type": "boolean"],
-            "state": oneOf(["ACTIVE", "DRAINING", "CLOSED"]),
-            "agent": ref("Heard"),
-            "version": ref("Version"),
-        ],
-        optional: ["agent"]
-    )
+    private static let location = shown(Location.self, more: ["agent": ref("Heard")])
 
     private static let heard: JSONValue = closed([
         "lastSeen": ref("Time"),

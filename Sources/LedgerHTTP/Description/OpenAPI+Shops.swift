@@ -1,3 +1,5 @@
+import Ledger
+
 /// The schemas of what shops write.
 extension OpenAPI {
     static let shops: [JSONValue.Member] = [
@@ -86,25 +88,9 @@ extension OpenAPI {
         optional: ["document"]
     )
 
-    private static let item: JSONValue = closed(
-        [
-            "sku": ref("SKU"), "title": ["type": "string"], "attributes": ref("Attributes"),
-            "price": ref("Price"), "state": oneOf(["ACTIVE", "ARCHIVED"]),
-        ],
-        optional: ["attributes", "price", "state"]
-    )
+    private static let item = edit(Item.self)
 
-    private static let location: JSONValue = closed(
-        [
-            "location": ref("Identifier"),
-            "name": ["type": "string"],
-            "kind": oneOf(["STORE", "WAREHOUSE"]),
-            "priority": ["type": "integer", "format": "int32"],
-            "sellsOnline": ["type": "boolean"],
-            "state": oneOf(["ACTIVE", "DRAINING", "CLOSED"]),
-        ],
-        optional: ["kind", "priority", "sellsOnline", "state"]
-    )
+    private static let location = edit(Location.self)
 
     private static let shipment: JSONValue = closed(
         ["lines": lines(of: line), "document": ref("Identifier")],

@@ -13,13 +13,7 @@ extension ByteBuffer {
         _ location: Location,
         agent: (seen: LogTime, now: LogTime)? = nil
     ) {
-        writeText("{\"location\":", location.id.text)
-        writeText(",\"name\":", location.name)
-        writeText(",\"kind\":", location.kind.word)
-        writeNumber("priority", Int64(location.priority))
-        writeStaticString(",\"sellsOnline\":")
-        writeJSONBool(location.sellsOnline)
-        writeText(",\"state\":", location.state.word)
+        writeFields(of: location)
         if let agent {
             writeText(",\"agent\":{\"lastSeen\":", agent.seen.rfc3339)
             writeNumber("silentMs", agent.now.milliseconds(since: agent.seen))

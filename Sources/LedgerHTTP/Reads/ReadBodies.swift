@@ -74,24 +74,8 @@ extension ByteBuffer {
 
     /// The same within a page.
     mutating func writeEntry(_ item: Item) {
-        writeStaticString("{\"sku\":")
-        writeJSONString(item.sku.text)
-        writeStaticString(",\"title\":")
-        writeJSONString(item.title)
-        writeStaticString(",\"attributes\":{")
-        for (index, attribute) in item.attributes.enumerated() {
-            if index > 0 { writeStaticString(",") }
-            writeJSONString(attribute.name)
-            writeStaticString(":")
-            writeJSONString(attribute.value)
-        }
-        writeStaticString("},\"price\":")
-        writePrice(item.money)
-        writeStaticString(",\"state\":")
-        writeStaticString(item.state == .active ? "\"ACTIVE\"" : "\"ARCHIVED\"")
-        writeStaticString(",\"version\":")
-        writeDecimal(item.version)
-        writeStaticString("}")
+        writeFields(of: item)
+        writeVersion(item.version)
     }
 
     /// The exact buckets at one location; no line's end, since they stand in lists too.

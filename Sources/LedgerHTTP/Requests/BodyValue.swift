@@ -107,6 +107,17 @@ struct BodyMembers {
         return text
     }
 
+    func texts(ifAny name: String) throws(Problem) -> [String]? {
+        guard let value = value(name) else { return nil }
+        guard case .list(let values) = value else { throw wrong(name, "must be a list") }
+        return try values.map { value throws(Problem) in
+            guard case .text(let text) = value else {
+                throw wrong(name, "must be a list of strings")
+            }
+            return text
+        }
+    }
+
     func identifier<Identifier: ClientIdentifier>(
         ifAny name: String
     ) throws(Problem) -> Identifier? {

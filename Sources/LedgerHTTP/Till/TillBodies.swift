@@ -33,6 +33,7 @@ extension ByteBuffer {
         writeStaticString(stock.item.state == .active ? "\"ACTIVE\"" : "\"ARCHIVED\"")
         writeStaticString(",\"price\":")
         writePrice(stock.price)
+        for field in stock.item.presentFields where field.isLater { write(field, of: stock.item) }
         writeNumber("onHand", stock.onHand)
         writeNumber("unavailable", stock.unavailable)
         writeNumber("reserved", stock.reserved)

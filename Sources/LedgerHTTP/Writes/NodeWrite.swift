@@ -31,8 +31,8 @@ enum NodeWrite: Equatable {
     func command(_ value: BodyValue) throws(Problem) -> Command {
         switch self {
         case .shop(let write): try ShopBody(write, value).command(write)
-        case .item: try CatalogueBody.item(value)
-        case .location: try CatalogueBody.location(value)
+        case .item: try Item.command(of: value)
+        case .location: try Location.command(of: value)
         }
     }
 

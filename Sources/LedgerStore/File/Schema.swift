@@ -20,6 +20,7 @@ import Ledger
 /// identity          hash of the id of a request, reservation, sale or transfer → journal sequence,
 ///                   packed and sorted, a range of hashes a row; requests' are dropped after a while
 /// identity_pending  the same, not yet merged into `identity`, a generation a row
+/// item_field        barcodes and other fields that came after the first release
 /// item_search       the words of titles, kept by triggers (SQLite's FTS5)
 /// trace             the index of the journal: which rows concern a level, a location or a name. Packed
 ///                   and sorted within a segment, a leaf a row
@@ -178,11 +179,12 @@ enum Schema {
         ) STRICT, WITHOUT ROWID;
         """
 
-    /// What only makes reads faster, and so may be missing in a file of an earlier version: it is made
+    /// What earlier programs do without, and so may be missing in a file of an earlier version: it is made
     /// whenever a file is opened for writing.
     ///
     /// Of an offer's key the lower half is the item. The rows that make transfers are few among all.
-    static let indexes = """
+    static let additions = """
+        \(LaterFields.schema)
         CREATE INDEX IF NOT EXISTS offer_item ON offer (key & 4294967295);
         CREATE INDEX IF NOT EXISTS journal_transfer ON journal (sequence)
             WHERE kind = \(transferKind);

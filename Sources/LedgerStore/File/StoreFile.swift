@@ -120,7 +120,7 @@ package struct StoreFile: Sendable {
             guard mayMigrate else { throw unknown(schema: version) }
             try migrate(connection)
         }
-        try connection.execute(Schema.indexes)
+        if mayMigrate { try connection.execute(Schema.additions) }
     }
 
     /// Brings the tables of an earlier version up to date, as a whole or not at all.
@@ -199,7 +199,7 @@ package struct StoreFile: Sendable {
     fileprivate func createTables(_ connection: Connection) throws(StoreError) {
         try connection.transaction { () throws(StoreError) in
             try connection.execute(Schema.tables)
-            try connection.execute(Schema.indexes)
+            try connection.execute(Schema.additions)
             try connection.execute(Schema.views)
             let statement = try connection.prepare(StoreHeader.insertion)
             StoreHeader().bind(to: statement, cluster: cluster)

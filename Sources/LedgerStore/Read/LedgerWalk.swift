@@ -58,9 +58,8 @@ struct LedgerWalk {
         )
         while try statement.step() {
             let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
-            let attributes = try rows.attributes(key)
             visitor.visit(
-                try ItemColumns.item(statement, attributes: attributes),
+                try rows.item(key, in: statement),
                 key: key
             )
         }

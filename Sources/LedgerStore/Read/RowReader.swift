@@ -6,6 +6,7 @@ import Ledger
 /// that.
 final class RowReader {
     let connection: Connection
+    let laterFields: LaterFields?
     private let begin: Statement
     private let end: Statement
     private let itemKeyBySKU: Statement
@@ -29,6 +30,7 @@ final class RowReader {
 
     init(_ connection: Connection) throws(StoreError) {
         self.connection = connection
+        laterFields = try LaterFields(connection)
         begin = try connection.prepare("BEGIN")
         end = try connection.prepare("ROLLBACK")
         itemKeyBySKU = try connection.prepare("SELECT key, state FROM item WHERE sku = ?1")
@@ -128,7 +130,14 @@ final class RowReader {
         itemByKey.bind(1, key.rawValue)
         defer { itemByKey.reset() }
         guard try itemByKey.step() else { return nil }
-        return try ItemColumns.item(itemByKey, attributes: try attributes(key))
+        return try item(key, in: itemByKey)
+    }
+
+    /// The item whose own columns a statement stands on.
+    func item(_ key: ItemKey, in row: Statement) throws(StoreError) -> Item {
+        var item = try ItemColumns.item(row, attributes: try attributes(key))
+        try laterFields?.read(into: &item, key)
+        return item
     }
 
     func itemState(_ key: ItemKey) throws(StoreError) -> Item.State? {
@@ -154,7 +163,7 @@ final class RowReader {
         return try skuByKey.step() ? SKU(unchecked: skuByKey.text(0)) : nil
     }
 
-    func attributes(_ key: ItemKey) throws(StoreError) -> [Attribute] {
+    private func attributes(_ key: ItemKey) throws(StoreError) -> [Attribute] {
         attributesByItem.bind(1, key.rawValue)
         defer { attributesByItem.reset() }
         var attributes: [Attribute] = []

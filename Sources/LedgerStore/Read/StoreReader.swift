@@ -5,7 +5,7 @@ package import Ledger
 /// Each method sees one consistent state; `snapshot` makes several see the same one.
 package final class StoreReader {
     private let connection: Connection
-    private let rows: RowReader
+    let rows: RowReader
     let hasher: IdentityHasher
     private let pending: LevelOverlay
     /// No level was read yet in the read transaction under way.
@@ -129,10 +129,6 @@ package final class StoreReader {
     /// What is different about an item at a location.
     package func offer(_ key: LevelKey) throws(StoreError) -> Offer? { try rows.offer(key) }
 
-    func attributes(_ key: ItemKey) throws(StoreError) -> [Attribute] {
-        try rows.attributes(key)
-    }
-
     /// A statement for one use.
     func prepare(_ sql: String) throws(StoreError) -> Statement { try connection.prepare(sql) }
 
@@ -193,7 +189,7 @@ package final class StoreReader {
         while try statement.step() {
             let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
             items.append(
-                (key, try ItemColumns.item(statement, attributes: try rows.attributes(key)))
+                (key, try rows.item(key, in: statement))
             )
         }
         return items

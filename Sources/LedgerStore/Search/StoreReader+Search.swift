@@ -1,6 +1,6 @@
 package import Ledger
 
-/// Items by words of their titles and by the beginnings of their SKUs.
+/// Items by words of their titles and by the beginnings of their SKUs; a code finds its item alone.
 ///
 /// With words, or without anything, in the order of their creation; by SKU alone, in the order of SKUs. Both are
 /// the same on every node, and a page's cost is its own: pages go on behind a key, not at an offset.
@@ -23,12 +23,24 @@ extension StoreReader {
         }
         return try asking { reader in
             let position = try reader.header().ledger.position
+            if let item = try reader.item(withCode: query.text), item.sku.text.hasPrefix(prefix),
+                item.state == .active || query.includesArchived
+            {
+                return (ItemPage(items: [item], nextPageToken: nil), position)
+            }
             let page =
                 match == nil && !prefix.isEmpty
                 ? try reader.pageBySKU(query, prefix)
                 : try reader.pageByKey(query, match, prefix)
             return (page, position)
         }
+    }
+
+    private func item(withCode text: String?) throws(StoreError) -> Item? {
+        guard let words = text?.split(separator: " "), words.count == 1,
+            let key = try rows.laterFields?.holder(of: ItemCode(String(words[0])))
+        else { return nil }
+        return try rows.item(key)
     }
 
     private func pageByKey(
@@ -108,7 +120,7 @@ extension StoreReader {
     /// The item in the columns 0 to 5, its key in column 6.
     private func item(_ statement: Statement) throws(StoreError) -> Item {
         let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
-        return try ItemColumns.item(statement, attributes: try attributes(key))
+        return try rows.item(key, in: statement)
     }
 }
 

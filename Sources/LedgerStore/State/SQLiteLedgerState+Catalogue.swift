@@ -11,6 +11,11 @@ extension SQLiteLedgerState {
         return key
     }
 
+    package mutating func lastHolder(of code: ItemCode) throws(StoreError) -> ItemKey? {
+        if let key = holders.find(code) { return key }
+        return try reader.laterFields?.holder(of: code)
+    }
+
     package mutating func item(_ key: ItemKey) throws(StoreError) -> Item? {
         if let item = items.find(key) { return item }
         guard let item = try reader.item(key) else { return nil }
@@ -30,6 +35,7 @@ extension SQLiteLedgerState {
 
     package mutating func setItem(_ item: Item, key: ItemKey) {
         itemStates[key.rawValue] = item.state.rawValue
+        for code in item.codes { holders.write(key, for: ItemCode(code), generation: open.number) }
         itemKeys.write(key, for: item.sku, generation: open.number)
         if case .first = items.write(item, for: key, generation: open.number) {
             open.items.append(key)

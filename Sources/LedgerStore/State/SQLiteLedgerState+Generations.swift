@@ -118,6 +118,7 @@ extension SQLiteLedgerState {
         // From here on rows are evicted that the transaction would not see.
         reader.endReads()
         itemKeys.committed = number
+        holders.committed = number
         items.committed = number
         locationKeys.committed = number
         locations.committed = number

@@ -33,6 +33,7 @@ package struct SQLiteLedgerState: LedgerState {
     let hasher: IdentityHasher
 
     var itemKeys: RowCache<SKU, ItemKey>
+    var holders: RowCache<ItemCode, ItemKey>
     var items: RowCache<ItemKey, Item>
     var itemStates = StateBytes()
     var locationKeys: RowCache<LocationID, LocationKey>
@@ -96,6 +97,7 @@ package struct SQLiteLedgerState: LedgerState {
         reader = loaded.reader
         identityIndex = loaded.identityIndex
         hasher = IdentityHasher(bits: limits.identityHashBits)
+        holders = RowCache(countMax: limits.itemsMax)
         itemKeys = RowCache(countMax: limits.itemKeysMax)
         items = RowCache(countMax: limits.itemsMax)
         locationKeys = RowCache(countMax: limits.locationsMax)

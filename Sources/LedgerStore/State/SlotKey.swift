@@ -79,3 +79,7 @@ extension StoreRecordKey: SlotKey {
 extension UInt64: SlotKey {
     var slotHash: UInt64 { SlotHash.of(self) }
 }
+
+extension ItemCode: SlotKey {
+    var slotHash: UInt64 { SlotHash.of(text) }
+}

@@ -102,8 +102,7 @@ final class StoreCheckWalk {
             let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
             fill(&skuHashes, up: key.rawValue, "item", &visitor)
             do throws(StoreError) {
-                let attributes = try rows.attributes(key)
-                let item = try ItemColumns.item(statement, attributes: attributes)
+                let item = try rows.item(key, in: statement)
                 skuHashes.append(SlotHash.of(item.sku.text))
                 visitor.visit(item, key: key)
             } catch {

@@ -6,6 +6,7 @@ final class RowWriter {
     private let itemUpsert: Statement
     private let attributesDelete: Statement
     private let attributeInsert: Statement
+    private let laterFields: LaterFields?
     private let locationUpsert: Statement
     private let levelUpsert: BulkInsert
     private let levelAppend: BulkInsert
@@ -31,6 +32,7 @@ final class RowWriter {
         attributeInsert = try connection.prepare(
             "INSERT INTO item_attribute VALUES (?1, ?2, ?3)"
         )
+        laterFields = try LaterFields(connection)
         locationUpsert = try connection.prepare(
             """
             INSERT INTO location VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)
@@ -115,6 +117,7 @@ final class RowWriter {
         itemUpsert.bind(1, row.key.rawValue)
         ItemColumns.bind(row.item, itemUpsert)
         try itemUpsert.run()
+        try laterFields?.write(row.item, row.key)
         attributesDelete.bind(1, row.key.rawValue)
         try attributesDelete.run()
         for attribute in row.item.attributes {

@@ -73,10 +73,12 @@ package struct SQLiteAgentRows: AgentRows {
         return entries
     }
 
-    /// Items by words of their titles, or the beginning of their SKU.
+    /// Items by words of their titles, or the beginning of their SKU; a code finds its item alone.
     package func items(matching text: String, limit: Int) throws(StoreError) -> [Item] {
+        if let item = try item(withCode: text) { return [item] }
         let words = AgentSearch.words(text)
-        let conditions = words.map { _ in "instr(label, ?) > 0" }.joined(separator: " AND ")
+        let isInTitle = "instr(label, ?) BETWEEN 1 AND instr(label || char(10), char(10))"
+        let conditions = words.map { _ in isInTitle }.joined(separator: " AND ")
         let statement = try connection.prepare(
             """
             SELECT value FROM record WHERE kind = ?
@@ -97,6 +99,19 @@ package struct SQLiteAgentRows: AgentRows {
             items.append(item)
         }
         return items
+    }
+
+    private func item(withCode text: String) throws(StoreError) -> Item? {
+        guard ItemCode.lengths.contains(text.utf8.count) else { return nil }
+        let statement = try connection.prepare(
+            "SELECT value FROM record WHERE kind = ? AND instr(label, ?) > 0"
+        )
+        statement.bind(1, Int64(AgentKey.Kind.item.rawValue))
+        statement.bind(2, AgentSearch.line(of: text))
+        guard try statement.step(),
+            case .item(let item) = try Self.record(.item, statement.bytes(0))
+        else { return nil }
+        return item
     }
 
     /// The fact with this sequence.
@@ -197,7 +212,7 @@ package struct SQLiteAgentRows: AgentRows {
         statement.bind(1, Int64(key.kind.rawValue))
         statement.bind(2, key.name)
         var label = ""
-        if case .item(let item) = record { label = AgentSearch.label(item.title) }
+        if case .item(let item) = record { label = AgentSearch.label(item) }
         statement.bind(3, label)
         statement.bind(4, record.encoded())
         try statement.run()

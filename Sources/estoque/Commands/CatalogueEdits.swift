@@ -30,12 +30,7 @@ struct ItemEdit: AsyncParsableCommand {
     @Option(name: .long, help: "ISO 4217, such as GBP.")
     var currency: String?
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("A property; may come several times.", valueName: "name=value"),
-        transform: Arguments.attribute
-    )
-    var attribute: [Attribute] = []
+    @OptionGroup var details: ItemDetails
 
     @Flag(name: .long, help: "No longer sold.")
     var archive = false
@@ -49,10 +44,9 @@ struct ItemEdit: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     private var fields: UpsertItem.Fields {
-        var fields: UpsertItem.Fields = []
+        var fields = details.fields
         if title != nil { fields.insert(.title) }
         if price != nil { fields.insert(.price) }
-        if !attribute.isEmpty { fields.insert(.attributes) }
         if archive || restore { fields.insert(.state) }
         return fields
     }
@@ -71,11 +65,10 @@ struct ItemEdit: AsyncParsableCommand {
         var money = Price(amount: 0, currency: "")
         if let price, let currency { money = try PriceOption.parsed(price, currency) }
         try await write.run(
-            .upsertItem(
-                UpsertItem(
+            details.command(
+                completing: UpsertItem(
                     sku: sku,
                     title: title ?? "",
-                    attributes: attribute,
                     price: money.amount,
                     currency: money.currency,
                     state: archive ? .archived : .active,
@@ -170,7 +163,7 @@ struct LocationList: AsyncParsableCommand {
         try await page.run { client, request in
             try await client.locations(request)
         } report: { locations in
-            (["locations": .array(locations.map(\.json))], [.locations(locations)])
+            (["locations": .array(locations.map(\.json))], [.list(locations)])
         }
     }
 }

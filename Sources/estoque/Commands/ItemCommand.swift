@@ -41,12 +41,7 @@ struct ItemUpsert: AsyncParsableCommand {
     @Option(name: .long, help: "ISO 4217, such as GBP.")
     var currency: String?
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp("A property; may come several times.", valueName: "name=value"),
-        transform: Arguments.attribute
-    )
-    var attribute: [Attribute] = []
+    @OptionGroup var details: ItemDetails
 
     @Option(name: .long, help: "Refuse unless this is its version; 0: must not exist.")
     var expectedVersion: UInt64?
@@ -59,11 +54,10 @@ struct ItemUpsert: AsyncParsableCommand {
     func run() async throws {
         let price = try parsedPrice()
         try await write.run(
-            .upsertItem(
-                UpsertItem(
+            details.command(
+                completing: UpsertItem(
                     sku: sku,
                     title: title,
-                    attributes: attribute,
                     price: price.amount,
                     currency: price.currency,
                     state: archived ? .archived : .active,
@@ -113,7 +107,7 @@ struct ItemGet: AsyncParsableCommand {
         } report: { stocked in
             (
                 ["item": stocked.item.json, "levels": .array(stocked.levels.map(\.json))],
-                [.item(stocked.item)] + (stocked.levels.isEmpty ? [] : [.levels(stocked.levels)])
+                [.whole(stocked.item)] + (stocked.levels.isEmpty ? [] : [.levels(stocked.levels)])
             )
         }
     }
@@ -141,7 +135,7 @@ struct ItemList: AsyncParsableCommand {
                 minPosition: request.minPosition
             )
         } report: { items in
-            (["items": .array(items.map(\.json))], [.items(items)])
+            (["items": .array(items.map(\.json))], [.list(items)])
         }
     }
 }

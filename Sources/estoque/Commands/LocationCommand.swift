@@ -120,7 +120,7 @@ struct LocationGet: AsyncParsableCommand {
         try await read.run { client, consistency in
             try await client.location(id, consistency)
         } report: { location in
-            (["location": location.json], [.location(location)])
+            (["location": location.json], [.whole(location)])
         }
     }
 }

@@ -37,7 +37,7 @@ struct SearchCommand: AsyncParsableCommand {
                 minPosition: request.minPosition
             )
         } report: { items in
-            (["items": .array(items.map(\.json))], [.items(items)])
+            (["items": .array(items.map(\.json))], [.list(items)])
         }
     }
 }

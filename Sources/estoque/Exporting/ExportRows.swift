@@ -4,8 +4,8 @@ import LedgerClient
 
 /// The records of exports: those of items, locations, offers and stock can be imported again.
 enum ExportRows {
-    static let items = ["sku", "title", "price", "currency", "state"]
-    static let locations = ["id", "name", "kind", "priority", "sells_online", "state"]
+    static let items = header(Item.briefFields)
+    static let locations = header(Location.fields)
     static let offers = ["sku", "location", "price", "currency"]
     /// `counted` is left empty for whoever counts; `book` and `book_version` are what was shown then.
     static let stock = [
@@ -32,20 +32,18 @@ enum ExportRows {
         "reserved_after", "batch_index",
     ]
 
-    /// Of an item, with the values of the properties named.
-    static func fields(_ item: Item, attributes: [String]) -> [String] {
-        let price = Price(amount: item.price, currency: item.currency)
-        return [
-            item.sku.text, item.title, price.number, item.currency, item.state.word.lowercased(),
-        ] + attributes.map { item.attributes.value(of: $0) }
+    private static func header<Thing>(_ fields: [Field<Thing>]) -> [String] {
+        [Thing.identityNames.column] + fields.flatMap(\.columns)
+    }
+
+    /// Of an item, with the values of the properties named; later fields come last, where no reader counts columns.
+    static func fields(_ item: Item, attributes: [String], later: [Field<Item>] = []) -> [String] {
+        let first = [item.sku.text] + Item.briefFields.flatMap(item.cells)
+        return first + attributes.map { item.attributes.value(of: $0) } + later.flatMap(item.cells)
     }
 
     static func fields(_ location: Location) -> [String] {
-        [
-            location.id.text, location.name, location.kind.word.lowercased(),
-            "\(location.priority)", location.sellsOnline ? "yes" : "no",
-            location.state.word.lowercased(),
-        ]
+        [location.id.text] + Location.fields.flatMap(location.cells)
     }
 
     static func fields(_ offer: Offer, attributes: [String]) -> [String] {

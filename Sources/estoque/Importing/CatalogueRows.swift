@@ -1,105 +1,169 @@
 import Ledger
 
-/// Items: `sku[,title][,price,currency][,state][,attribute:NAME…]`; what a file has no column for stays.
-struct ItemRows: RowMapping {
-    static let kind = "items"
-    static let columns = [
-        TableColumn(
-            name: "sku",
-            alsoCalled: [
-                "skucode", "productsku", "itemsku", "codigosku", "codigo", "cod", "code",
-                "itemcode",
-                "productcode", "codigodoproduto", "codigoproduto", "referencia", "reference", "ref",
-                "ean", "gtin",
-            ]
-        ),
-        TableColumn(
-            name: "title",
-            isRequired: false,
-            alsoCalled: [
-                "descricao", "name", "nome", "itemname", "productname", "nomedoproduto", "product",
-                "produto", "description", "designacao", "titulo", "artigo",
-            ]
-        ),
-        TableColumn(
-            name: "price",
-            isRequired: false,
-            alsoCalled: [
-                "unitprice", "preco", "precounitario", "precodevenda", "precovenda", "pvp",
-                "saleprice", "retailprice", "valorunitario", "valor",
-            ]
-        ),
-        TableColumn(
-            name: "currency",
-            isRequired: false,
-            alsoCalled: ["moeda", "currencycode", "divisa"]
-        ),
-        TableColumn(name: "state", isRequired: false),
+/// What a file of items or of locations needs beside the list of fields.
+protocol Importable: Entity {
+    /// See ``TableColumn/alsoCalled``.
+    static var otherNames: [String: [String]] { get }
+    static func identity(_ text: String, _ manner: ImportManner) throws(Rejection) -> Identity
+}
+
+extension Item: Importable {
+    static let otherNames = [
+        "sku": [
+            "skucode", "productsku", "itemsku", "codigosku", "codigo", "cod", "code", "itemcode",
+            "productcode", "codigodoproduto", "codigoproduto", "referencia", "reference", "ref",
+            "ean", "gtin",
+        ],
+        "title": [
+            "descricao", "name", "nome", "itemname", "productname", "nomedoproduto", "product",
+            "produto", "description", "designacao", "titulo", "artigo",
+        ],
+        "price": [
+            "unitprice", "preco", "precounitario", "precodevenda", "precovenda", "pvp", "saleprice",
+            "retailprice", "valorunitario", "valor",
+        ],
+        "currency": ["moeda", "currencycode", "divisa"],
     ]
-    static let prefix: String? = "attribute:"
 
-    /// The words for where an item stands in its life.
-    private enum State: String, CaseIterable {
-        case active
-        case archived
+    static func identity(_ text: String, _ manner: ImportManner) throws(Rejection) -> SKU {
+        try FieldText.sku(text)
     }
+}
 
-    let columnCount: Int
-    private let manner: ImportManner
-    private let sku: Int
-    private let title: Int?
-    private let price: Int?
-    private let currency: Int?
-    private let state: Int?
-    private let attributes: [(index: Int, name: String)]
+extension Location: Importable {
+    static let otherNames = [
+        "id": ["codigo", "code", "location", "loja", "store", "local", "filial"],
+        "name": ["nome", "title", "descricao"],
+        "kind": ["tipo", "type"],
+        "priority": ["prioridade"],
+        "sells_online": ["vendeonline", "vendaonline", "online"],
+    ]
 
-    init(_ header: TableHeader, _ manner: ImportManner) throws(ImportFileError) {
-        columnCount = header.count
-        self.manner = manner
-        sku = header.required("sku")
-        title = header.index(of: "title")
-        price = header.index(of: "price")
-        currency = header.index(of: "currency")
-        state = header.index(of: "state")
-        attributes = header.prefixed(Self.prefix ?? "")
-        guard title ?? price ?? state ?? attributes.first?.index != nil else {
-            throw ImportFileError(
-                "there is nothing to change: no column title, price, state or attribute:NAME"
+    static func identity(_ text: String, _ manner: ImportManner) throws(Rejection) -> LocationID {
+        if let known = manner.places.withZeros(text) { return known }
+        return try FieldText.identifier(text, "location", else: .invalidLocation)
+    }
+}
+
+typealias ItemRows = CatalogueRows<Item>
+typealias LocationRows = CatalogueRows<Location>
+
+/// The identity, and any of the fields; what a file has no column for stays.
+struct CatalogueRows<Thing: Importable>: RowMapping {
+    static var kind: String { Thing.noun + "s" }
+    static var prefix: String? {
+        Thing.fields.contains(where: \.columns.isEmpty) ? "attribute:" : nil
+    }
+    static var columns: [TableColumn] {
+        let identity = Thing.identityNames.column
+        return ([identity] + Thing.fields.flatMap(\.columns)).map {
+            TableColumn(
+                name: $0,
+                isRequired: $0 == identity,
+                alsoCalled: Thing.otherNames[$0] ?? []
             )
         }
     }
 
-    var subject: [Int] { [sku] }
-    var numbers: [NumberField] { price.map { [NumberField(index: $0, currency: currency)] } ?? [] }
+    let columnCount: Int
+    private let manner: ImportManner
+    private let identity: Int
+    private let currency: Int?
+    private let attributes: [(index: Int, name: String)]
+    /// Those that the file has, each with its first column.
+    private let fields: [(field: Field<Thing>, index: Int)]
+
+    init(_ header: TableHeader, _ manner: ImportManner) throws(ImportFileError) {
+        let attributes = Self.prefix.map(header.prefixed) ?? []
+        columnCount = header.count
+        self.manner = manner
+        self.attributes = attributes
+        identity = header.required(Thing.identityNames.column)
+        currency = header.index(of: "currency")
+        fields = Thing.fields.compactMap { field in
+            let index =
+                field.columns.isEmpty ? attributes.first?.index : header.index(of: field.column)
+            return index.map { (field, $0) }
+        }
+        guard !fields.isEmpty else {
+            let names = Thing.fields.map { $0.columns.first ?? "attribute:NAME" }
+            throw ImportFileError(
+                "there is nothing to change: no column " + names.joined(separator: ", ")
+            )
+        }
+    }
+
+    var subject: [Int] { [identity] }
+
+    var numbers: [NumberField] {
+        fields.compactMap { field, index in
+            switch field.shape {
+            case .price: NumberField(index: index, currency: currency)
+            case .number: NumberField(index: index)
+            default: nil
+            }
+        }
+    }
 
     func saysNothing(_ row: TableRow) -> Bool {
-        guard !manner.clearsEmpty, !row.isEmpty(sku) else { return false }
-        return [title, price, state].allSatisfy { $0.map(row.isEmpty) ?? true }
-            && attributes.allSatisfy { row.isEmpty($0.index) }
+        !row.isEmpty(identity) && !fields.contains { says(row, $0.field, $0.index) }
+    }
+
+    /// An empty cell says nothing, unless it is to clear what can be empty.
+    private func says(_ row: TableRow, _ field: Field<Thing>, _ index: Int) -> Bool {
+        switch field.shape {
+        case .attributes: manner.clearsEmpty || attributes.contains { !row.isEmpty($0.index) }
+        case .text, .codes, .price: manner.clearsEmpty && !field.isRequired || !row.isEmpty(index)
+        case .number, .flag, .choice: !row.isEmpty(index)
+        }
     }
 
     func command(of row: TableRow) throws(Rejection) -> Command {
-        var item = UpsertItem(
-            sku: try FieldText.sku(row.trimmed(sku)),
-            title: FieldText.oneLine(title.map(row.trimmed) ?? "")
+        var edit = Thing.Edit(
+            values: Thing(blank: try Thing.identity(row.trimmed(identity), manner))
         )
-        if !item.title.isEmpty { item.fields.insert(.title) }
-        if let price {
-            if let amount = try FieldText.price(row, price, currency, manner) {
-                (item.price, item.currency) = (amount.amount, amount.currency)
-                item.fields.insert(.price)
-            } else if manner.clearsEmpty {
-                item.fields.insert(.price)
-            }
+        for (field, index) in fields where says(row, field, index) {
+            try read(field, row, index, into: &edit.values)
+            edit.include(field)
         }
-        let state: State? = try FieldText.word(self.state.map(row.trimmed) ?? "", "state")
-        if let state {
-            item.state = state == .archived ? .archived : .active
-            item.fields.insert(.state)
+        return edit.command
+    }
+
+    private func read(
+        _ field: Field<Thing>,
+        _ row: TableRow,
+        _ index: Int,
+        into thing: inout Thing
+    ) throws(Rejection) {
+        let text = FieldText.oneLine(row.trimmed(index))
+        switch field.shape {
+        case .text(let path): thing[keyPath: path] = text
+        case .codes(let path):
+            try FieldText.refuseRounded(text, field.column, else: .malformed)
+            thing[keyPath: path] = text.split(whereSeparator: ItemCode.separators.contains).map(
+                String.init
+            )
+        case .attributes(let path):
+            thing[keyPath: path] = row.attributes(attributes, withEmpty: manner.clearsEmpty)
+        case .price(let path):
+            guard let price = try FieldText.price(row, index, currency, manner) else { return }
+            thing[keyPath: path] = Money(amount: price.amount, currency: price.currency)
+        case .number(let path):
+            let range = Quantity(Int32.min)...Quantity(Int32.max)
+            thing[keyPath: path] = Int32(
+                try FieldText.number(row, index, manner, field.column, in: range)
+            )
+        case .flag(let path):
+            thing[keyPath: path] =
+                try FieldText.place(of: text, in: ["yes", "no"], field.column) == 0
+        case .choice(let path, let words):
+            let place = try FieldText.place(
+                of: text,
+                in: words.map { $0.lowercased() },
+                field.column
+            )
+            thing[keyPath: path] = UInt8(place + 1)
         }
-        item.attributes = row.attributes(attributes, withEmpty: manner.clearsEmpty)
-        if !item.attributes.isEmpty { item.fields.insert(.attributes) }
-        return .upsertItem(item)
     }
 }
 
@@ -113,101 +177,5 @@ extension TableRow {
             let value = FieldText.oneLine(self[index])
             return value.isEmpty && !withEmpty ? nil : Attribute(name: name, value: value)
         }
-    }
-}
-
-/// Locations: `id,name[,kind,priority,sells_online,state]`; what a file has no column for stays.
-struct LocationRows: RowMapping {
-    static let kind = "locations"
-    static let columns = [
-        TableColumn(
-            name: "id",
-            alsoCalled: ["codigo", "code", "location", "loja", "store", "local", "filial"]
-        ),
-        TableColumn(name: "name", isRequired: false, alsoCalled: ["nome", "title", "descricao"]),
-        TableColumn(name: "kind", isRequired: false, alsoCalled: ["tipo", "type"]),
-        TableColumn(name: "priority", isRequired: false, alsoCalled: ["prioridade"]),
-        TableColumn(
-            name: "sells_online",
-            isRequired: false,
-            alsoCalled: ["vendeonline", "vendaonline", "online"]
-        ),
-        TableColumn(name: "state", isRequired: false),
-    ]
-
-    /// The words for whether.
-    private enum Answer: String, CaseIterable {
-        case yes
-        case no
-    }
-
-    let columnCount: Int
-    private let manner: ImportManner
-    private let id: Int
-    private let name: Int?
-    private let kind: Int?
-    private let priority: Int?
-    private let sellsOnline: Int?
-    private let state: Int?
-
-    init(_ header: TableHeader, _ manner: ImportManner) throws(ImportFileError) {
-        columnCount = header.count
-        self.manner = manner
-        id = header.required("id")
-        name = header.index(of: "name")
-        kind = header.index(of: "kind")
-        priority = header.index(of: "priority")
-        sellsOnline = header.index(of: "sells_online")
-        state = header.index(of: "state")
-        guard !fields.isEmpty else {
-            throw ImportFileError("there is nothing to change: the file has only ids")
-        }
-    }
-
-    private var fields: [Int] { [name, kind, priority, sellsOnline, state].compactMap(\.self) }
-
-    private func identity(of row: TableRow) throws(Rejection) -> LocationID {
-        let text = row.trimmed(id)
-        if let known = manner.places.withZeros(text) { return known }
-        return try FieldText.identifier(text, "location", else: .invalidLocation)
-    }
-
-    var subject: [Int] { [id] }
-    var numbers: [NumberField] { priority.map { [NumberField(index: $0)] } ?? [] }
-
-    func saysNothing(_ row: TableRow) -> Bool {
-        !row.isEmpty(id) && fields.allSatisfy(row.isEmpty)
-    }
-
-    func command(of row: TableRow) throws(Rejection) -> Command {
-        func text(_ index: Int?) -> String { index.map(row.trimmed) ?? "" }
-        var location = UpsertLocation(
-            id: try identity(of: row),
-            name: FieldText.oneLine(text(name))
-        )
-        if !location.name.isEmpty { location.fields.insert(.name) }
-        let kind: LocationWords.Kind? = try FieldText.word(text(kind), "kind")
-        if let kind {
-            location.kind = kind.value
-            location.fields.insert(.kind)
-        }
-        let state: LocationWords.State? = try FieldText.word(text(state), "state")
-        if let state {
-            location.state = state.value
-            location.fields.insert(.state)
-        }
-        let online: Answer? = try FieldText.word(text(sellsOnline), "sells_online")
-        if let online {
-            location.sellsOnline = online == .yes
-            location.fields.insert(.sellsOnline)
-        }
-        if let priority, !row.isEmpty(priority) {
-            let range = Quantity(Int32.min)...Quantity(Int32.max)
-            location.priority = Int32(
-                clamping: try FieldText.number(row, priority, manner, "priority", in: range)
-            )
-            location.fields.insert(.priority)
-        }
-        return .upsertLocation(location)
     }
 }

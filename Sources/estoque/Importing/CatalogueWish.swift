@@ -4,66 +4,32 @@ import Ledger
 ///
 /// A row names in `fields` what it says; everything else stays. What is sent has every field as it will
 /// be, and names those that change; nothing is sent where none does.
-extension UpsertItem {
-    /// - Returns: Nil when the item is so already.
-    func completed(over present: Item?) throws(Rejection) -> UpsertItem? {
-        var next = self
-        next.attributes = (present?.attributes ?? []).merged(with: attributes)
-        guard let present else {
-            guard fields.contains(.title) else {
-                throw Rejection(.isNew, "there is no item \(sku) yet, and a new one needs a title")
-            }
-            next.fields = []
-            next.expectedVersion = 0
-            return next
-        }
-        if !fields.contains(.title) { next.title = present.title }
-        if !fields.contains(.price) {
-            (next.price, next.currency) = (present.price, present.currency)
-        }
-        if !fields.contains(.state) { next.state = present.state }
-        next.fields = []
-        if next.title != present.title { next.fields.insert(.title) }
-        if (next.price, next.currency) != (present.price, present.currency) {
-            next.fields.insert(.price)
-        }
-        if next.state != present.state { next.fields.insert(.state) }
-        if next.attributes != present.attributes {
-            next.fields.insert(.attributes)
-            // They are replaced together, so nobody may have changed another one meanwhile.
-            next.expectedVersion = present.version
-        }
-        return next.fields.isEmpty ? nil : next
-    }
-}
-
-extension UpsertLocation {
-    /// - Returns: Nil when the location is so already.
-    func completed(over present: Location?) throws(Rejection) -> UpsertLocation? {
-        var next = self
-        guard let present else {
-            guard fields.contains(.name) else {
-                throw Rejection(
-                    .isNew,
-                    "there is no location \(id) yet, and a new one needs a name"
+extension EntityEdit {
+    /// - Returns: Nil when it is so already.
+    func completed(over present: Values?) throws(Rejection) -> Self? {
+        let before = present ?? Values(blank: values.identity)
+        var next = Self(values: before)
+        next.values.version = 0
+        for field in Values.fields where names(field) {
+            field.copy(from: values, to: &next.values)
+            if case .attributes(let path) = field.shape {
+                next.values[keyPath: path] = before[keyPath: path].merged(
+                    with: values[keyPath: path]
                 )
+                // They are replaced together, so nobody may have changed another one meanwhile.
+                if field.differs(next.values, before) { next.expectedVersion = before.version }
             }
-            next.fields = []
-            next.expectedVersion = 0
-            return next
+            if present != nil, field.differs(next.values, before) { next.include(field) }
         }
-        if !fields.contains(.name) { next.name = present.name }
-        if !fields.contains(.kind) { next.kind = present.kind }
-        if !fields.contains(.priority) { next.priority = present.priority }
-        if !fields.contains(.sellsOnline) { next.sellsOnline = present.sellsOnline }
-        if !fields.contains(.state) { next.state = present.state }
-        next.fields = []
-        if next.name != present.name { next.fields.insert(.name) }
-        if next.kind != present.kind { next.fields.insert(.kind) }
-        if next.priority != present.priority { next.fields.insert(.priority) }
-        if next.sellsOnline != present.sellsOnline { next.fields.insert(.sellsOnline) }
-        if next.state != present.state { next.fields.insert(.state) }
-        return next.fields.isEmpty ? nil : next
+        guard present == nil else { return next.fields.isEmpty ? nil : next }
+        for field in Values.fields where field.isRequired && !names(field) {
+            throw Rejection(
+                .isNew,
+                "there is no \(Values.noun) \(values.identity) yet, and a new one needs a \(field.name)"
+            )
+        }
+        next.expectedVersion = 0
+        return next
     }
 }
 

@@ -31,22 +31,10 @@ struct DryRunEffects {
     private(set) var same = 0
     private var levels: [LevelName: Movement] = [:]
 
-    mutating func note(_ next: UpsertItem, over present: Item?) {
-        note(
-            "item",
-            next.sku.text,
-            Self.facts(Item(next)),
-            over: present.map(Self.facts)
-        )
-    }
-
-    mutating func note(_ next: UpsertLocation, over present: Location?) {
-        note(
-            "location",
-            next.id.text,
-            Self.facts(Location(next)),
-            over: present.map(Self.facts)
-        )
+    mutating func note<Thing: Entity>(_ next: Thing, over present: Thing?) {
+        let fields = Thing.briefFields + Thing.fields.filter { !$0.isBrief }
+        func facts(_ thing: Thing) -> Facts { fields.map { ($0.label, thing.text($0)) } }
+        note(Thing.noun, next.identity.text, facts(next), over: present.map(facts))
     }
 
     mutating func note(_ next: Offer, over present: Offer?) {
@@ -97,15 +85,6 @@ struct DryRunEffects {
         }
     }
 
-    private static func facts(_ item: Item) -> Facts {
-        [
-            ("title", item.title),
-            ("price", Price(amount: item.price, currency: item.currency).text),
-            ("state", item.state.word),
-            ("attributes", item.attributes.map { "\($0.name)=\($0.value)" }.joined(separator: " ")),
-        ]
-    }
-
     private static func facts(_ offer: Offer) -> Facts {
         [
             (
@@ -119,15 +98,6 @@ struct DryRunEffects {
         ]
     }
 
-    private static func facts(_ location: Location) -> Facts {
-        [
-            ("name", location.name),
-            ("kind", location.kind.word),
-            ("priority", "\(location.priority)"),
-            ("online", location.sellsOnline ? "yes" : "no"),
-            ("state", location.state.word),
-        ]
-    }
 }
 
 extension DryRunEffects {

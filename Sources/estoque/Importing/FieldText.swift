@@ -20,15 +20,23 @@ enum FieldText {
 
     /// A stock-keeping unit, unless a spreadsheet has rounded it.
     static func sku(_ text: String) throws(Rejection) -> SKU {
+        try refuseRounded(text, "sku", else: .invalidSKU)
+        return try identifier(article(text), "sku", else: .invalidSKU)
+    }
+
+    static func refuseRounded(
+        _ text: String,
+        _ name: String,
+        else reason: Rejection.Reason
+    ) throws(Rejection) {
         guard !isRounded(text) else {
             throw Rejection(
-                .invalidSKU,
-                "sku '\(shortened(text))' is a code that a spreadsheet has rounded, so that several "
+                reason,
+                "\(name) '\(shortened(text))' is a code that a spreadsheet has rounded, so that several "
                     + "codes became one: format the column as text, enter the codes once more, and "
                     + "save the file again"
             )
         }
-        return try identifier(article(text), "sku", else: .invalidSKU)
     }
 
     /// Accents composed, and one blank where a file has several.
@@ -202,15 +210,21 @@ enum FieldText {
         _ name: String
     ) throws(Rejection) -> Word? {
         guard !text.isEmpty else { return nil }
+        let words = Array(Word.allCases)
+        return words[try place(of: text, in: words.map(\.rawValue), name)]
+    }
+
+    static func place(of text: String, in words: [String], _ name: String) throws(Rejection) -> Int
+    {
         let lowered = plain(text).lowercased()
-        guard let word = Word(rawValue: synonyms[lowered] ?? lowered) else {
+        guard let place = words.firstIndex(of: synonyms[lowered] ?? lowered) else {
             throw Rejection(
                 .invalidWord,
                 "\(name) '\(shortened(text))' must be one of "
-                    + Word.allCases.map(\.rawValue).joined(separator: ", ")
+                    + words.joined(separator: ", ")
             )
         }
-        return word
+        return place
     }
 
     /// Long and unprintable texts don't go into a message whole.

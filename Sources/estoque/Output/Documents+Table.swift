@@ -92,46 +92,6 @@ extension Table {
         return table
     }
 
-    static func items(_ items: [Item]) -> Table {
-        var table = Table(
-            ("SKU", .left),
-            ("TITLE", .left),
-            ("PRICE", .right),
-            ("STATE", .left)
-        )
-        for item in items {
-            table.add(
-                Cell(item.sku.text),
-                Cell(item.title),
-                Cell(Price(amount: item.price, currency: item.currency).text),
-                Cell(item.state.word, item.state == .active ? .plain : .warning)
-            )
-        }
-        return table
-    }
-
-    static func locations(_ locations: [Location]) -> Table {
-        var table = Table(
-            ("ID", .left),
-            ("NAME", .left),
-            ("KIND", .left),
-            ("PRIORITY", .right),
-            ("ONLINE", .left),
-            ("STATE", .left)
-        )
-        for location in locations {
-            table.add(
-                Cell(location.id.text),
-                Cell(location.name),
-                Cell(location.kind.word),
-                Cell("\(location.priority)"),
-                Cell(location.sellsOnline ? "yes" : "no"),
-                Cell(location.state.word, location.state == .active ? .plain : .warning)
-            )
-        }
-        return table
-    }
-
     /// A line for each movement, or for the row when nothing moved.
     static func journal(_ entries: [JournalEntry]) -> Table {
         var table = Table(

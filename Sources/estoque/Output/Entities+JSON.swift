@@ -4,35 +4,6 @@ import LedgerAPI
 import LedgerClient
 
 /// The ledger's things as JSON, with the keys that HTTP uses.
-extension Item {
-    var json: JSONValue {
-        [
-            "sku": .string(sku.text),
-            "title": .string(title),
-            "attributes": .object(
-                attributes.map { JSONValue.Member(key: $0.name, value: .string($0.value)) }
-            ),
-            "price": Price(amount: price, currency: currency).json,
-            "state": .string(state.word),
-            "version": .number(version),
-        ]
-    }
-}
-
-extension Location {
-    var json: JSONValue {
-        [
-            "id": .string(id.text),
-            "name": .string(name),
-            "kind": .string(kind.word),
-            "priority": .integer(Int64(priority)),
-            "sellsOnline": .bool(sellsOnline),
-            "state": .string(state.word),
-            "version": .number(version),
-        ]
-    }
-}
-
 extension LevelView {
     var json: JSONValue {
         [
@@ -102,15 +73,6 @@ extension ReadResult {
             "node": .string(node),
             "role": .string("\(role)"),
         ]
-    }
-}
-
-extension Item.State {
-    var word: String {
-        switch self {
-        case .active: "ACTIVE"
-        case .archived: "ARCHIVED"
-        }
     }
 }
 

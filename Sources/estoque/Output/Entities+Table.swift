@@ -26,48 +26,6 @@ extension Table {
         return table
     }
 
-    static func item(_ item: Item) -> Table {
-        var table = Table(
-            ("SKU", .left),
-            ("TITLE", .left),
-            ("PRICE", .right),
-            ("STATE", .left),
-            ("VERSION", .right),
-            ("ATTRIBUTES", .left)
-        )
-        table.add(
-            Cell(item.sku.text),
-            Cell(item.title),
-            Cell(Price(amount: item.price, currency: item.currency).text),
-            Cell(item.state.word, item.state == .active ? .plain : .warning),
-            Cell("\(item.version)"),
-            Cell(item.attributes.map { "\($0.name)=\($0.value)" }.joined(separator: " "))
-        )
-        return table
-    }
-
-    static func location(_ location: Location) -> Table {
-        var table = Table(
-            ("ID", .left),
-            ("NAME", .left),
-            ("KIND", .left),
-            ("PRIORITY", .right),
-            ("ONLINE", .left),
-            ("STATE", .left),
-            ("VERSION", .right)
-        )
-        table.add(
-            Cell(location.id.text),
-            Cell(location.name),
-            Cell(location.kind.word),
-            Cell("\(location.priority)"),
-            Cell(location.sellsOnline ? "yes" : "no"),
-            Cell(location.state.word, location.state == .active ? .plain : .warning),
-            Cell("\(location.version)")
-        )
-        return table
-    }
-
     static func reservation(_ reservation: Reservation) -> Table { reservations([reservation]) }
 
     static func reservations(_ reservations: [Reservation]) -> Table {

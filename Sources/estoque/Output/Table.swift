@@ -34,7 +34,11 @@ struct Table {
         self.columns = columns
     }
 
-    mutating func add(_ cells: Cell...) {
+    init(columns: [(title: String, alignment: Alignment)]) { self.columns = columns }
+
+    mutating func add(_ cells: Cell...) { add(row: cells) }
+
+    mutating func add(row cells: [Cell]) {
         precondition(cells.count == columns.count, "a row has a cell for each column")
         rows.append(cells)
     }

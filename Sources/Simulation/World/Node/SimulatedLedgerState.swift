@@ -90,6 +90,7 @@ struct SimulatedLedgerState: ReplicaState {
 
 extension SimulatedLedgerState {
     func itemKey(_ sku: SKU) -> ItemKey? { rows.itemKey(sku) }
+    func lastHolder(of code: ItemCode) -> ItemKey? { rows.lastHolder(of: code) }
     func item(_ key: ItemKey) -> Item? { rows.item(key) }
 
     mutating func setItem(_ item: Item, key: ItemKey) {

@@ -116,7 +116,6 @@ struct AttributeColumns: ParsableArguments {
         _ next: @escaping (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
         attributes: (Row) -> [Attribute]
     ) async throws -> [String] {
-        guard names.isEmpty else { return names }
         var found: Set<String> = []
         try await options.withClient { client in
             try await options.read(client, next) { rows in
@@ -125,7 +124,7 @@ struct AttributeColumns: ParsableArguments {
                 }
             }
         }
-        return found.sorted()
+        return names.isEmpty ? found.sorted() : names
     }
 }
 
@@ -141,12 +140,17 @@ struct ExportItems: AsyncParsableCommand {
     @OptionGroup var options: ExportOptions
 
     func run() async throws {
-        let names = try await attributes.names(options, Self.page) { $0.attributes }
+        var used = Set<String>()
+        let names = try await attributes.names(options, Self.page) { item in
+            used.formUnion(item.presentFields.map(\.name))
+            return item.attributes
+        }
+        let later = Item.fields.filter { $0.isLater && used.contains($0.name) }
         try await options.run(
-            ExportRows.items + AttributeColumns.header(names),
+            ExportRows.items + AttributeColumns.header(names) + later.flatMap(\.columns),
             Self.page
         ) {
-            [ExportRows.fields($0, attributes: names)]
+            [ExportRows.fields($0, attributes: names, later: later)]
         }
     }
 

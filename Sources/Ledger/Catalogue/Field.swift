@@ -1,0 +1,95 @@
+/// One field of an item or a location: codecs, masks, JSON, OpenAPI, CSV and tables follow from the list of them.
+package struct Field<Owner: Entity>: Sendable {
+    package typealias Path<Value> = any WritableKeyPath<Owner, Value> & Sendable
+
+    /// What it holds, and where.
+    package enum Shape: Sendable {
+        case text(Path<String>)
+        /// Further names by which an item is found, and which no other has.
+        case codes(Path<[String]>)
+        case attributes(Path<[Attribute]>)
+        /// There is none where the currency is empty.
+        case price(Path<Money>)
+        case number(Path<Int32>)
+        case flag(Path<Bool>)
+        /// The words of the cases 1, 2, …
+        case choice(Path<UInt8>, [String])
+    }
+
+    /// As in the `.proto` files.
+    package let name: String
+    package let jsonName: String
+    /// Its column in files.
+    package let column: String
+    /// Its column for people.
+    package let label: String
+    package let shape: Shape
+    package let about: String
+    package let level: EntryLevel
+    let bit: UInt8
+
+    init(
+        _ name: String,
+        _ mask: Owner.Edit.Fields,
+        _ shape: Shape,
+        _ about: String,
+        since level: EntryLevel = .first,
+        column: String? = nil,
+        label: String? = nil
+    ) {
+        let words = name.split(separator: "_")
+        self.name = name
+        jsonName = words.dropFirst().reduce(String(words[0])) {
+            $0 + $1.prefix(1).uppercased() + $1.dropFirst()
+        }
+        self.column = column ?? name
+        self.label = label ?? name
+        self.shape = shape
+        self.about = about
+        self.level = level
+        bit = mask.rawValue
+    }
+
+    /// Added after the first release: it is written, shown and replaced only where it has a value, so that what
+    /// doesn't use it is to the byte what earlier programs read, and their edits leave it alone.
+    package var isLater: Bool { level > .first }
+
+    /// What people call the thing: nothing is new without it.
+    package var isRequired: Bool { bit == 1 }
+
+    package func isPresent(in entity: Owner) -> Bool {
+        !isLater || differs(entity, Owner(blank: entity.identity))
+    }
+
+    package func differs(_ one: Owner, _ other: Owner) -> Bool {
+        var mixed = one
+        copy(from: other, to: &mixed)
+        return mixed != one
+    }
+
+    package func copy(from source: Owner, to target: inout Owner) {
+        switch shape {
+        case .text(let path): target[keyPath: path] = source[keyPath: path]
+        case .codes(let path): target[keyPath: path] = source[keyPath: path]
+        case .attributes(let path): target[keyPath: path] = source[keyPath: path]
+        case .price(let path): target[keyPath: path] = source[keyPath: path]
+        case .number(let path): target[keyPath: path] = source[keyPath: path]
+        case .flag(let path): target[keyPath: path] = source[keyPath: path]
+        case .choice(let path, _): target[keyPath: path] = source[keyPath: path]
+        }
+    }
+}
+
+/// An enumeration whose cases count from 1, and are shown by their names in capitals.
+package protocol Choice: CaseIterable, RawRepresentable<UInt8> {}
+
+extension Choice {
+    package static var words: [String] { allCases.map(\.word) }
+    package var word: String { "\(self)".uppercased() }
+
+    /// A number that is no case changes nothing.
+    var ordinal: UInt8 {
+        get { rawValue }
+        set { self = Self(rawValue: newValue) ?? self }
+    }
+}

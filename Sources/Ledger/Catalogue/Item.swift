@@ -1,0 +1,133 @@
+/// A product of the catalogue.
+public struct Item: Equatable, Sendable {
+    /// Where it stands in its life.
+    public enum State: UInt8, CaseIterable, Choice, Sendable {
+        case active = 1
+        case archived = 2
+    }
+
+    /// The item.
+    public var sku: SKU
+    /// What people call it.
+    public var title: String
+    /// Sorted by name, names unique.
+    public var attributes: [Attribute]
+    /// Minor units of `currency` (cents, pence).
+    public var price: Int64
+    /// ISO 4217, three capital letters; empty when the item has no price.
+    public var currency: String
+    /// Where it stands in its life.
+    public var state: State
+    /// 1 at creation, one more with each change.
+    public var version: UInt64
+
+    /// Puts the parts together.
+    public init(
+        sku: SKU,
+        title: String,
+        attributes: [Attribute],
+        price: Int64,
+        currency: String,
+        state: State,
+        version: UInt64
+    ) {
+        self.sku = sku
+        self.title = title
+        self.attributes = attributes
+        self.price = price
+        self.currency = currency
+        self.state = state
+        self.version = version
+    }
+}
+
+extension Item: Entity {
+    package typealias Edit = UpsertItem
+
+    package static let noun = "item"
+    package static let identityNames = (column: "sku", http: "sku")
+    package static let fields: [Field<Item>] = [
+        Field("title", .title, .text(\.title), "What people call it."),
+        Field("attributes", .attributes, .attributes(\.attributes), "Named properties."),
+        Field("price", .price, .price(\.listPrice), "Where no offer says otherwise."),
+        Field("state", .state, .choice(\.state.ordinal, State.words), "ARCHIVED: no longer sold."),
+    ]
+
+    package init(blank identity: SKU) { self = UpsertItem(sku: identity, title: "").values }
+
+    package var identity: SKU { sku }
+
+    private var listPrice: Money {
+        get { Money(amount: price, currency: currency) }
+        set { (price, currency) = (newValue.amount, newValue.currency) }
+    }
+}
+
+/// Creates an item, or replaces what is in it, or only some of its fields.
+@dynamicMemberLookup
+public struct UpsertItem: Equatable, Sendable {
+    /// The parts of an item that can be replaced alone.
+    public struct Fields: OptionSet, Sendable {
+        /// One bit a field.
+        public let rawValue: UInt8
+        /// Gives the bits their meaning.
+        public init(rawValue: UInt8) { self.rawValue = rawValue }
+        /// What people call it.
+        public static let title = Fields(rawValue: 1)
+        /// The named properties, all of them.
+        public static let attributes = Fields(rawValue: 2)
+        /// The price with its currency.
+        public static let price = Fields(rawValue: 4)
+        /// Where it stands in its life.
+        public static let state = Fields(rawValue: 8)
+        /// The four above, which an edit without a mask always replaces.
+        public static let all: Fields = [.title, .attributes, .price, .state]
+    }
+
+    /// Its version is of no account.
+    package var values: Item
+    /// 0: must not exist; nil: whatever is there.
+    public var expectedVersion: UInt64?
+    /// The fields to replace; empty: `all`, and the others where they have a value.
+    ///
+    /// With some, the item must exist.
+    public var fields: Fields
+    /// Puts the parts together.
+    public init(
+        sku: SKU,
+        title: String,
+        attributes: [Attribute] = [],
+        price: Int64 = 0,
+        currency: String = "",
+        state: Item.State = .active,
+        expectedVersion: UInt64? = nil,
+        fields: Fields = []
+    ) {
+        values = Item(
+            sku: sku,
+            title: title,
+            attributes: attributes,
+            price: price,
+            currency: currency,
+            state: state,
+            version: 0
+        )
+        self.expectedVersion = expectedVersion
+        self.fields = fields
+    }
+
+    /// The item's fields, as if they were its own.
+    public subscript<Value>(dynamicMember path: WritableKeyPath<Item, Value>) -> Value {
+        get { values[keyPath: path] }
+        set { values[keyPath: path] = newValue }
+    }
+}
+
+extension UpsertItem: EntityEdit {
+    package init(values: Item) {
+        self.values = values
+        fields = []
+    }
+
+    package var command: Command { .upsertItem(self) }
+}

@@ -1,0 +1,155 @@
+/// A store or a warehouse.
+public struct Location: Equatable, Sendable {
+    /// What kind it is.
+    public enum Kind: UInt8, CaseIterable, Choice, Sendable {
+        case store = 1
+        case warehouse = 2
+    }
+    /// Where it stands in its life.
+    public enum State: UInt8, CaseIterable, Choice, Sendable {
+        case active = 1
+        case draining = 2
+        case closed = 3
+    }
+
+    /// The identity that the client chose.
+    public var id: LocationID
+    /// What people call it.
+    public var name: String
+    /// What kind it is.
+    public var kind: Kind
+    /// Lower is tried first when the ledger places an order.
+    public var priority: Int32
+    /// Whether the digital channel may sell its stock.
+    public var sellsOnline: Bool
+    /// Where it stands in its life.
+    public var state: State
+    /// 1 at creation, one more with each change.
+    public var version: UInt64
+
+    /// Puts the parts together.
+    public init(
+        id: LocationID,
+        name: String,
+        kind: Kind,
+        priority: Int32,
+        sellsOnline: Bool,
+        state: State,
+        version: UInt64
+    ) {
+        self.id = id
+        self.name = name
+        self.kind = kind
+        self.priority = priority
+        self.sellsOnline = sellsOnline
+        self.state = state
+        self.version = version
+    }
+}
+
+extension Location: Entity {
+    package typealias Edit = UpsertLocation
+
+    package static let noun = "location"
+    package static let identityNames = (column: "id", http: "location")
+    package static let fields: [Field<Location>] = [
+        Field("name", .name, .text(\.name), "What people call it."),
+        Field("kind", .kind, .choice(\.kind.ordinal, Kind.words), "STORE unless it is said."),
+        Field(
+            "priority",
+            .priority,
+            .number(\.priority),
+            "Lower is tried first when an order is placed."
+        ),
+        Field(
+            "sells_online",
+            .sellsOnline,
+            .flag(\.sellsOnline),
+            "Whether the digital channel may sell its stock.",
+            label: "online"
+        ),
+        Field(
+            "state",
+            .state,
+            .choice(\.state.ordinal, State.words),
+            "DRAINING takes no goods or holds."
+        ),
+    ]
+
+    package init(blank identity: LocationID) {
+        self = UpsertLocation(id: identity, name: "").values
+    }
+
+    package var identity: LocationID { id }
+}
+
+/// Creates a location, or replaces what is in it, or only some of its fields.
+@dynamicMemberLookup
+public struct UpsertLocation: Equatable, Sendable {
+    /// The parts of a location that can be replaced alone.
+    public struct Fields: OptionSet, Sendable {
+        /// One bit a field.
+        public let rawValue: UInt8
+        /// Gives the bits their meaning.
+        public init(rawValue: UInt8) { self.rawValue = rawValue }
+        /// What people call it.
+        public static let name = Fields(rawValue: 1)
+        /// What kind it is.
+        public static let kind = Fields(rawValue: 2)
+        /// When it is tried.
+        public static let priority = Fields(rawValue: 4)
+        /// Whether the digital channel may sell its stock.
+        public static let sellsOnline = Fields(rawValue: 8)
+        /// Where it stands in its life.
+        public static let state = Fields(rawValue: 16)
+        /// Every field.
+        public static let all: Fields = [.name, .kind, .priority, .sellsOnline, .state]
+    }
+
+    /// Its version is of no account.
+    package var values: Location
+    /// 0: must not exist; nil: whatever is there.
+    public var expectedVersion: UInt64?
+    /// The fields to replace; empty: all of them.
+    ///
+    /// With some, the location must exist.
+    public var fields: Fields
+    /// Puts the parts together.
+    public init(
+        id: LocationID,
+        name: String,
+        kind: Location.Kind = .store,
+        priority: Int32 = 100,
+        sellsOnline: Bool = true,
+        state: Location.State = .active,
+        expectedVersion: UInt64? = nil,
+        fields: Fields = []
+    ) {
+        values = Location(
+            id: id,
+            name: name,
+            kind: kind,
+            priority: priority,
+            sellsOnline: sellsOnline,
+            state: state,
+            version: 0
+        )
+        self.expectedVersion = expectedVersion
+        self.fields = fields
+    }
+
+    /// The location's fields, as if they were its own.
+    public subscript<Value>(dynamicMember path: WritableKeyPath<Location, Value>) -> Value {
+        get { values[keyPath: path] }
+        set { values[keyPath: path] = newValue }
+    }
+}
+
+extension UpsertLocation: EntityEdit {
+    package init(values: Location) {
+        self.values = values
+        fields = []
+    }
+
+    package var command: Command { .upsertLocation(self) }
+}

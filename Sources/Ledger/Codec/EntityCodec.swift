@@ -1,0 +1,154 @@
+/// Items, locations and their edits as bytes, by their lists of fields.
+///
+/// ```
+/// record 1   identity, first fields, version
+/// record 2   the same, later
+/// edit       identity, first fields, expected version; with options a mask, or: 0, mask, later
+/// later      the bits of the later fields that have a value, and those values
+/// ```
+extension Entity {
+    fileprivate var laterBits: UInt8 {
+        Self.fields.reduce(0) { $1.isLater && $1.isPresent(in: self) ? $0 | $1.bit : $0 }
+    }
+
+    fileprivate func writeFirst(to bytes: inout [UInt8]) {
+        bytes.append(identifier: identity)
+        for field in Self.fields where !field.isLater { write(field, to: &bytes) }
+    }
+
+    fileprivate func writeLater(_ bits: UInt8, to bytes: inout [UInt8]) {
+        bytes.append(bits)
+        for field in Self.fields where bits & field.bit != 0 { write(field, to: &bytes) }
+    }
+
+    fileprivate init(first cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init(blank: try cursor.identifier(bytes))
+        for field in Self.fields where !field.isLater { try read(field, &cursor, bytes) }
+    }
+
+    fileprivate mutating func readLater(
+        _ cursor: inout ByteCursor,
+        _ bytes: RawSpan
+    ) throws(LedgerCodecError) {
+        let bits = try Self.bits(&cursor, bytes)
+        for field in Self.fields where bits & field.bit != 0 { try read(field, &cursor, bytes) }
+        guard bits != 0, bits == laterBits else { throw .notCanonical }
+    }
+
+    fileprivate static func bits(
+        _ cursor: inout ByteCursor,
+        _ bytes: RawSpan
+    ) throws(LedgerCodecError) -> UInt8 {
+        let bits = try cursor.byte(bytes)
+        guard fields.reduce(bits, { $0 & ~$1.bit }) == 0 else { throw .outOfRange }
+        return bits
+    }
+
+    private func write(_ field: Field<Self>, to bytes: inout [UInt8]) {
+        switch field.shape {
+        case .text(let path): bytes.append(text: self[keyPath: path])
+        case .codes(let path):
+            bytes.append(count: self[keyPath: path].count)
+            for code in self[keyPath: path] { bytes.append(text: code) }
+        case .attributes(let path): bytes.append(attributes: self[keyPath: path])
+        case .price(let path):
+            bytes.append(signed: self[keyPath: path].amount)
+            bytes.append(text: self[keyPath: path].currency)
+        case .number(let path): bytes.append(signed: Int64(self[keyPath: path]))
+        case .flag(let path): bytes.append(bool: self[keyPath: path])
+        case .choice(let path, _): bytes.append(self[keyPath: path])
+        }
+    }
+
+    private mutating func read(
+        _ field: Field<Self>,
+        _ cursor: inout ByteCursor,
+        _ bytes: RawSpan
+    ) throws(LedgerCodecError) {
+        switch field.shape {
+        case .text(let path): self[keyPath: path] = try cursor.text(bytes)
+        case .codes(let path):
+            for _ in 0..<(try cursor.count(ofAtLeast: 1, bytes)) {
+                self[keyPath: path].append(try cursor.text(bytes))
+            }
+        case .attributes(let path): self[keyPath: path] = try cursor.attributes(bytes)
+        case .price(let path):
+            self[keyPath: path] = Money(
+                amount: try cursor.signed(bytes),
+                currency: try cursor.text(bytes)
+            )
+        case .number(let path): self[keyPath: path] = try cursor.signed32(bytes)
+        case .flag(let path): self[keyPath: path] = try cursor.bool(bytes)
+        case .choice(let path, let words):
+            let number = try cursor.byte(bytes)
+            guard (1...words.count).contains(Int(number)) else { throw .unknownKind(number) }
+            self[keyPath: path] = number
+        }
+    }
+}
+
+extension Entity where Self: LedgerRecord {
+    fileprivate func writeRecord(to bytes: inout [UInt8]) {
+        let later = laterBits
+        bytes.append(later == 0 ? 1 : 2)
+        writeFirst(to: &bytes)
+        bytes.append(varint: version)
+        if later != 0 { writeLater(later, to: &bytes) }
+    }
+
+    fileprivate static func readRecord(_ bytes: RawSpan) throws(LedgerCodecError) -> Self {
+        var cursor = try ByteCursor(Self.self, bytes)
+        var entity = try Self(first: &cursor, bytes)
+        entity.version = try cursor.varint(bytes)
+        if bytes.unsafeLoad(as: UInt8.self) == 2 { try entity.readLater(&cursor, bytes) }
+        try cursor.expectEnd(bytes)
+        return entity
+    }
+}
+
+extension Item: LedgerRecord {
+    /// Version 2 has later fields.
+    public static var newestFormat: UInt8 { 2 }
+    public func encode(into bytes: inout [UInt8]) { writeRecord(to: &bytes) }
+    public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Self {
+        try readRecord(bytes)
+    }
+}
+
+extension Location: LedgerRecord {
+    public func encode(into bytes: inout [UInt8]) { writeRecord(to: &bytes) }
+    public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Self {
+        try readRecord(bytes)
+    }
+}
+
+extension EntityEdit {
+    var hasOptions: Bool { !fields.isEmpty || values.laterBits != 0 }
+
+    func write(to bytes: inout [UInt8]) {
+        values.writeFirst(to: &bytes)
+        bytes.append(versionIfAny: expectedVersion)
+        let later = values.laterBits
+        if later != 0 {
+            bytes += [0, fields.rawValue]
+            values.writeLater(later, to: &bytes)
+        } else if !fields.isEmpty {
+            bytes.append(fields.rawValue)
+        }
+    }
+
+    static func read(
+        _ cursor: inout ByteCursor,
+        _ bytes: RawSpan,
+        options: Bool
+    ) throws(LedgerCodecError) -> Self {
+        var edit = Self(values: try Values(first: &cursor, bytes))
+        edit.expectedVersion = try cursor.versionIfAny(bytes)
+        guard options else { return edit }
+        edit.fields = Fields(rawValue: try Values.bits(&cursor, bytes))
+        guard edit.fields.isEmpty else { return edit }
+        edit.fields = Fields(rawValue: try Values.bits(&cursor, bytes))
+        try edit.values.readLater(&cursor, bytes)
+        return edit
+    }
+}

@@ -1,0 +1,73 @@
+package import Ledger
+import SwiftProtobuf
+
+/// What the message of an item and that of its edit have in common.
+private protocol ItemMessage {
+    var sku: String { get set }
+    var title: String { get set }
+    var attributes: [String: String] { get set }
+    var price: Int64 { get set }
+    var currency: String { get set }
+    var state: ProtoItem.State { get set }
+}
+
+extension ItemMessage {
+    fileprivate mutating func take(_ item: Item) {
+        sku = item.sku.text
+        title = item.title
+        attributes = [String: String](attributes: item.attributes)
+        price = item.price
+        currency = item.currency
+        state = ProtoItem.State(item.state)
+    }
+
+    /// What a mask doesn't name may be left out.
+    fileprivate func item(
+        _ reader: inout FieldReader,
+        needing fields: UpsertItem.Fields = .all
+    ) -> Item {
+        var item = Item(blank: reader.identifier(sku, "sku"))
+        item.title = title
+        item.attributes = [Attribute](map: attributes)
+        item.price = price
+        item.currency = currency
+        if fields.contains(.state) {
+            item.state = reader.choice(state.rawValue, "state", else: .active)
+        }
+        return item
+    }
+}
+
+extension ProtoItem: ItemMessage {
+    package init(_ item: Item) {
+        self.init()
+        take(item)
+        version = item.version
+    }
+}
+
+extension Item {
+    package init?(_ proto: ProtoItem) {
+        var reader = FieldReader()
+        self = proto.item(&reader)
+        version = proto.version
+        guard reader.isClean else { return nil }
+    }
+}
+
+extension ProtoUpsertItemRequest: ItemMessage, CommandMessage {
+    func command(_ reader: inout FieldReader) -> Command {
+        let fields: UpsertItem.Fields = reader.mask(hasUpdateMask ? updateMask : nil)
+        var edit = UpsertItem(values: item(&reader, needing: fields.isEmpty ? .all : fields))
+        edit.fields = fields
+        edit.expectedVersion = hasExpectedVersion ? expectedVersion : nil
+        return edit.command
+    }
+
+    init(_ command: UpsertItem) {
+        self.init()
+        take(command.values)
+        if let version = command.expectedVersion { expectedVersion = version }
+        if let mask = Google_Protobuf_FieldMask(command.fields) { updateMask = mask }
+    }
+}

@@ -1,0 +1,77 @@
+package import Ledger
+import SwiftProtobuf
+
+/// What the message of a location and that of its edit have in common.
+private protocol LocationMessage {
+    var locationID: String { get set }
+    var name: String { get set }
+    var kind: ProtoLocation.Kind { get set }
+    var priority: Int32 { get set }
+    var sellsOnline: Bool { get set }
+    var state: ProtoLocation.State { get set }
+}
+
+extension LocationMessage {
+    fileprivate mutating func take(_ location: Location) {
+        locationID = location.id.text
+        name = location.name
+        kind = ProtoLocation.Kind(location.kind)
+        priority = location.priority
+        sellsOnline = location.sellsOnline
+        state = ProtoLocation.State(location.state)
+    }
+
+    /// What a mask doesn't name may be left out.
+    fileprivate func location(
+        _ reader: inout FieldReader,
+        needing fields: UpsertLocation.Fields = .all
+    ) -> Location {
+        var location = Location(blank: reader.identifier(locationID, "location_id"))
+        location.name = name
+        location.priority = priority
+        location.sellsOnline = sellsOnline
+        if fields.contains(.kind) {
+            location.kind = reader.choice(kind.rawValue, "kind", else: .store)
+        }
+        if fields.contains(.state) {
+            location.state = reader.choice(state.rawValue, "state", else: .active)
+        }
+        return location
+    }
+}
+
+extension ProtoLocation: LocationMessage {
+    package init(_ location: Location) {
+        self.init()
+        take(location)
+        version = location.version
+    }
+}
+
+extension Location {
+    package init?(_ proto: ProtoLocation) {
+        var reader = FieldReader()
+        self = proto.location(&reader)
+        version = proto.version
+        guard reader.isClean else { return nil }
+    }
+}
+
+extension ProtoUpsertLocationRequest: LocationMessage, CommandMessage {
+    func command(_ reader: inout FieldReader) -> Command {
+        let fields: UpsertLocation.Fields = reader.mask(hasUpdateMask ? updateMask : nil)
+        var edit = UpsertLocation(
+            values: location(&reader, needing: fields.isEmpty ? .all : fields)
+        )
+        edit.fields = fields
+        edit.expectedVersion = hasExpectedVersion ? expectedVersion : nil
+        return edit.command
+    }
+
+    init(_ command: UpsertLocation) {
+        self.init()
+        take(command.values)
+        if let version = command.expectedVersion { expectedVersion = version }
+        if let mask = Google_Protobuf_FieldMask(command.fields) { updateMask = mask }
+    }
+}

@@ -1,0 +1,79 @@
+import Ledger
+
+/// The fields that items have got since the first release, a row a value: a further one needs no migration, and
+/// earlier programs open a file that has the table.
+final class LaterFields {
+    static let schema = """
+        CREATE TABLE IF NOT EXISTS item_field (
+            item INTEGER NOT NULL,
+            name TEXT NOT NULL,
+            place INTEGER NOT NULL,
+            value TEXT NOT NULL,
+            code TEXT,
+            PRIMARY KEY (item, name, place)
+        ) STRICT, WITHOUT ROWID;
+        CREATE INDEX IF NOT EXISTS item_code ON item_field (code) WHERE code IS NOT NULL;
+        """
+
+    private let byItem: Statement
+    private let byCode: Statement
+    private let insert: Statement
+    private let delete: Statement
+
+    /// Nil in an earlier program's file that is only looked at.
+    init?(_ connection: Connection) throws(StoreError) {
+        guard
+            try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'item_field'")
+                == 1
+        else { return nil }
+        byItem = try connection.prepare(
+            "SELECT name, value FROM item_field WHERE item = ?1 ORDER BY name, place"
+        )
+        byCode = try connection.prepare("SELECT item FROM item_field WHERE code = ?1")
+        insert = try connection.prepare("INSERT INTO item_field VALUES (?1, ?2, ?3, ?4, ?5)")
+        delete = try connection.prepare("DELETE FROM item_field WHERE item = ?1")
+    }
+
+    func holder(of code: ItemCode) throws(StoreError) -> ItemKey? {
+        byCode.bind(1, code.text)
+        defer { byCode.reset() }
+        return try byCode.step() ? ItemKey(UInt32(truncatingIfNeeded: byCode.integer(0))) : nil
+    }
+
+    func read(into item: inout Item, _ key: ItemKey) throws(StoreError) {
+        byItem.bind(1, key.rawValue)
+        defer { byItem.reset() }
+        while try byItem.step() {
+            let name = byItem.text(0)
+            switch Item.fields.first(where: { $0.name == name })?.shape {
+            case .text(let path): item[keyPath: path] = byItem.text(1)
+            case .codes(let path): item[keyPath: path].append(byItem.text(1))
+            default: throw StoreError(.unknownSchema, "item \(item.sku) has a field \(name)")
+            }
+        }
+    }
+
+    func write(_ item: Item, _ key: ItemKey) throws(StoreError) {
+        delete.bind(1, key.rawValue)
+        try delete.run()
+        for field in item.presentFields where field.isLater {
+            let rows: [(value: String, code: ItemCode?)] =
+                switch field.shape {
+                case .text(let path): [(item[keyPath: path], nil)]
+                case .codes(let path): item[keyPath: path].map { ($0, ItemCode($0)) }
+                default:
+                    preconditionFailure(
+                        "later fields are texts or codes, and \(field.name) is neither"
+                    )
+                }
+            for (place, row) in rows.enumerated() {
+                insert.bind(1, key.rawValue)
+                insert.bind(2, field.name)
+                insert.bind(3, Int64(place))
+                insert.bind(4, row.value)
+                if let code = row.code { insert.bind(5, code.text) } else { insert.bindNull(5) }
+                try insert.run()
+            }
+        }
+    }
+}

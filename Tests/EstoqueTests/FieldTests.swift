@@ -1,0 +1,99 @@
+import Ledger
+import LedgerAPI
+import LedgerStore
+import TestSupport
+import Testing
+
+@testable import estoque
+
+/// Whatever is added to an item or a location, and forgotten somewhere, is named here.
+@Suite struct `Each field of the catalogue` {
+    /// With something else than its blank in each field.
+    private static func filled<Thing: Entity>() -> Thing {
+        var thing = Thing(blank: Thing.Identity(unchecked: "x"))
+        for field in Thing.fields {
+            switch field.shape {
+            case .text(let path): thing[keyPath: path] = "https://shop.example/\(field.name)"
+            case .codes(let path): thing[keyPath: path] = ["z-\(field.name)", "a-\(field.name)"]
+            case .attributes(let path): thing[keyPath: path] = [Attribute(name: "a", value: "b")]
+            case .price(let path): thing[keyPath: path] = Money(amount: 250, currency: "EUR")
+            case .number(let path): thing[keyPath: path] = -7
+            case .flag(let path): thing[keyPath: path].toggle()
+            case .choice(let path, _): thing[keyPath: path] = 2
+            }
+        }
+        return thing
+    }
+
+    private let itemEdit = UpsertItem(values: filled())
+    private let locationEdit = UpsertLocation(values: filled())
+    private var item: Item { itemEdit.edited(nil) }
+    private var location: Location { locationEdit.edited(nil) }
+
+    private var entries: [LedgerEntry] {
+        [itemEdit.command, locationEdit.command].map {
+            let request = Request(
+                id: RequestID(unchecked: "\($0.kind)"),
+                actor: Actor(unchecked: "t"),
+                command: $0
+            )
+            return .request(request, stamp: LogTime(microseconds: 1))
+        }
+    }
+
+    @Test func `is in the list, with a bit of its own`() {
+        func check<Thing: Entity>(_ thing: Thing) {
+            let blank = Mirror(reflecting: Thing(blank: Thing.Identity(unchecked: "y"))).children
+            for (one, other) in zip(Mirror(reflecting: thing).children, blank) {
+                #expect(
+                    "\(one.value)" != "\(other.value)",
+                    "\(Thing.self).fields lacks \(one.label ?? "")"
+                )
+            }
+            #expect(
+                Thing.fields.map { Thing.Edit.mask(of: $0).rawValue }
+                    == Thing.fields.indices.map { 1 << $0 }
+            )
+        }
+        check(item)
+        check(location)
+    }
+
+    @Test func `comes back from bytes and messages`() throws {
+        func check<Record: LedgerRecord>(_ record: Record) throws {
+            var bytes: [UInt8] = []
+            record.encode(into: &bytes)
+            let decoded = try Record.decode(bytes.span.bytes)
+            #expect(decoded == record)
+        }
+        try check(item)
+        try check(location)
+        #expect(Item(ProtoItem(item)) == item)
+        #expect(Location(ProtoLocation(location)) == location)
+        for entry in entries {
+            var bytes: [UInt8] = []
+            entry.encode(into: &bytes)
+            let decoded = try LedgerEntry.decode(bytes.span.bytes)
+            #expect(decoded == entry)
+        }
+    }
+
+    @Test func `comes back from the database`() throws {
+        let directory = try TemporaryDirectory()
+        let file = StoreFile(path: directory.path("ledger.sqlite"), cluster: "test")
+        var (state, changes) = (try file.openState(), LedgerChanges())
+        for (number, entry) in zip([1, 2] as [UInt64], entries) {
+            _ = try LedgerRules.apply(entry, at: Position(number), to: &state, changes: &changes)
+        }
+        try file.openWriter().write([state.seal(term: 1, membership: [])])
+        state = try file.openState()
+        #expect(try state.item(ItemKey(1)) == item)
+        #expect(try state.location(LocationKey(1)) == location)
+    }
+
+    @Test func `can be edited on the command line`() {
+        for field in Item.fields where field.isLater {
+            #expect(ItemEdit.helpMessage().contains("--\(field.name.dropLast())"))
+        }
+    }
+}
