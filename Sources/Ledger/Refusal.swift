@@ -54,6 +54,8 @@ public enum Refusal: Equatable, Sendable {
     case factNotFound(FactMark)
     /// Not a command that the edge would have let into the log; `Request.validate()` names all of it.
     case malformed(FieldViolation)
+    /// Another item has that code, or has it for its SKU.
+    case barcodeTaken(Reference, by: SKU)
 }
 
 extension Refusal {
@@ -98,6 +100,7 @@ extension Refusal {
         case conflictNotFound
         case conflictStands
         case factNotFound
+        case barcodeTaken
     }
 
     /// Why, without the details.
@@ -142,6 +145,7 @@ extension Refusal {
         case .conflictNotFound: .conflictNotFound
         case .conflictStands: .conflictStands
         case .factNotFound: .factNotFound
+        case .barcodeTaken: .barcodeTaken
         }
     }
 }

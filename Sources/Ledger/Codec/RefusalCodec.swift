@@ -39,6 +39,7 @@ private enum RefusalTag: UInt8 {
     case conflictNotFound = 37
     case conflictStands = 38
     case factNotFound = 39
+    case barcodeTaken = 40
 }
 
 extension [UInt8] {
@@ -121,6 +122,9 @@ extension [UInt8] {
         case .conflictStands(let key):
             append(.conflictStands)
             append(key: key)
+        case .barcodeTaken(let code, let sku):
+            append(.barcodeTaken, code)
+            append(identifier: sku)
         case .factNotFound(let mark):
             append(.factNotFound)
             append(mark: mark)
@@ -216,6 +220,7 @@ extension ByteCursor {
         case .staleEpoch: return .staleEpoch(try identifier(bytes), current: try narrow(bytes))
         case .conflictNotFound: return .conflictNotFound(try recordKey(bytes))
         case .conflictStands: return .conflictStands(try recordKey(bytes))
+        case .barcodeTaken: return .barcodeTaken(try identifier(bytes), by: try identifier(bytes))
         case .factNotFound: return .factNotFound(try mark(bytes))
         }
     }

@@ -19,6 +19,10 @@ extension LedgerRules {
         {
             return .refused(.stockRemains(command.sku, nil))
         }
+        for code in item.codes where current?.has(ItemCode(code)) != true {
+            guard let other = try holder(of: code, besides: item.sku, &state) else { continue }
+            return .refused(.barcodeTaken(Reference(unchecked: code), by: other))
+        }
         guard let key = known ?? newItemKey(&state) else {
             return .refused(.malformed(.catalogueFull(field: "sku")))
         }
@@ -98,6 +102,19 @@ extension LedgerRules {
         )
         conflict.wanted = command.price
         state.setStoreRecord(.conflict(conflict), key: .editConflict(key))
+    }
+
+    /// The other item that a scanner would find by a code.
+    private static func holder<State: LedgerRows>(
+        of code: String,
+        besides own: SKU,
+        _ state: inout State
+    ) throws(State.Failure) -> SKU? {
+        let sku = SKU(unchecked: code)
+        if sku != own, try state.itemKey(sku) != nil { return sku }
+        guard let key = try state.lastHolder(of: ItemCode(code)), let item = try state.item(key)
+        else { return nil }
+        return item.has(ItemCode(code)) ? item.sku : nil
     }
 
     private static func staleness(_ expected: UInt64?, current: UInt64) -> Refusal? {

@@ -22,6 +22,11 @@ extension Problem {
             list(lines, Detail.exceedsInTransit, lead, "in transit")
         case .itemNotFound(let sku): say("there is no item \(sku)", [Name.sku: sku])
         case .itemArchived(let sku): say("item \(sku) is archived", [Name.sku: sku])
+        case .barcodeTaken(let code, let sku):
+            say(
+                "\(code) stands for item \(sku); take it from that one first",
+                ["barcode": code, Name.sku: sku]
+            )
         case .locationNotFound(let id): say("there is no location \(id)", [Name.location: id])
         case .locationClosed(let id): say("location \(id) is closed", [Name.location: id])
         case .quantityOverflow(let sku, let id):
@@ -160,6 +165,8 @@ extension Refusal {
                 problem.detail.flatMap(Self.init)
             case .itemNotFound: facts.sku.map(Self.itemNotFound)
             case .itemArchived: facts.sku.map(Self.itemArchived)
+            case .barcodeTaken:
+                facts.both(facts.identifier("barcode"), facts.sku).map(Self.barcodeTaken)
             case .locationNotFound: facts.location.map(Self.locationNotFound)
             case .locationClosed: facts.location.map(Self.locationClosed)
             case .reservationNotFound: facts.reservation.map(Self.reservationNotFound)

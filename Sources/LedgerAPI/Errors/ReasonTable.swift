@@ -7,6 +7,7 @@ extension Reason {
     public static let insufficientStock = refusal("INSUFFICIENT_STOCK", .failedPrecondition, 409, .change, "There is not enough stock", of: [.reserve, .sell, .markUnavailable, .adjust, .fulfill, .shipTransfer])
     public static let itemNotFound = refusal("ITEM_NOT_FOUND", .notFound, 404, .change, "The item does not exist", of: anyCommand)
     public static let itemArchived = refusal("ITEM_ARCHIVED", .failedPrecondition, 409, .change, "The item is no longer sold", of: anyCommand)
+    public static let barcodeTaken = refusal("BARCODE_TAKEN", .alreadyExists, 409, .change, "Another item has that barcode", of: [.upsertItem])
     public static let locationNotFound = refusal("LOCATION_NOT_FOUND", .notFound, 404, .change, "The location does not exist", of: anyCommand)
     public static let locationClosed = refusal("LOCATION_CLOSED", .failedPrecondition, 409, .change, "The location is closed", of: anyCommand)
     public static let reservationNotFound = refusal("RESERVATION_NOT_FOUND", .notFound, 404, .change, "The reservation does not exist", of: [.reserve, .extend, .confirm, .release, .fulfill, .returnGoods])
@@ -116,7 +117,7 @@ extension Reason {
 
 extension Reason {
     package static let all: [Reason] = [
-        .insufficientStock, .itemNotFound, .itemArchived, .locationNotFound, .locationClosed, .reservationNotFound,
+        .insufficientStock, .itemNotFound, .itemArchived, .barcodeTaken, .locationNotFound, .locationClosed, .reservationNotFound,
         .reservationExists, .reservationExpired, .reservationClosed, .maxTTLReached, .holdQuotaExceeded, .exceedsOpenQuantity,
         .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
         .transferNotFound, .transferExists, .transferClosed, .exceedsRequested, .exceedsInTransit, .batchRefused, .reasonRequired,
