@@ -9,6 +9,7 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     case articleNames = 1
     /// Who may do what.
     case access = 2
+    case barcodes = 3
 
     /// The greatest that this program understands.
     public static let newest = allCases[allCases.count - 1]

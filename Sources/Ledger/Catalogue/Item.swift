@@ -18,6 +18,8 @@ public struct Item: Equatable, Sendable {
     public var currency: String
     /// Where it stands in its life.
     public var state: State
+    /// Each finds this item and no other; EAN and UPC with or without leading zeros.
+    public var barcodes: [String] = []
     /// 1 at creation, one more with each change.
     public var version: UInt64
 
@@ -51,6 +53,13 @@ extension Item: Entity {
         Field("attributes", .attributes, .attributes(\.attributes), "Named properties."),
         Field("price", .price, .price(\.listPrice), "Where no offer says otherwise."),
         Field("state", .state, .choice(\.state.ordinal, State.words), "ARCHIVED: no longer sold."),
+        Field(
+            "barcodes",
+            .barcodes,
+            .codes(\.barcodes),
+            "Each finds this item and no other.",
+            since: .barcodes
+        ),
     ]
 
     package init(blank identity: SKU) { self = UpsertItem(sku: identity, title: "").values }
@@ -82,6 +91,7 @@ public struct UpsertItem: Equatable, Sendable {
         public static let state = Fields(rawValue: 8)
         /// The four above, which an edit without a mask always replaces.
         public static let all: Fields = [.title, .attributes, .price, .state]
+        public static let barcodes = Fields(rawValue: 16)
     }
 
     /// Its version is of no account.

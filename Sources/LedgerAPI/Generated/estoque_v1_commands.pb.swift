@@ -95,7 +95,7 @@ package nonisolated struct ProtoUpsertItemRequest: Sendable {
   /// Clears the value of `expectedVersion`. Subsequent reads from it will return its default value.
   package mutating func clearExpectedVersion() {self._expectedVersion = nil}
 
-  /// Only these of title, attributes, price (with currency) and state are replaced, and the item must
+  /// Only these fields (price stands for currency, too) are replaced, and the item must
   /// exist. Left out: everything is.
   package var updateMask: SwiftProtobuf.Google_Protobuf_FieldMask {
     get {_updateMask ?? SwiftProtobuf.Google_Protobuf_FieldMask()}
@@ -105,6 +105,9 @@ package nonisolated struct ProtoUpsertItemRequest: Sendable {
   package var hasUpdateMask: Bool {self._updateMask != nil}
   /// Clears the value of `updateMask`. Subsequent reads from it will return its default value.
   package mutating func clearUpdateMask() {self._updateMask = nil}
+
+  /// Empty: as it was, unless update_mask names it.
+  package var barcodes: [String] = []
 
   package var validateOnly: Bool = false
 
@@ -1472,7 +1475,7 @@ nonisolated extension ProtoPlacement: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".UpsertItemRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{4}\u{5}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{1}barcodes\0\u{4}\u{4}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1490,6 +1493,7 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
       case 8: try { try decoder.decodeSingularEnumField(value: &self.state) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
       case 10: try { try decoder.decodeSingularMessageField(value: &self._updateMask) }()
+      case 11: try { try decoder.decodeRepeatedStringField(value: &self.barcodes) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -1531,6 +1535,9 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
     try { if let v = self._updateMask {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
     } }()
+    if !self.barcodes.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.barcodes, fieldNumber: 11)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1548,6 +1555,7 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
     if lhs.state != rhs.state {return false}
     if lhs._expectedVersion != rhs._expectedVersion {return false}
     if lhs._updateMask != rhs._updateMask {return false}
+    if lhs.barcodes != rhs.barcodes {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true

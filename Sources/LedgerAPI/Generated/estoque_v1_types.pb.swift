@@ -43,6 +43,9 @@ package nonisolated struct ProtoItem: Sendable {
   /// 1 at creation, one more with each change.
   package var version: UInt64 = 0
 
+  /// Each finds this item and no other; EAN and UPC with or without leading zeros.
+  package var barcodes: [String] = []
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -617,7 +620,7 @@ fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Item"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0\u{1}barcodes\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -632,6 +635,7 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       case 5: try { try decoder.decodeSingularStringField(value: &self.currency) }()
       case 6: try { try decoder.decodeSingularEnumField(value: &self.state) }()
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 8: try { try decoder.decodeRepeatedStringField(value: &self.barcodes) }()
       default: break
       }
     }
@@ -659,6 +663,9 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if self.version != 0 {
       try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 7)
     }
+    if !self.barcodes.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.barcodes, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -670,6 +677,7 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if lhs.currency != rhs.currency {return false}
     if lhs.state != rhs.state {return false}
     if lhs.version != rhs.version {return false}
+    if lhs.barcodes != rhs.barcodes {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

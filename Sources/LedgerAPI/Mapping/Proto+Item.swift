@@ -8,6 +8,7 @@ private protocol ItemMessage {
     var attributes: [String: String] { get set }
     var price: Int64 { get set }
     var currency: String { get set }
+    var barcodes: [String] { get set }
     var state: ProtoItem.State { get set }
 }
 
@@ -18,6 +19,7 @@ extension ItemMessage {
         attributes = [String: String](attributes: item.attributes)
         price = item.price
         currency = item.currency
+        barcodes = item.barcodes
         state = ProtoItem.State(item.state)
     }
 
@@ -31,6 +33,7 @@ extension ItemMessage {
         item.attributes = [Attribute](map: attributes)
         item.price = price
         item.currency = currency
+        item.barcodes = barcodes
         if fields.contains(.state) {
             item.state = reader.choice(state.rawValue, "state", else: .active)
         }

@@ -17,7 +17,13 @@ extension TillResponder {
             body.writeList("{\"items\":", found) { $0.writeTillStock($1) }
             body.writeStaticString("}\n")
         case .item(let sku):
-            guard let stock = try await desk.stock(sku) else {
+            var found = try await desk.stock(sku)
+            if found == nil {
+                found = try await desk.items(matching: sku.text, limit: 1).first {
+                    $0.item.has(ItemCode(sku.text))
+                }
+            }
+            guard let stock = found else {
                 throw Problem(.itemNotFound, detail: "the store's copy has no item \(sku)")
             }
             body.writeTillStock(stock)

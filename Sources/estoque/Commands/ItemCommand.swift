@@ -17,7 +17,8 @@ struct ItemUpsert: AsyncParsableCommand {
         commandName: "upsert",
         abstract: "Create an item, or replace what is in it.",
         discussion: """
-            Everything that isn't given is emptied. With --expected-version an item that somebody \
+            Everything that isn't given is emptied, but for barcodes and image, which `item edit` takes away. \
+            With --expected-version an item that somebody \
             else has changed meanwhile is left alone and the edit refused (VERSION_MISMATCH); 0 \
             means that there must be none yet.
 

@@ -40,7 +40,7 @@ struct DryRun<Reader: LedgerReader> {
         let rest = try await comparison.compared(batch, exactly: true)
         try await rehearsal.learn(of: rest.entries.compactMap(\.command), reader, from: position)
         try await learnDenials(of: rest)
-        let refusals = try await endings(in: rest)
+        let refusals = try await refusalsByLedger(in: rest)
         let outcomes = zip(batch.entries, rest.entries).enumerated().map {
             index,
             pair -> EntryOutcome in
@@ -64,15 +64,18 @@ struct DryRun<Reader: LedgerReader> {
         return await comparison.explained(batch, outcomes)
     }
 
-    /// What the ledger says to whatever ends an item or a location: it knows what stock is left there.
-    private func endings(in batch: ImportBatch) async throws -> [Int: Refusal] {
+    /// Only the ledger knows what stock is left of what ends, and which item has a barcode.
+    private func refusalsByLedger(in batch: ImportBatch) async throws -> [Int: Refusal] {
         let indices = batch.entries.indices.filter { index in
-            guard batch.entries[index].isEnding else { return false }
+            guard batch.entries[index].dependsOnOtherRows else { return false }
             return batch.entries[index].command.flatMap(denial(of:)) == nil
         }
         return try await reader.read(Set(indices)) { reader, index in
             guard case .command(let command, _) = batch.entries[index].content else { return nil }
             return try await reader.refusal(of: command)
+        }.filter { (_, refusal: Refusal) in
+            // An earlier line may have taken it from that item.
+            if case .barcodeTaken(_, let holder) = refusal { !rehearsal.has(holder) } else { true }
         }
     }
 
@@ -104,10 +107,11 @@ extension Rejection {
 }
 
 extension ImportEntry {
-    fileprivate var isEnding: Bool {
+    fileprivate var dependsOnOtherRows: Bool {
         guard case .command(let command, _) = content else { return false }
         return switch command {
-        case .upsertItem(let item): item.fields.contains(.state) && item.state == .archived
+        case .upsertItem(let item):
+            !item.values.codes.isEmpty || item.fields.contains(.state) && item.state == .archived
         case .upsertLocation(let place): place.fields.contains(.state) && place.state == .closed
         default: false
         }

@@ -10,16 +10,24 @@ struct ItemDetails: ParsableArguments {
     )
     var attribute: [Attribute] = []
 
+    @Option(
+        name: .long,
+        help: "May come several times; replaces all that it has. In an edit, '' leaves none."
+    )
+    var barcode: [String] = []
+
     /// Those that were said.
     var fields: UpsertItem.Fields {
         var fields: UpsertItem.Fields = []
         if !attribute.isEmpty { fields.insert(.attributes) }
+        if !barcode.isEmpty { fields.insert(.barcodes) }
         return fields
     }
 
     func command(completing edit: UpsertItem) -> Command {
         var edit = edit
         edit.attributes = attribute
+        edit.barcodes = barcode.filter { !$0.isEmpty }
         return edit.command
     }
 }
