@@ -10,6 +10,7 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     /// Who may do what.
     case access = 2
     case barcodes = 3
+    case images = 4
 
     /// The greatest that this program understands.
     public static let newest = allCases[allCases.count - 1]

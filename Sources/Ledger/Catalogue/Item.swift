@@ -20,6 +20,8 @@ public struct Item: Equatable, Sendable {
     public var state: State
     /// Each finds this item and no other; EAN and UPC with or without leading zeros.
     public var barcodes: [String] = []
+    /// The address of its picture; empty when there is none.
+    public var image: String = ""
     /// 1 at creation, one more with each change.
     public var version: UInt64
 
@@ -60,6 +62,15 @@ extension Item: Entity {
             "Each finds this item and no other.",
             since: .barcodes
         ),
+        // Files whose column `image` has something else than addresses go on being read without it.
+        Field(
+            "image",
+            .image,
+            .text(\.image),
+            "The address of its picture.",
+            since: .images,
+            column: "image_url"
+        ),
     ]
 
     package init(blank identity: SKU) { self = UpsertItem(sku: identity, title: "").values }
@@ -91,6 +102,7 @@ public struct UpsertItem: Equatable, Sendable {
         public static let state = Fields(rawValue: 8)
         /// The four above, which an edit without a mask always replaces.
         public static let all: Fields = [.title, .attributes, .price, .state]
+        public static let image = Fields(rawValue: 32)
         public static let barcodes = Fields(rawValue: 16)
     }
 

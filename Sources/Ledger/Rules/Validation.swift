@@ -86,6 +86,15 @@ struct Validation {
             "currency",
             "must be three capital letters (ISO 4217), or empty when there is no price"
         )
+        let image = command.values.image.utf8
+        let isAddress = ["https://", "http://"].contains {
+            image.starts(with: $0.utf8) && image.count > $0.utf8.count
+        }
+        require(
+            image.isEmpty || isAddress && image.count <= 2_048 && !image.contains(where: isControl),
+            "image",
+            "must be an address that begins with https:// or http://, of at most 2048 bytes"
+        )
         for field in Item.fields {
             if case .codes(let path) = field.shape {
                 check(codes: command.values[keyPath: path], field.name)

@@ -109,6 +109,9 @@ package nonisolated struct ProtoUpsertItemRequest: Sendable {
   /// Empty: as it was, unless update_mask names it.
   package var barcodes: [String] = []
 
+  /// Empty: as it was, unless update_mask names it.
+  package var image: String = String()
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1475,7 +1478,7 @@ nonisolated extension ProtoPlacement: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".UpsertItemRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{1}barcodes\0\u{4}\u{4}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{1}barcodes\0\u{1}image\0\u{4}\u{3}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1494,6 +1497,7 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
       case 10: try { try decoder.decodeSingularMessageField(value: &self._updateMask) }()
       case 11: try { try decoder.decodeRepeatedStringField(value: &self.barcodes) }()
+      case 12: try { try decoder.decodeSingularStringField(value: &self.image) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -1538,6 +1542,9 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
     if !self.barcodes.isEmpty {
       try visitor.visitRepeatedStringField(value: self.barcodes, fieldNumber: 11)
     }
+    if !self.image.isEmpty {
+      try visitor.visitSingularStringField(value: self.image, fieldNumber: 12)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1556,6 +1563,7 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
     if lhs._expectedVersion != rhs._expectedVersion {return false}
     if lhs._updateMask != rhs._updateMask {return false}
     if lhs.barcodes != rhs.barcodes {return false}
+    if lhs.image != rhs.image {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true

@@ -46,6 +46,9 @@ package nonisolated struct ProtoItem: Sendable {
   /// Each finds this item and no other; EAN and UPC with or without leading zeros.
   package var barcodes: [String] = []
 
+  /// The address of its picture; empty when there is none.
+  package var image: String = String()
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -620,7 +623,7 @@ fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Item"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0\u{1}barcodes\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0\u{1}barcodes\0\u{1}image\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -636,6 +639,7 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       case 6: try { try decoder.decodeSingularEnumField(value: &self.state) }()
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
       case 8: try { try decoder.decodeRepeatedStringField(value: &self.barcodes) }()
+      case 9: try { try decoder.decodeSingularStringField(value: &self.image) }()
       default: break
       }
     }
@@ -666,6 +670,9 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if !self.barcodes.isEmpty {
       try visitor.visitRepeatedStringField(value: self.barcodes, fieldNumber: 8)
     }
+    if !self.image.isEmpty {
+      try visitor.visitSingularStringField(value: self.image, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -678,6 +685,7 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if lhs.state != rhs.state {return false}
     if lhs.version != rhs.version {return false}
     if lhs.barcodes != rhs.barcodes {return false}
+    if lhs.image != rhs.image {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

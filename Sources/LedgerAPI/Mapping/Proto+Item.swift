@@ -9,6 +9,7 @@ private protocol ItemMessage {
     var price: Int64 { get set }
     var currency: String { get set }
     var barcodes: [String] { get set }
+    var image: String { get set }
     var state: ProtoItem.State { get set }
 }
 
@@ -20,6 +21,7 @@ extension ItemMessage {
         price = item.price
         currency = item.currency
         barcodes = item.barcodes
+        image = item.image
         state = ProtoItem.State(item.state)
     }
 
@@ -34,6 +36,7 @@ extension ItemMessage {
         item.price = price
         item.currency = currency
         item.barcodes = barcodes
+        item.image = image
         if fields.contains(.state) {
             item.state = reader.choice(state.rawValue, "state", else: .active)
         }

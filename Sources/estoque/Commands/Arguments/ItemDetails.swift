@@ -16,11 +16,15 @@ struct ItemDetails: ParsableArguments {
     )
     var barcode: [String] = []
 
+    @Option(name: .long, help: "The address of its picture. In an edit, '' takes it away.")
+    var image: String?
+
     /// Those that were said.
     var fields: UpsertItem.Fields {
         var fields: UpsertItem.Fields = []
         if !attribute.isEmpty { fields.insert(.attributes) }
         if !barcode.isEmpty { fields.insert(.barcodes) }
+        if image != nil { fields.insert(.image) }
         return fields
     }
 
@@ -28,6 +32,7 @@ struct ItemDetails: ParsableArguments {
         var edit = edit
         edit.attributes = attribute
         edit.barcodes = barcode.filter { !$0.isEmpty }
+        edit.image = image ?? ""
         return edit.command
     }
 }
