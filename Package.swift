@@ -7,6 +7,7 @@ let package = Package(
     platforms: [.macOS(.v15)],
     products: [
         .executable(name: "estoque", targets: ["estoque"]),
+        .executable(name: "estoque-lab", targets: ["Lab"]),
         .library(name: "LedgerClient", targets: ["LedgerClient"]),
     ],
     traits: [
@@ -46,14 +47,16 @@ let package = Package(
         // What the threads of the edges have in common.
         .target(name: "Threads"),
 
+        // The one reader of bytes, which each codec extends.
+        .target(name: "Bytes"),
         // The status codes of gRPC, for the wire and for the API above it.
         .target(name: "GRPCCodes"),
 
         // floor 1
-        .target(name: "Raft"),
-        .target(name: "Ledger"),
+        .target(name: "Raft", dependencies: ["Bytes"]),
+        .target(name: "Ledger", dependencies: ["Bytes"]),
         // The agent of a store: pure, like the two above.
-        .target(name: "AgentCore", dependencies: ["Ledger"]),
+        .target(name: "AgentCore", dependencies: ["Bytes", "Ledger"]),
         .target(
             name: "GRPCWire",
             dependencies: [
@@ -78,7 +81,7 @@ let package = Package(
         ),
 
         // floor 2
-        .target(name: "RaftLog", dependencies: ["Raft", "CChecksum", "Threads"]),
+        .target(name: "RaftLog", dependencies: ["Bytes", "Raft", "CChecksum", "Threads"]),
         .target(
             name: "RaftTransport",
             dependencies: [
@@ -95,20 +98,19 @@ let package = Package(
         .target(
             name: "LedgerAPI",
             dependencies: [
-                "GRPCCodes", "Ledger", .product(name: "SwiftProtobuf", package: "swift-protobuf"),
+                "Bytes", "GRPCCodes", "Ledger",
+                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
                 .product(name: "Crypto", package: "swift-crypto"),
             ],
             exclude: ["Protos", "Errors/generate"]
         ),
 
-        // What clients saw, and whether a correct ledger could have done it; knows no node.
-        .target(name: "Histories", dependencies: ["Ledger"]),
-
         // floor 3
         .target(
             name: "Replica",
             dependencies: [
-                "Raft", "Ledger", "RaftLog", "RaftTransport", "LedgerStore", "CChecksum", "Threads",
+                "Bytes", "Raft", "Ledger", "RaftLog", "RaftTransport", "LedgerStore", "CChecksum",
+                "Threads",
                 .product(name: "DequeModule", package: "swift-collections"),
                 .product(name: "HeapModule", package: "swift-collections"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -164,27 +166,50 @@ let package = Package(
         ),
 
         // floor 5
-        // Whole clusters in one thread, out of a seed: production's code over simulated edges.
+        // The commands of `estoque`; a library, since the laboratory prints and reads files as they do.
         .target(
-            name: "Simulation",
-            dependencies: [
-                "AgentCore", "Raft", "Ledger", "RaftLog", "LedgerStore", "Replica", "Histories",
-            ]
-        ),
-        .executableTarget(
-            name: "estoque",
+            name: "Program",
             dependencies: [
                 "Raft", "Ledger", "Replica", "RaftTransport", "LedgerRPC", "LedgerHTTP",
-                "LedgerAPI", "LedgerClient", "LedgerStore", "GRPCWire", "Simulation", "AgentCore",
+                "LedgerAPI", "LedgerClient", "LedgerStore", "GRPCWire", "AgentCore",
                 "StoreAgent", "SecureWire", "CProgram", "CZlib", "CChecksum", "RaftLog",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Configuration", package: "swift-configuration"),
-                .product(name: "Histogram", package: "hdrhistogram-swift"),
                 .product(name: "Logging", package: "swift-log"),
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
+                .product(name: "SystemPackage", package: "swift-system"),
+                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+            ]
+        ),
+        .executableTarget(name: "estoque", dependencies: ["Program"]),
+
+        // The laboratory, in Sources/Laboratory: nothing above knows it.
+        // Disks and rows in memory.
+        .target(name: "Doubles", dependencies: ["AgentCore", "Ledger", "RaftLog", "Threads"]),
+        // What clients saw, and whether a correct ledger could have done it; knows no node.
+        .target(name: "Histories", dependencies: ["Ledger"]),
+        // Whole clusters in one thread, out of a seed: production's code over simulated edges.
+        .target(
+            name: "Simulation",
+            dependencies: [
+                "Doubles", "AgentCore", "Raft", "Ledger", "RaftLog", "LedgerStore", "Replica",
+                "Histories",
+            ]
+        ),
+        // `estoque-lab`: demo, bench, replay, simulate.
+        .executableTarget(
+            name: "Lab",
+            dependencies: [
+                "Program", "AgentCore", "GRPCWire", "Ledger", "LedgerAPI", "LedgerClient",
+                "LedgerStore", "SecureWire", "Simulation", "StoreAgent",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                .product(name: "Histogram", package: "hdrhistogram-swift"),
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "SystemPackage", package: "swift-system"),
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ]
@@ -241,7 +266,7 @@ let package = Package(
             ],
             path: "Benchmarks/FactBench"
         ),
-        .testTarget(name: "RaftTests", dependencies: ["Raft"]),
+        .testTarget(name: "RaftTests", dependencies: ["Bytes", "Raft"]),
         .testTarget(
             name: "SimulationTests",
             dependencies: ["Simulation", "Raft", "Ledger"],
@@ -258,7 +283,8 @@ let package = Package(
         .testTarget(
             name: "NodeTests",
             dependencies: [
-                "TestSupport", "Replica", "Raft", "Ledger", "RaftLog", "LedgerStore", "LedgerHTTP",
+                "Doubles", "TestSupport", "Replica", "Raft", "Ledger", "RaftLog", "LedgerStore",
+                "LedgerHTTP",
                 "RaftTransport",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
@@ -272,17 +298,18 @@ let package = Package(
         // A ledger as agents see it, out of the rules alone.
         .target(
             name: "AgentTesting",
-            dependencies: ["AgentCore", "Ledger"],
+            dependencies: ["Doubles", "AgentCore", "Ledger"],
             path: "Tests/AgentTesting"
         ),
         .testTarget(
             name: "AgentCoreTests",
-            dependencies: ["AgentCore", "AgentTesting", "Ledger", "TestSupport"]
+            dependencies: ["Doubles", "AgentCore", "AgentTesting", "Ledger", "TestSupport"]
         ),
         .testTarget(
             name: "StoreAgentTests",
             dependencies: [
-                "TestSupport", "StoreAgent", "AgentCore", "AgentTesting", "Ledger", "LedgerStore",
+                "Doubles", "TestSupport", "StoreAgent", "AgentCore", "AgentTesting", "Ledger",
+                "LedgerStore",
                 "LedgerClient", "LedgerAPI", "GRPCWire",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
@@ -320,7 +347,8 @@ let package = Package(
         .testTarget(
             name: "LedgerRPCTests",
             dependencies: [
-                "TestSupport", "LedgerRPC", "AgentCore", "Replica", "Raft", "Ledger", "LedgerAPI",
+                "Doubles", "TestSupport", "LedgerRPC", "AgentCore", "Replica", "Raft", "Ledger",
+                "LedgerAPI",
                 "LedgerClient",
                 "LedgerStore",
                 "GRPCWire",
@@ -348,12 +376,13 @@ let package = Package(
         ),
         .testTarget(
             name: "RaftLogTests",
-            dependencies: ["RaftLog", "Raft", "TestSupport", "Threads"]
+            dependencies: ["Doubles", "RaftLog", "Raft", "TestSupport", "Threads"]
         ),
         .testTarget(
             name: "LedgerHTTPTests",
             dependencies: [
-                "TestSupport", "LedgerHTTP", "AgentCore", "Replica", "Raft", "Ledger", "LedgerAPI",
+                "Doubles", "TestSupport", "LedgerHTTP", "AgentCore", "Replica", "Raft", "Ledger",
+                "LedgerAPI",
                 "LedgerStore", "CZlib",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -365,7 +394,8 @@ let package = Package(
         .testTarget(
             name: "EstoqueTests",
             dependencies: [
-                "TestSupport", "estoque", "AgentCore", "GRPCWire", "Ledger", "LedgerAPI",
+                "TestSupport", "Program", "Lab", "LedgerStore", "AgentCore", "GRPCWire", "Ledger",
+                "LedgerAPI",
                 "LedgerClient",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -389,6 +419,11 @@ let package = Package(
         ),
     ]
 )
+
+for target in package.targets
+where ["Doubles", "Histories", "Simulation", "Lab"].contains(target.name) {
+    target.path = "Sources/Laboratory/\(target.name)"
+}
 
 /// Whoever depends on this package with `traits: []` fetches no others than these, and what they need.
 let packagesOfClient = [

@@ -16,7 +16,6 @@ package struct AgentSettings: Equatable, Sendable {
     package var marks = AllotmentMarks()
     /// Submissions of facts that may be on their way at once.
     package var submissionsMax = 4
-    /// Facts in one submission.
     package var factsPerSubmission = LedgerLimits.factsMax
     /// Bytes of payload in one submission, where it has more than one fact.
     package var submissionBytesMax = 524_288
@@ -91,7 +90,6 @@ package struct AgentClock: Equatable, Sendable {
     /// Since some moment before the agent was started; never goes back.
     package var steady: Milliseconds
 
-    /// Puts the parts together.
     package init(wall: LogTime, steady: Milliseconds) {
         self.wall = wall
         self.steady = steady

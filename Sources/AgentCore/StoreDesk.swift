@@ -4,7 +4,6 @@ package import Ledger
 ///
 /// Everything is answered by the one thread that owns the core; who asks may be on any.
 package protocol StoreDesk: Sendable {
-    /// The store.
     var location: LocationID { get }
     /// How the agent behaves.
     var settings: AgentSettings { get }

@@ -16,7 +16,6 @@ package enum GRPCConnectionState: Hashable, Sendable {
 
 /// The answer of a call with one request and one answer.
 package struct GRPCReply: Sendable {
-    /// The message.
     package var message: ByteBuffer
     /// The server's headers.
     package var initialMetadata: GRPCMetadata

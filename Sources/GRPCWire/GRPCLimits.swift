@@ -6,7 +6,6 @@ package struct GRPCLimits: Sendable {
     package var connectionsMax = 4_096
     /// Calls at once on a connection, as advertised; clients queue what is beyond.
     package var concurrentStreamsMax = 1_000
-    /// Bytes of one received message.
     package var receivedMessageBytesMax = 4 * 1_024 * 1_024
     /// Bytes of one header block as HPACK counts them.
     package var headerListBytesMax = 16 * 1_024

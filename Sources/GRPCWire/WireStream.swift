@@ -63,7 +63,6 @@ package class WireStream {
     /// The call's deadline, if it still matters.
     var activeDeadline: NIODeadline? { nil }
 
-    /// The deadline has passed.
     func deadlinePassed() {}
 
     // MARK: Reading

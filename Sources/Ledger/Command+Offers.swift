@@ -2,21 +2,16 @@
 public struct SetOffer: Equatable, Sendable {
     /// The parts of an offer that can be replaced alone.
     public struct Fields: OptionSet, Sendable {
-        /// One bit a field.
         public let rawValue: UInt8
-        /// Gives the bits their meaning.
         public init(rawValue: UInt8) { self.rawValue = rawValue }
         /// The price with its currency.
         public static let price = Fields(rawValue: 1)
         /// The named properties, all of them.
         public static let attributes = Fields(rawValue: 2)
-        /// Every field.
         public static let all: Fields = [.price, .attributes]
     }
 
-    /// The item.
     public var sku: SKU
-    /// Where.
     public var location: LocationID
     /// Nil, when it is to be replaced: the item's own price holds.
     public var price: Money?
@@ -44,7 +39,6 @@ public struct SetOffer: Equatable, Sendable {
         }
     }
 
-    /// Puts the parts together.
     public init(
         sku: SKU,
         location: LocationID,
@@ -70,7 +64,6 @@ public struct SetOffer: Equatable, Sendable {
 public struct Batch: Equatable, Sendable {
     /// In the order in which they are executed.
     public var commands: [Command]
-    /// Puts the parts together.
     public init(commands: [Command]) { self.commands = commands }
 }
 

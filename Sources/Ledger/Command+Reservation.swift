@@ -1,10 +1,7 @@
 /// So many units of one item, wherever they are.
 public struct ItemLine: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
-    /// How many units.
     public var quantity: Quantity
-    /// Puts the parts together.
     public init(sku: SKU, quantity: Quantity) {
         self.sku = sku
         self.quantity = quantity
@@ -21,11 +18,8 @@ public enum Placement: UInt8, Sendable {
 
 /// Takes a hold on all lines, or on none.
 public struct Reserve: Equatable, Sendable {
-    /// The reservation meant.
     public var reservation: ReservationID
-    /// Who holds it.
     public var owner: Owner
-    /// What, where and how many.
     public var lines: [StockLine]
     /// How long from now.
     public var ttl: Milliseconds
@@ -38,7 +32,6 @@ public struct Reserve: Equatable, Sendable {
     /// For the digital channel: at named locations too safety stock is kept back, and there is nothing at
     /// one that doesn't sell online, as it always is for unplaced lines.
     public var online: Bool
-    /// Puts the parts together.
     public init(
         reservation: ReservationID,
         owner: Owner,
@@ -62,11 +55,9 @@ public struct Reserve: Equatable, Sendable {
 
 /// Moves the expiry of a hold to `ttl` from now.
 public struct Extend: Equatable, Sendable {
-    /// The reservation meant.
     public var reservation: ReservationID
     /// How long from now.
     public var ttl: Milliseconds
-    /// Puts the parts together.
     public init(reservation: ReservationID, ttl: Milliseconds) {
         self.reservation = reservation
         self.ttl = ttl
@@ -75,11 +66,9 @@ public struct Extend: Equatable, Sendable {
 
 /// Turns a hold into a promise without an end.
 public struct Confirm: Equatable, Sendable {
-    /// The reservation meant.
     public var reservation: ReservationID
     /// The order it is promised to.
     public var order: Reference?
-    /// Puts the parts together.
     public init(reservation: ReservationID, order: Reference? = nil) {
         self.reservation = reservation
         self.order = order
@@ -88,11 +77,9 @@ public struct Confirm: Equatable, Sendable {
 
 /// The goods left: `reserved −= k, on_hand −= k`.
 public struct Fulfill: Equatable, Sendable {
-    /// The reservation meant.
     public var reservation: ReservationID
     /// Empty: everything that is open.
     public var lines: [StockLine]
-    /// Puts the parts together.
     public init(reservation: ReservationID, lines: [StockLine] = []) {
         self.reservation = reservation
         self.lines = lines
@@ -101,13 +88,11 @@ public struct Fulfill: Equatable, Sendable {
 
 /// Gives stock back: `reserved −= k`.
 public struct Release: Equatable, Sendable {
-    /// The reservation meant.
     public var reservation: ReservationID
     /// Empty: everything that is open.
     public var lines: [StockLine]
     /// Why, as a code.
     public var reason: Reference?
-    /// Puts the parts together.
     public init(reservation: ReservationID, lines: [StockLine] = [], reason: Reference? = nil) {
         self.reservation = reservation
         self.lines = lines

@@ -25,7 +25,6 @@ public struct ReturnGoods: Equatable, Sendable {
     public var reason: Reference?
     /// A document elsewhere that it belongs to.
     public var document: Reference?
-    /// Puts the parts together.
     public init(
         origin: Origin,
         lines: [ReturnLine],
@@ -43,15 +42,12 @@ public struct ReturnGoods: Equatable, Sendable {
 
 /// Units that came back.
 public struct ReturnLine: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
     /// Where they had been sold.
     public var soldAt: LocationID
-    /// How many units.
     public var quantity: Quantity
     /// Where they came back; nil: where they had been sold.
     public var location: LocationID?
-    /// Puts the parts together.
     public init(sku: SKU, soldAt: LocationID, quantity: Quantity, location: LocationID? = nil) {
         self.sku = sku
         self.soldAt = soldAt
@@ -66,7 +62,6 @@ public struct Count: Equatable, Sendable {
     public var lines: [CountLine]
     /// A document elsewhere that it belongs to.
     public var document: Reference?
-    /// Puts the parts together.
     public init(lines: [CountLine], document: Reference? = nil) {
         self.lines = lines
         self.document = document
@@ -75,9 +70,7 @@ public struct Count: Equatable, Sendable {
 
 /// What was counted of one item at one location.
 public struct CountLine: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
-    /// Where.
     public var location: LocationID
     /// How many units are there.
     public var counted: Quantity
@@ -85,7 +78,6 @@ public struct CountLine: Equatable, Sendable {
     public var book: Quantity
     /// The level's version when counting began; nil: apply the difference whatever happened since.
     public var bookVersion: UInt64?
-    /// Puts the parts together.
     public init(
         sku: SKU,
         location: LocationID,

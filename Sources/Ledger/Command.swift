@@ -2,11 +2,8 @@
 public struct Request: Equatable, Sendable {
     /// The identity that the client chose.
     public var id: RequestID
-    /// Who asked.
     public var actor: Actor
-    /// What is asked.
     public var command: Command
-    /// Puts the parts together.
     public init(id: RequestID, actor: Actor, command: Command) {
         self.id = id
         self.actor = actor
@@ -51,13 +48,9 @@ public enum Command: Equatable, Sendable {
 
 /// A quantity of one item at one location.
 public struct StockLine: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
-    /// Where.
     public var location: LocationID
-    /// How many units.
     public var quantity: Quantity
-    /// Puts the parts together.
     public init(sku: SKU, location: LocationID, quantity: Quantity) {
         self.sku = sku
         self.location = location

@@ -15,7 +15,6 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     /// The greatest that this program understands.
     public static let newest = allCases[allCases.count - 1]
 
-    /// By number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 

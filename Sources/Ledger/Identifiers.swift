@@ -8,7 +8,6 @@ public protocol ClientIdentifier: Hashable, Comparable, Sendable, CustomStringCo
     /// What the ledger itself may have written in it.
     static var storedRule: NameRule { get }
 
-    /// The text, already valid.
     var text: String { get }
 
     /// Wraps text that is known to be valid.
@@ -46,7 +45,6 @@ extension ClientIdentifier {
         self.init(unchecked: text)
     }
 
-    /// The text itself.
     public var description: String { text }
 
     /// Order by bytes, the same on every node.
@@ -57,17 +55,13 @@ extension ClientIdentifier {
 public struct SKU: ClientIdentifier {
     /// Shops have had theirs for years.
     public static var rule: NameRule { .article }
-    /// The text, already valid.
     public let text: String
-    /// Wraps text that is known to be valid.
     public init(unchecked text: String) { self.text = text }
 }
 
 /// Names a store or a warehouse.
 public struct LocationID: ClientIdentifier {
-    /// The text, already valid.
     public let text: String
-    /// Wraps text that is known to be valid.
     public init(unchecked text: String) { self.text = text }
 }
 
@@ -75,15 +69,10 @@ public struct LocationID: ClientIdentifier {
 public struct ReservationID: ClientIdentifier {
     private let minted: MintedText
 
-    /// The text, already valid.
     public var text: String { minted.text }
-    /// The 128 bits of a UUID, as which it is kept.
     public var uuid: PackedUUID? { minted.uuid }
-    /// Wraps text that is known to be valid.
     public init(unchecked text: String) { minted = MintedText(text) }
-    /// Wraps the canonical text of a UUID.
     public init(uuid: PackedUUID) { minted = .uuid(uuid) }
-    /// Order by bytes, the same on every node.
     public static func < (left: Self, right: Self) -> Bool { left.minted < right.minted }
 }
 
@@ -91,15 +80,10 @@ public struct ReservationID: ClientIdentifier {
 public struct RequestID: ClientIdentifier {
     fileprivate let minted: MintedText
 
-    /// The text, already valid.
     public var text: String { minted.text }
-    /// The 128 bits of a UUID, as which it is kept.
     public var uuid: PackedUUID? { minted.uuid }
-    /// Wraps text that is known to be valid.
     public init(unchecked text: String) { minted = MintedText(text) }
-    /// Wraps the canonical text of a UUID.
     public init(uuid: PackedUUID) { minted = .uuid(uuid) }
-    /// Order by bytes, the same on every node.
     public static func < (left: Self, right: Self) -> Bool { left.minted < right.minted }
 }
 
@@ -108,13 +92,9 @@ public struct RequestID: ClientIdentifier {
 public struct SaleID: ClientIdentifier {
     private let minted: MintedText
 
-    /// The text, already valid.
     public var text: String { minted.text }
-    /// The 128 bits of a UUID, as which it is kept.
     public var uuid: PackedUUID? { minted.uuid }
-    /// Wraps text that is known to be valid.
     public init(unchecked text: String) { minted = MintedText(text) }
-    /// Wraps the canonical text of a UUID.
     public init(uuid: PackedUUID) { minted = .uuid(uuid) }
     /// The name of a sale whose request gave it no other.
     public init(_ request: RequestID) { minted = request.minted }
@@ -124,7 +104,6 @@ public struct SaleID: ClientIdentifier {
     public init(_ request: RequestID, index: Int) {
         self.init(unchecked: Self.text(request, index: index))
     }
-    /// Order by bytes, the same on every node.
     public static func < (left: Self, right: Self) -> Bool { left.minted < right.minted }
 
     /// Whether a sale at this place of a batch can be named after the batch.
@@ -141,23 +120,16 @@ public struct SaleID: ClientIdentifier {
 public struct TransferID: ClientIdentifier {
     private let minted: MintedText
 
-    /// The text, already valid.
     public var text: String { minted.text }
-    /// The 128 bits of a UUID, as which it is kept.
     public var uuid: PackedUUID? { minted.uuid }
-    /// Wraps text that is known to be valid.
     public init(unchecked text: String) { minted = MintedText(text) }
-    /// Wraps the canonical text of a UUID.
     public init(uuid: PackedUUID) { minted = .uuid(uuid) }
-    /// Order by bytes, the same on every node.
     public static func < (left: Self, right: Self) -> Bool { left.minted < right.minted }
 }
 
 /// Who asked: a till, a user, a service.
 public struct Actor: ClientIdentifier {
-    /// The text, already valid.
     public let text: String
-    /// Wraps text that is known to be valid.
     public init(unchecked text: String) { self.text = text }
 }
 
@@ -165,9 +137,7 @@ public struct Actor: ClientIdentifier {
 public struct Reference: ClientIdentifier {
     /// The journal names items by references, too.
     public static var storedRule: NameRule { .article }
-    /// The text, already valid.
     public let text: String
-    /// Wraps text that is known to be valid.
     public init(unchecked text: String) { self.text = text }
 }
 
@@ -175,9 +145,7 @@ public struct Reference: ClientIdentifier {
 public struct ItemKey: Hashable, Comparable, Sendable {
     /// 1, 2, 3, … in the order of creation.
     public let rawValue: UInt32
-    /// Gives the number its meaning.
     public init(_ rawValue: UInt32) { self.rawValue = rawValue }
-    /// By number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
@@ -185,9 +153,7 @@ public struct ItemKey: Hashable, Comparable, Sendable {
 public struct LocationKey: Hashable, Comparable, Sendable {
     /// 1, 2, 3, … in the order of creation.
     public let rawValue: UInt32
-    /// Gives the number its meaning.
     public init(_ rawValue: UInt32) { self.rawValue = rawValue }
-    /// By number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
@@ -201,13 +167,11 @@ public struct LevelKey: Hashable, Comparable, Sendable {
         rawValue = UInt64(location.rawValue) << 32 | UInt64(item.rawValue)
     }
 
-    /// Gives the number its meaning.
     public init(rawValue: UInt64) { self.rawValue = rawValue }
 
     /// The location, in the upper half.
     public var location: LocationKey { LocationKey(UInt32(truncatingIfNeeded: rawValue >> 32)) }
     /// The item, in the lower half.
     public var item: ItemKey { ItemKey(UInt32(truncatingIfNeeded: rawValue)) }
-    /// By number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }

@@ -22,7 +22,6 @@ public struct JournalRow: Equatable, Sendable {
     public var position: Position
     /// The time of that entry.
     public var logTime: LogTime
-    /// What kind it is.
     public var kind: Kind
     /// Who or what caused it.
     public var cause: Cause
@@ -72,7 +71,6 @@ public struct JournalRow: Equatable, Sendable {
         case setAccess = 32
     }
 
-    /// Puts the parts together.
     public init(
         sequence: UInt64,
         position: Position,

@@ -20,7 +20,6 @@ public struct RememberedAnswer: Equatable, Sendable {
     public var digest: UInt64
     /// The answer of the first time.
     public var answer: Answer
-    /// Puts the parts together.
     public init(digest: UInt64, answer: Answer) {
         self.digest = digest
         self.answer = answer
@@ -29,13 +28,11 @@ public struct RememberedAnswer: Equatable, Sendable {
 
 /// A location at which the ledger may place lines that name none.
 public struct OnlineLocation: Equatable, Sendable {
-    /// Its key.
     public var key: LocationKey
     /// Its name.
     public var id: LocationID
     /// Lower is tried first; equal ones are tried in the order of their names.
     public var priority: Int32
-    /// Puts the parts together.
     public init(key: LocationKey, id: LocationID, priority: Int32) {
         self.key = key
         self.id = id

@@ -1,10 +1,7 @@
 /// One named property of an item.
 public struct Attribute: Equatable, Sendable {
-    /// What people call it.
     public var name: String
-    /// The property itself.
     public var value: String
-    /// Puts the parts together.
     public init(name: String, value: String) {
         self.name = name
         self.value = value
@@ -41,17 +38,14 @@ public struct StockLevel: Equatable, Sendable {
 
 /// Who holds a reservation.
 public struct Owner: Equatable, Hashable, Sendable {
-    /// What kind it is.
     public enum Kind: UInt8, Sendable {
         case customer = 1
         case store = 2
         case order = 3
     }
-    /// What kind it is.
     public var kind: Kind
     /// Which one of that kind.
     public var reference: Reference
-    /// Puts the parts together.
     public init(kind: Kind, reference: Reference) {
         self.kind = kind
         self.reference = reference
@@ -60,9 +54,7 @@ public struct Owner: Equatable, Hashable, Sendable {
 
 /// One (item, location) of a reservation.
 public struct ReservationLine: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
-    /// Where.
     public var location: LocationID
     /// How many were asked for.
     public var requested: Quantity
@@ -76,7 +68,6 @@ public struct ReservationLine: Equatable, Sendable {
     /// `requested = open + fulfilled + released`.
     public var open: Quantity { requested - fulfilled - released }
 
-    /// Puts the parts together.
     public init(sku: SKU, location: LocationID, requested: Quantity) {
         self.sku = sku
         self.location = location
@@ -86,7 +77,6 @@ public struct ReservationLine: Equatable, Sendable {
 
 /// A promise of stock.
 public struct Reservation: Equatable, Sendable {
-    /// Where it stands in its life.
     public enum State: UInt8, Sendable {
         case held = 1
         case confirmed = 2
@@ -97,9 +87,7 @@ public struct Reservation: Equatable, Sendable {
 
     /// The identity that the client chose.
     public var id: ReservationID
-    /// Who holds it.
     public var owner: Owner
-    /// Where it stands in its life.
     public var state: State
     /// One per (sku, location), in the order first asked for.
     public var lines: [ReservationLine]
@@ -112,7 +100,6 @@ public struct Reservation: Equatable, Sendable {
     /// 1 at creation, one more with each change.
     public var version: UInt64
 
-    /// Puts the parts together.
     public init(
         id: ReservationID,
         owner: Owner,

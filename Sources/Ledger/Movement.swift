@@ -14,7 +14,6 @@ public struct Movement: Equatable, Sendable {
     public var incoming: Quantity
     /// The level after the change.
     public var after: StockLevel
-    /// Puts the parts together.
     public init(
         key: LevelKey,
         onHand: Quantity = 0,

@@ -4,7 +4,6 @@ public struct Money: Equatable, Sendable {
     public var amount: Int64
     /// ISO 4217, three capital letters.
     public var currency: String
-    /// Puts the parts together.
     public init(amount: Int64, currency: String) {
         self.amount = amount
         self.currency = currency
@@ -13,9 +12,7 @@ public struct Money: Equatable, Sendable {
 
 /// What is different about an item at one location.
 public struct Offer: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
-    /// Where.
     public var location: LocationID
     /// Instead of the item's own; nil: that one holds.
     public var price: Money?
@@ -23,7 +20,6 @@ public struct Offer: Equatable, Sendable {
     public var attributes: [Attribute]
     /// 1 at creation, one more with each change.
     public var version: UInt64
-    /// Puts the parts together.
     public init(
         sku: SKU,
         location: LocationID,

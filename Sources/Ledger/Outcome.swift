@@ -10,7 +10,6 @@ public struct Answer: Equatable, Sendable {
     public var replayed: Bool
     /// True when nothing was done: this is what the answer would have been at the position.
     public var validated: Bool
-    /// Puts the parts together.
     public init(
         position: Position,
         logTime: LogTime,
@@ -55,13 +54,9 @@ public enum Outcome: Equatable, Sendable {
 
 /// The buckets of one (sku, location), named by text.
 public struct LevelView: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
-    /// Where.
     public var location: LocationID
-    /// Its buckets.
     public var level: StockLevel
-    /// Puts the parts together.
     public init(sku: SKU, location: LocationID, level: StockLevel) {
         self.sku = sku
         self.location = location
@@ -71,7 +66,6 @@ public struct LevelView: Equatable, Sendable {
 
 /// A line that could not be had in full.
 public struct Shortage: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
     /// Where; nil: wherever the ledger would have placed it.
     public var location: LocationID?
@@ -79,7 +73,6 @@ public struct Shortage: Equatable, Sendable {
     public var requested: Quantity
     /// How many could be had.
     public var available: Quantity
-    /// Puts the parts together.
     public init(sku: SKU, location: LocationID?, requested: Quantity, available: Quantity) {
         self.sku = sku
         self.location = location

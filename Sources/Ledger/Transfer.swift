@@ -2,7 +2,6 @@
 ///
 /// Invariant: `requested ≥ shipped = received + rejected + lost + inTransit`, each ≥ 0.
 public struct TransferLine: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
     /// How many are to be moved.
     public var requested: Quantity
@@ -20,7 +19,6 @@ public struct TransferLine: Equatable, Sendable {
     /// Still to be shipped.
     public var unshipped: Quantity { requested - shipped }
 
-    /// Puts the parts together.
     public init(sku: SKU, requested: Quantity) {
         self.sku = sku
         self.requested = requested
@@ -37,7 +35,6 @@ public struct TransferLine: Equatable, Sendable {
 ///  CANCELLED          CANCELLED, or CLOSED when something had arrived or was lost
 /// ```
 public struct Transfer: Equatable, Sendable {
-    /// Where it stands in its life.
     public enum State: UInt8, Sendable {
         /// Nothing was shipped yet.
         case draft = 1
@@ -56,14 +53,12 @@ public struct Transfer: Equatable, Sendable {
     public var to: LocationID
     /// One per item, in the order first named.
     public var lines: [TransferLine]
-    /// Where it stands in its life.
     public var state: State
     /// The document it was created with.
     public var document: Reference?
     /// 1 at creation, one more with each change.
     public var version: UInt64
 
-    /// Puts the parts together.
     public init(
         id: TransferID,
         from: LocationID,

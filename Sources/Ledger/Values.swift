@@ -2,9 +2,7 @@
 public struct Position: Hashable, Comparable, Sendable {
     /// The number itself.
     public let rawValue: UInt64
-    /// Gives the number its meaning.
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
-    /// By number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
@@ -14,9 +12,7 @@ public struct Position: Hashable, Comparable, Sendable {
 public struct LogTime: Hashable, Comparable, Sendable {
     /// Microseconds since 1970-01-01T00:00:00Z.
     public let microseconds: UInt64
-    /// Gives the number its meaning.
     public init(microseconds: UInt64) { self.microseconds = microseconds }
-    /// By number.
     public static func < (left: Self, right: Self) -> Bool {
         left.microseconds < right.microseconds
     }
@@ -41,9 +37,7 @@ public struct LogTime: Hashable, Comparable, Sendable {
 public struct Milliseconds: Hashable, Comparable, Sendable {
     /// The number itself.
     public let rawValue: UInt64
-    /// Gives the number its meaning.
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
-    /// By number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
@@ -72,7 +66,6 @@ public enum LedgerLimits {
     public static let ttlMax = Milliseconds(86_400_000)
     /// A hold can be extended to at most this long after its creation: a week.
     public static let lifetimeMax = Milliseconds(604_800_000)
-    /// Open holds of one owner.
     public static let openHoldsPerOwnerMax = 100_000
     /// Holds that expire with one entry; the rest expire with the next.
     public static let expiriesPerEntryMax = 256
@@ -94,7 +87,6 @@ public enum LedgerLimits {
     public static let factsMax = 256
     /// Bytes of a fact's payload.
     public static let factBytesMax = 65_536
-    /// Lines of a fact.
     public static let factLinesMax = 200
     /// The last facts of a store whose links are kept: what an agent may send again.
     public static let factsKept: UInt64 = 8_192
@@ -106,11 +98,9 @@ public enum LedgerLimits {
     public static let promiseRowsMax = 4_096
     /// The last epoch of a store.
     public static let epochMax: UInt32 = 1_000_000_000
-    /// Commands in a batch.
     public static let batchCommandsMax = 100
     /// Answers are kept for this long, by log time: a day.
     public static let answerRetention = Milliseconds(86_400_000)
-    /// Answers that are forgotten with one entry.
     public static let answersForgottenPerEntryMax = 64
     /// The latest time that a leader can stamp: the end of the year 9999.
     public static let stampMax = LogTime(microseconds: 253_402_300_799_999_999)

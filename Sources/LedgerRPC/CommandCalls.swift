@@ -44,7 +44,6 @@ extension LedgerServices {
 }
 
 extension GRPCServerCall {
-    /// Answers a command.
     func end(with result: CommandResult, _ bytes: (Answer) -> [UInt8]) {
         switch result {
         case .failed(let problem): fail(GRPCStatus(problem))

@@ -9,8 +9,8 @@ extension LedgerServices {
         register("GetSale", ProtoGetSaleRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let id: SaleID = try identifier(request.saleID, "sale_id")
-            node.sale(
-                id,
+            node.find(
+                .sale(id),
                 consistency: try Consistency(request.consistency),
                 deadline: deadline(of: call),
                 completion: reply(to: call) { (read) -> Result<ProtoGetSaleResponse, Problem> in
@@ -27,8 +27,8 @@ extension LedgerServices {
         register("GetTransfer", ProtoGetTransferRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let id: TransferID = try identifier(request.transferID, "transfer_id")
-            node.transfer(
-                id,
+            node.find(
+                .transfer(id),
                 consistency: try Consistency(request.consistency),
                 deadline: deadline(of: call),
                 completion: reply(to: call) { (read) -> Result<ProtoGetTransferResponse, Problem> in
@@ -46,9 +46,8 @@ extension LedgerServices {
             (request, call) throws(InvalidRequest) in
             let sku: SKU = try identifier(request.sku, "sku")
             let location: LocationID = try identifier(request.locationID, "location_id")
-            node.offer(
-                sku,
-                at: location,
+            node.find(
+                .offer(sku, at: location),
                 consistency: try Consistency(request.consistency),
                 deadline: deadline(of: call),
                 completion: reply(to: call) { (read) -> Result<ProtoGetOfferResponse, Problem> in

@@ -37,8 +37,8 @@ extension LedgerServices {
         register("GetLocation", ProtoGetLocationRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let id: LocationID = try identifier(request.locationID, "location_id")
-            node.location(
-                id,
+            node.find(
+                .location(id),
                 consistency: try Consistency(request.consistency),
                 deadline: deadline(of: call),
                 completion: reply(to: call) { (read) -> Result<ProtoGetLocationResponse, Problem> in
@@ -55,8 +55,8 @@ extension LedgerServices {
         register("GetReservation", ProtoGetReservationRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let id: ReservationID = try identifier(request.reservationID, "reservation_id")
-            node.reservation(
-                id,
+            node.find(
+                .reservation(id),
                 consistency: try Consistency(request.consistency),
                 deadline: deadline(of: call),
                 completion: reply(to: call) {
@@ -159,7 +159,8 @@ extension LedgerServices {
                     return finish(.success(Stamped(value: .level(level), stamp: items.stamp)))
                 }
                 // Never any stock here: zeros, or a location that does not exist?
-                node.location(location, consistency: consistency, deadline: deadline) { found in
+                node.find(.location(location), consistency: consistency, deadline: deadline) {
+                    found in
                     finish(
                         found.map {
                             $0.value == nil

@@ -5,7 +5,6 @@ package import Raft
 ///
 /// The counters begin with the process, or when the peer was added.
 package struct PeerLinkStatus: Sendable {
-    /// The peer.
     package let peer: NodeID
     /// The connection on which this node sends; nil when the peer's address isn't known.
     package var outbound: Outbound?

@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 import Raft
 
@@ -21,7 +22,7 @@ extension AdminRequest {
     }
 
     init?(decoding bytes: RawSpan) {
-        var reader = TextReader(bytes)
+        var reader = ByteReader(bytes)
         switch reader.byte() {
         case 0:
             guard let name = reader.text(), reader.isAtEnd else { return nil }
@@ -72,7 +73,7 @@ extension AdminResult {
     }
 
     init?(decoding bytes: RawSpan) {
-        var reader = TextReader(bytes)
+        var reader = ByteReader(bytes)
         switch reader.byte() {
         case 0:
             guard let position = reader.number() else { return nil }

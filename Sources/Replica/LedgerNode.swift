@@ -125,45 +125,12 @@ package protocol LedgerNode: AnyObject, Sendable {
     /// Locations are never deleted, so what was seen once stays true.
     func knowsLocation(_ id: LocationID) -> Bool
 
-    /// A reservation, nil when unknown.
-    func reservation(
-        _ id: ReservationID,
+    /// One row; nil when there is none.
+    func find<Row>(
+        _ lookup: Lookup<Row>,
         consistency: Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Reservation?>, ReadFailure>) -> Void
-    )
-
-    /// A sale, nil when unknown.
-    func sale(
-        _ id: SaleID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Sale?>, ReadFailure>) -> Void
-    )
-
-    /// A transfer, nil when unknown.
-    func transfer(
-        _ id: TransferID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Transfer?>, ReadFailure>) -> Void
-    )
-
-    /// What is different about an item at a location, nil when nothing is.
-    func offer(
-        _ sku: SKU,
-        at location: LocationID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Offer?>, ReadFailure>) -> Void
-    )
-
-    /// A location, nil when unknown.
-    func location(
-        _ id: LocationID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Location?>, ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     )
 
     /// Changes the members or moves leadership, through the leader when this node isn't it.

@@ -67,7 +67,6 @@ final class NodeLog: Sendable {
         readers.submit { if case .active = $0 { work() } }
     }
 
-    /// The first index that the log has.
     var firstIndex: LogIndex { writer.reader.firstIndex }
 
     var metrics: LogMetrics { writer.metrics }

@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 import NIOCore
 import Raft
@@ -153,10 +154,10 @@ extension [UInt8] {
 
 /// Reads on after something was wrong, and remembers that.
 private struct StatusReader {
-    var texts: TextReader
+    var texts: ByteReader
     var isSound = true
 
-    init(_ bytes: RawSpan) { texts = TextReader(bytes) }
+    init(_ bytes: RawSpan) { texts = ByteReader(bytes) }
 
     mutating func byte() -> UInt8 { sound(texts.byte(), else: 0) }
     mutating func number() -> UInt64 { sound(texts.number(), else: 0) }

@@ -157,7 +157,6 @@ extension PeerMessage {
         }
     }
 
-    /// The message that exactly these bytes are.
     package init(decoding bytes: RawSpan) throws(PeerMessageError) {
         guard bytes.byteCount >= Self.headBytes else { throw .truncated }
         let id = Self.integer(bytes, at: 1)

@@ -7,24 +7,11 @@ import Raft
 extension ReplicaLoop {
     typealias ReadResult<Value: Sendable> = Result<Stamped<Value>, ReadFailure>
 
-    func readReservation(_ id: ReservationID) -> ReadResult<Reservation?> {
-        stamped { () throws(SQLiteLedgerState.Failure) in try core.state.reservation(id) }
-    }
-
-    func readSale(_ id: SaleID) -> ReadResult<Sale?> {
-        stamped { () throws(SQLiteLedgerState.Failure) in try core.state.sale(id) }
-    }
-
-    func readTransfer(_ id: TransferID) -> ReadResult<Transfer?> {
-        stamped { () throws(SQLiteLedgerState.Failure) in try core.state.transfer(id) }
-    }
-
-    func readOffer(_ sku: SKU, at location: LocationID) -> ReadResult<Offer?> {
+    func find<Row>(_ lookup: Lookup<Row>) -> ReadResult<Row?> {
         stamped { () throws(SQLiteLedgerState.Failure) in
-            guard let item = try core.state.itemKey(sku),
-                let place = try core.state.locationKey(location)
-            else { return nil }
-            return try core.state.offer(LevelKey(location: place, item: item))
+            let row = try lookup.find(in: &core.state)
+            if row != nil, case .location(let id) = lookup.name { shared.note(known: id) }
+            return row
         }
     }
 
@@ -34,14 +21,6 @@ extension ReplicaLoop {
             try LedgerRules.validate(request, on: &core.state)
         }
         return read.map(\.value)
-    }
-
-    func readLocation(_ id: LocationID) -> ReadResult<Location?> {
-        stamped { () throws(SQLiteLedgerState.Failure) in
-            guard let key = try core.state.locationKey(id) else { return nil }
-            shared.note(known: id)
-            return try core.state.location(key)
-        }
     }
 
     func stamped<Value: Sendable>(

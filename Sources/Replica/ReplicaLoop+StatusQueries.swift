@@ -1,3 +1,4 @@
+import Bytes
 import NIOCore
 import Raft
 import RaftTransport
@@ -118,7 +119,7 @@ struct StatusFrame {
     }
 
     init?(decoding bytes: RawSpan) {
-        var reader = TextReader(bytes)
+        var reader = ByteReader(bytes)
         guard let id = reader.number() else { return nil }
         self.id = id
         guard !reader.isAtEnd else { return }

@@ -119,68 +119,15 @@ package final class ReplicaNode: LedgerNode {
 
     package func knowsLocation(_ id: LocationID) -> Bool { shared.knows(id) }
 
-    package func reservation(
-        _ id: ReservationID,
+    package func find<Row>(
+        _ lookup: Lookup<Row>,
         consistency: Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Reservation?>, ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     ) {
         onLoop { loop in
             loop.whenReadable(consistency, deadline: deadline) { failure in
-                completion(failure.map { .failure($0) } ?? loop.readReservation(id))
-            }
-        }
-    }
-
-    package func sale(
-        _ id: SaleID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Sale?>, ReadFailure>) -> Void
-    ) {
-        onLoop { loop in
-            loop.whenReadable(consistency, deadline: deadline) { failure in
-                completion(failure.map { .failure($0) } ?? loop.readSale(id))
-            }
-        }
-    }
-
-    package func transfer(
-        _ id: TransferID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Transfer?>, ReadFailure>) -> Void
-    ) {
-        onLoop { loop in
-            loop.whenReadable(consistency, deadline: deadline) { failure in
-                completion(failure.map { .failure($0) } ?? loop.readTransfer(id))
-            }
-        }
-    }
-
-    package func offer(
-        _ sku: SKU,
-        at location: LocationID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Offer?>, ReadFailure>) -> Void
-    ) {
-        onLoop { loop in
-            loop.whenReadable(consistency, deadline: deadline) { failure in
-                completion(failure.map { .failure($0) } ?? loop.readOffer(sku, at: location))
-            }
-        }
-    }
-
-    package func location(
-        _ id: LocationID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Location?>, ReadFailure>) -> Void
-    ) {
-        onLoop { loop in
-            loop.whenReadable(consistency, deadline: deadline) { failure in
-                completion(failure.map { .failure($0) } ?? loop.readLocation(id))
+                completion(failure.map { .failure($0) } ?? loop.find(lookup))
             }
         }
     }

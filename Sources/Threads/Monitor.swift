@@ -42,7 +42,6 @@ package final class Monitor<Value: Sendable>: @unchecked Sendable {
         return body(&value)
     }
 
-    /// The value as it is.
     package var current: Value {
         pthread_mutex_lock(mutex)
         defer { pthread_mutex_unlock(mutex) }

@@ -1,5 +1,6 @@
 import AgentCore
 import AgentTesting
+import Doubles
 import Ledger
 import Testing
 

@@ -1,4 +1,5 @@
 package import AgentCore
+import Doubles
 package import Ledger
 
 /// A ledger behind the calls and the feed of agents: the rules themselves, and pages and rows from its

@@ -3,7 +3,7 @@ import Ledger
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Program
 
 /// What an agent keeps of who may do what at its store.
 @Suite struct AccessFileTests {

@@ -4,7 +4,7 @@ import LedgerAPI
 import LedgerClient
 import Testing
 
-@testable import estoque
+@testable import Program
 
 /// What an admin's command makes of what the cluster shows.
 @Suite struct `A change of the cluster` {

@@ -3,7 +3,7 @@ import Ledger
 import LedgerClient
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `What people type` {
     @Test(arguments: [

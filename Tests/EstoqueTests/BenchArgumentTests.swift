@@ -1,7 +1,8 @@
 import ArgumentParser
 import Testing
 
-@testable import estoque
+@testable import Lab
+@testable import Program
 
 @Suite struct BenchArgumentTests {
     @Test(arguments: [

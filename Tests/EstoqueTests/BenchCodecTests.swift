@@ -6,7 +6,8 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Lab
+@testable import Program
 
 @Suite struct BenchCodecTests {
     // MARK: Identities

@@ -2,7 +2,8 @@ import Foundation
 import NIOCore
 import Testing
 
-@testable import estoque
+@testable import Lab
+@testable import Program
 
 @Suite struct BenchReportTests {
     private func ask(latency: TimeAmount, _ now: NIODeadline) -> Ask {

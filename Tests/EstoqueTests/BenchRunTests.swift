@@ -5,7 +5,8 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Lab
+@testable import Program
 
 /// The generator against real nodes, for a moment each.
 @Suite(.serialized) struct BenchRunTests {

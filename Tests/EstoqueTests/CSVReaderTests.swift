@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `Reading CSV` {
     /// A text and the records in it.

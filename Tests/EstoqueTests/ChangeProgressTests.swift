@@ -1,7 +1,7 @@
 import ArgumentParser
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `How a change goes on` {
     private func catchingUp(

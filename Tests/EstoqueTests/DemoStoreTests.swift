@@ -3,7 +3,8 @@ import Ledger
 import LedgerClient
 import Testing
 
-@testable import estoque
+@testable import Lab
+@testable import Program
 
 @Suite(.serialized) struct DemoStoreTests {
     // MARK: Books

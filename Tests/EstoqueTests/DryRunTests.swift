@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `A dry run` {
     @Test func `tells what would be new, changed and left, and changes nothing`() async throws {
@@ -91,6 +91,19 @@ import Testing
         )
         let set = try await runImport(offers, as: OfferRows.self, into: cluster)
         #expect(set.words == offering.words)
+    }
+
+    @Test func `takes no hold at a location that is draining, as the ledger doesn't`() async throws
+    {
+        let cluster = FakeCluster().stocked()
+        _ = try await runImport("sku,location,receive\na,s1,4\n", as: StockRows.self, into: cluster)
+        _ = try await runImport("id,state\ns1,draining\n", as: LocationRows.self, into: cluster)
+        let holds = "reservation,owner,sku,location,requested\nr1,customer:c,a,s1,1\n"
+        let (_, tried) = try await dryRun(holds, as: ReservationRows.self, at: cluster)
+        #expect(tried.words == ["2 LOCATION_CLOSED"])
+        #expect(
+            try await runImport(holds, as: ReservationRows.self, into: cluster).words == tried.words
+        )
     }
 
     @Test func `says what whoever asks may not do`() async throws {

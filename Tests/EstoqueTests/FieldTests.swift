@@ -4,7 +4,7 @@ import LedgerStore
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Program
 
 /// Whatever is added to an item or a location, and forgotten somewhere, is named here.
 @Suite struct `Each field of the catalogue` {

@@ -2,7 +2,7 @@ import Ledger
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `Files as people save them` {
     /// One catalogue, written in many ways.

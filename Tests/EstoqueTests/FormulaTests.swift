@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `Text that looks like a formula` {
     private static let texts = [

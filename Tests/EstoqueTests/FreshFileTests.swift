@@ -3,7 +3,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `A file that is written anew` {
     private let directory: TemporaryDirectory

@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `A file of the catalogue` {
     private static func pan(_ cluster: FakeCluster) {

@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `A delivery` {
     private static let first = """

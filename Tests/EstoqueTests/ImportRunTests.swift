@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `Importing` {
     private static let receipts = "sku,location,receive,document\n"

@@ -5,7 +5,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Program
 
 /// The imports of staff, with a program in place of `estoque import` that only says what it was asked.
 @Suite struct ImportShelfTests {

@@ -1,7 +1,8 @@
 import Foundation
 import Testing
 
-@testable import estoque
+@testable import Lab
+@testable import Program
 
 @Suite(.serialized) struct LocalClusterTests {
     @Test func `free ports are different, and below those of outgoing connections`() throws {

@@ -3,7 +3,7 @@ import NIOCore
 import NIOPosix
 import Testing
 
-@testable import estoque
+@testable import Program
 
 struct NearbyNodeTests {
     @Test func `the usual port counts if gRPC is spoken there`() async throws {

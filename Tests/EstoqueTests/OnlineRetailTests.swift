@@ -2,7 +2,7 @@ import Foundation
 import Ledger
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `Online Retail` {
     private static let header =

@@ -3,7 +3,7 @@ import LedgerAPI
 import LedgerClient
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `What is printed` {
     @Test func `columns are as wide as their widest cell, and numbers stand to the right`() {

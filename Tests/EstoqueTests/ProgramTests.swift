@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 import Testing
 
-@testable import estoque
+@testable import Program
 
 /// The built program, run as people run it; nothing listens at the address it asks.
 @Suite struct `The program` {

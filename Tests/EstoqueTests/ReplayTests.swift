@@ -2,7 +2,8 @@ import Ledger
 import LedgerClient
 import Testing
 
-@testable import estoque
+@testable import Lab
+@testable import Program
 
 @Suite struct `Replaying Online Retail` {
     private static let header =

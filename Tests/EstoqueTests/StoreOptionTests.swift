@@ -3,7 +3,7 @@ import ArgumentParser
 import Ledger
 import Testing
 
-@testable import estoque
+@testable import Program
 
 /// How a store's agent is told what to do.
 @Suite struct `The flags of a store's agent` {

@@ -5,7 +5,7 @@ import Synchronization
 import Testing
 
 @testable import LedgerClient
-@testable import estoque
+@testable import Program
 
 private struct Broken: Error {}
 

@@ -3,7 +3,7 @@ import Ledger
 import TestSupport
 import Testing
 
-@testable import estoque
+@testable import Program
 
 @Suite struct `Workbooks` {
     /// Makes a workbook of parts, as other programs do.

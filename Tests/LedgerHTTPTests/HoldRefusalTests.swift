@@ -29,7 +29,7 @@ import Testing
         Malformed(body: "[]", contains: "the body must be a JSON object"),
         Malformed(body: "{", contains: "the body must be a JSON object"),
         Malformed(body: "{}", contains: "requestId is required"),
-        Malformed(body: "{\"requestId\":7}", contains: "requestId is of another type"),
+        Malformed(body: "{\"requestId\":7}", contains: "requestId must be a string"),
         Malformed(body: "{\"requestId\":\"\(id)\"}", contains: "cart is required"),
         Malformed(body: taking(""), contains: "lines is required"),
         Malformed(

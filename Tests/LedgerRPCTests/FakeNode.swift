@@ -77,39 +77,11 @@ final class FakeNode: LedgerNode {
 
     func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>? { nil }
 
-    func reservation(
-        _ id: ReservationID,
+    func find<Row>(
+        _ lookup: Lookup<Row>,
         consistency: Replica.Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Reservation?>, Replica.ReadFailure>) -> Void
-    ) {
-        completion(.failure(.notReady))
-    }
-
-    func sale(
-        _ id: SaleID,
-        consistency: Replica.Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Sale?>, Replica.ReadFailure>) -> Void
-    ) {
-        completion(.failure(.notReady))
-    }
-
-    func transfer(
-        _ id: TransferID,
-        consistency: Replica.Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Transfer?>, Replica.ReadFailure>) -> Void
-    ) {
-        completion(.failure(.notReady))
-    }
-
-    func offer(
-        _ sku: SKU,
-        at location: LocationID,
-        consistency: Replica.Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Offer?>, Replica.ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<Row?>, Replica.ReadFailure>) -> Void
     ) {
         completion(.failure(.notReady))
     }
@@ -118,15 +90,6 @@ final class FakeNode: LedgerNode {
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Answer, Replica.ReadFailure>) -> Void
-    ) {
-        completion(.failure(.notReady))
-    }
-
-    func location(
-        _ id: LocationID,
-        consistency: Replica.Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Location?>, Replica.ReadFailure>) -> Void
     ) {
         completion(.failure(.notReady))
     }

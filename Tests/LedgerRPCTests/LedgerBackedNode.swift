@@ -123,61 +123,17 @@ final class LedgerBackedNode: LedgerNode {
         )
     }
 
-    func sale(
-        _ id: SaleID,
+    func find<Row>(
+        _ lookup: Lookup<Row>,
         consistency: Replica.Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Sale?>, Replica.ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<Row?>, Replica.ReadFailure>) -> Void
     ) {
-        completion(.success(stamped { $0.sale(id) }))
-    }
-
-    func transfer(
-        _ id: TransferID,
-        consistency: Replica.Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Transfer?>, Replica.ReadFailure>) -> Void
-    ) {
-        completion(.success(stamped { $0.transfer(id) }))
-    }
-
-    func offer(
-        _ sku: SKU,
-        at location: LocationID,
-        consistency: Replica.Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Offer?>, Replica.ReadFailure>) -> Void
-    ) {
-        completion(
-            .success(
-                stamped { ledger in
-                    guard let item = ledger.itemKey(sku),
-                        let place = ledger.locationKey(location)
-                    else { return nil }
-                    return ledger.offer(LevelKey(location: place, item: item))
-                }
-            )
-        )
-    }
-
-    func reservation(
-        _ id: ReservationID,
-        consistency: Replica.Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Reservation?>, Replica.ReadFailure>) -> Void
-    ) {
-        completion(.success(stamped { $0.reservation(id) }))
-    }
-
-    func location(
-        _ id: LocationID,
-        consistency: Replica.Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Location?>, Replica.ReadFailure>) -> Void
-    ) {
-        completion(
-            .success(stamped { ledger in ledger.locationKey(id).flatMap { ledger.location($0) } })
-        )
+        let read: Stamped<Row?> = stamped { ledger in
+            var rows = ledger
+            return lookup.find(in: &rows)
+        }
+        completion(.success(read))
     }
 
     func stamped<Value: Sendable>(

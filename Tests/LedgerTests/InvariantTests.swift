@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-/// The invariants of the design: that lively ledgers keep them, and that the audit would notice.
+/// The invariants of docs/rules.md: that lively ledgers keep them, and that the audit would notice.
 @Suite struct InvariantTests {
     /// Rows that the audit is shown; a test damages them first.
     struct Books {

@@ -1,4 +1,5 @@
 import Dispatch
+import Doubles
 import Ledger
 import LedgerStore
 import NIOCore

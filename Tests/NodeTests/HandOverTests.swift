@@ -1,3 +1,4 @@
+import Doubles
 import Ledger
 import LedgerStore
 import NIOCore

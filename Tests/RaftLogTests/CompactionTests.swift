@@ -1,3 +1,4 @@
+import Doubles
 import Raft
 import RaftLog
 import Testing

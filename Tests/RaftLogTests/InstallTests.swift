@@ -1,3 +1,4 @@
+import Doubles
 import Raft
 import Testing
 import Threads

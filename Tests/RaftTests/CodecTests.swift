@@ -1,3 +1,4 @@
+import Bytes
 import Raft
 import Testing
 
@@ -106,7 +107,7 @@ struct CodecTests {
         for entry in entries {
             #expect(try Entry(decoding: bytes.span.bytes, at: &cursor) == entry)
         }
-        try cursor.requireEnd(of: bytes.span.bytes)
+        try cursor.expectEnd(bytes.span.bytes)
     }
 
     @Test func `lengths are checked against the limits before anything is allocated`() {

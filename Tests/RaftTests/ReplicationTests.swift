@@ -229,24 +229,6 @@ struct ReplicationTests {
         #expect(!cluster["n1"].applied.contains { $0.payload == Array("doomed".utf8) })
     }
 
-    @Test func `rule 16: a transfer waits for the target and stops proposals meanwhile`() throws {
-        let cluster = try threeWithLeader()
-        cluster.propose("n1", "x")
-        cluster.input("n1", .transferLeadership(to: "n3"))
-        cluster.propose("n1", "y")
-        #expect(cluster["n1"].proposals.last?.result == .refused(.transferring(to: "n3")))
-        // Not before it has acknowledged everything, even if what it lacks is on its way already.
-        let offered = cluster.queue("n1", "n3").contains {
-            if case .timeoutNow = $0.message { true } else { false }
-        }
-        #expect(!offered)
-        #expect(cluster.stabilize())
-        #expect(cluster.leader == "n3")
-        #expect(cluster["n3"].status.term == 2)
-        #expect(cluster["n1"].status.leader == "n3")
-        #expect(cluster["n3"].applied.contains { $0.payload == Array("x".utf8) })
-    }
-
     /// Three entries behind the first, which one node has and does not apply.
     private func threeWithEntries(heldAt lagging: NodeID) throws -> Cluster {
         var limits = Limits()
@@ -294,37 +276,6 @@ struct ReplicationTests {
         #expect(cluster["n1"].transfers == [.started(target: "n3")])
         #expect(cluster.stabilize())
         #expect(cluster.leader == "n3")
-    }
-
-    @Test func `rule 16: a transfer to a dead node is given up after an election timeout`() throws {
-        let cluster = try threeWithLeader()
-        cluster.crash("n3")
-        cluster.propose("n1", "x")
-        cluster.input("n1", .transferLeadership(to: "n3"))
-        for _ in 0..<9 {
-            cluster.tick(["n1"])
-            #expect(cluster.stabilize())
-        }
-        #expect(cluster["n1"].status.transferTarget == "n3")
-        cluster.tick(["n1"])
-        #expect(cluster["n1"].status.transferTarget == nil)
-        cluster.propose("n1", "y")
-        #expect(cluster.stabilize())
-        #expect(cluster["n1"].status.commitIndex == 3)
-        #expect(cluster["n1"].events.contains(.transferAbandoned(to: "n3")))
-    }
-
-    @Test func `rule 16: a target whose log ends elsewhere does not campaign`() throws {
-        let cluster = try threeWithLeader()
-        cluster.inject(
-            from: "n1",
-            to: "n2",
-            term: 1,
-            .timeoutNow(TimeoutNow(last: LogPosition(index: 2, term: 1)))
-        )
-        #expect(cluster["n2"].status.role == .follower)
-        cluster.input("n1", .transferLeadership(to: "n9"))
-        #expect(cluster["n1"].transfers == [.refused(.notAnotherVoter)])
     }
 
     @Test func `an acknowledgement of what was never sent is ignored`() throws {

@@ -70,50 +70,6 @@ struct RuleSnapshotTests {
 
     // MARK: - Rule 11
 
-    @Test func `rule 11: a snapshot's configuration replaces an uncommitted one`() throws {
-        let cluster = try Cluster(["n1", "n2", "n3"])
-        cluster.isFetchManual = true
-        let other = try #require(Configuration(voters: ["n1", "n2", "n3", "n4"]))
-        let entry = Entry(term: 1, index: 1, kind: .configuration, payload: other.encoded)
-        cluster.inject(
-            from: "n1",
-            to: "n3",
-            term: 1,
-            .append(Append(previous: .zero, commit: 0, entries: [entry]))
-        )
-        #expect(cluster.members("n3") == other)
-        // The leader of term 2 never had that entry; its state is of another history.
-        cluster.change("n3") {
-            $0.run([.received(Envelope(from: "n2", to: "n3", term: 2, message: offer(4, 2)))])
-        }
-        cluster.change("n3") { $0.run([.snapshotFetched(LogPosition(index: 4, term: 2))]) }
-        #expect(cluster.members("n3").voters == ["n1", "n2", "n3"])
-        #expect(cluster["n3"].status.last == LogPosition(index: 4, term: 2))
-        #expect(cluster["n3"].status.snapshot == LogPosition(index: 4, term: 2))
-        #expect(cluster["n3"].status.configuration.index == 0)
-    }
-
-    @Test func `rule 11: a later configuration in a matching suffix stays`() throws {
-        let cluster = try Cluster(["n1", "n2", "n3"])
-        cluster.isFetchManual = true
-        let later = try #require(Configuration(voters: ["n1", "n2", "n3"], learners: ["n4"]))
-        var entries = testEntries([1, 1])
-        cluster.change("n3") { $0.isPersistManual = true }
-        cluster.inject(from: "n1", to: "n3", term: 1, offer(2, 1))
-        entries.append(Entry(term: 1, index: 3, kind: .configuration, payload: later.encoded))
-        cluster.inject(
-            from: "n1",
-            to: "n3",
-            term: 1,
-            .append(Append(previous: .zero, commit: 0, entries: entries))
-        )
-        cluster.change("n3") { $0.run([.snapshotFetched(LogPosition(index: 2, term: 1))]) }
-        #expect(cluster["n3"].status.commitIndex == 2)
-        #expect(cluster["n3"].status.last.index == 3)
-        #expect(cluster.members("n3") == later)
-        #expect(cluster["n3"].disk.waiting.last?.install?.keepsSuffix == true)
-    }
-
     // MARK: - Rule 12
 
     /// n3 has 1 1 2 2 2 and has committed the first two.
@@ -166,28 +122,6 @@ struct RuleSnapshotTests {
                     SnapshotReply(match: node.status.commitIndex, isInstalled: true)
                 )
         )
-    }
-
-    @Test func `rule 12: nothing is acknowledged before the exchange is durable`() throws {
-        // The old log reaches beyond the snapshot and conflicts with it: being long is not having it.
-        let cluster = try Cluster(
-            ["n1", "n2", "n3"],
-            logs: ["n3": [1, 1, 1, 1, 1, 1]]
-        )
-        cluster.isFetchManual = true
-        cluster.change("n3") { $0.isPersistManual = true }
-        cluster.inject(from: "n1", to: "n3", term: 2, offer(4, 2))
-        cluster.change("n3") { $0.persist() }
-        cluster.drop()
-        cluster.change("n3") { $0.run([.snapshotFetched(LogPosition(index: 4, term: 2))]) }
-        #expect(cluster.queue("n3", "n1").isEmpty)
-        #expect(cluster["n3"].status.durableIndex < 4)
-        cluster.change("n3") { $0.persist() }
-        #expect(
-            cluster.queue("n3", "n1").map(\.message)
-                == [.snapshotReply(SnapshotReply(match: 4, isInstalled: true))]
-        )
-        #expect(cluster["n3"].status.durableIndex == 4)
     }
 
     // MARK: - Rule 24

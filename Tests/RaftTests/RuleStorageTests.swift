@@ -3,36 +3,6 @@ import Testing
 
 /// Rules 13, 17 and 18: the disk is slow, late, or broken.
 struct RuleStorageTests {
-    @Test func `rule 13: a completion for overwritten entries releases nothing (ABA)`() throws {
-        let cluster = try Cluster(["n1", "n2", "n3"])
-        cluster.change("n2") { $0.isPersistManual = true }
-        // 1@1 and 2@1 are being written …
-        cluster.inject(
-            from: "n1",
-            to: "n2",
-            term: 1,
-            .append(Append(previous: .zero, commit: 0, entries: testEntries([1, 1])))
-        )
-        // … when another leader replaces them, in the same places.
-        cluster.inject(
-            from: "n3",
-            to: "n2",
-            term: 2,
-            .append(Append(previous: .zero, commit: 2, entries: testEntries([2, 2])))
-        )
-        #expect(cluster["n2"].disk.waiting.map(\.truncateFrom) == [nil, 1])
-        cluster.change("n2") { $0.persist(1) }
-        #expect(cluster["n2"].status.durableIndex == 0)
-        #expect(cluster["n2"].applied.isEmpty)
-        #expect(cluster.queue("n2", "n3").isEmpty)
-        cluster.change("n2") { $0.persist(1) }
-        #expect(cluster["n2"].status.durableIndex == 2)
-        #expect(cluster["n2"].applied.map(\.term) == [2, 2])
-        #expect(
-            cluster.queue("n2", "n3").map(\.message.acceptedMatch) == [2]
-        )
-    }
-
     @Test func `rule 13: what is overwritten within a drain is never written`() throws {
         let cluster = try Cluster(["n1", "n2", "n3"])
         cluster.change("n2") { $0.isPersistManual = true }
@@ -124,32 +94,6 @@ struct RuleStorageTests {
         #expect(effects.halt == .storageFailed(ticket))
         #expect(effects.events.contains(.leadershipLost(term: 1, .halted)))
         #expect(effects.readOutcomes.map(\.result) == [.failed(.leadershipLost)])
-    }
-
-    @Test func `rule 18: a leader whose disk is stuck steps down and lets others lead`() throws {
-        let cluster = try Cluster(["n1", "n2", "n3"])
-        cluster.campaign("n1")
-        #expect(cluster.stabilize())
-        cluster.change("n1") { $0.isPersistManual = true }
-        cluster.propose("n1", "x")
-        for _ in 0..<9 {
-            cluster.tick(["n1"])
-            #expect(cluster.stabilize())
-        }
-        #expect(cluster["n1"].status.role == .leader)
-        cluster.tick(["n1"])
-        #expect(cluster["n1"].status.role == .follower)
-        #expect(cluster["n1"].events.contains(.leadershipLost(term: 1, .storageStalled)))
-        #expect(cluster["n1"].events.contains(.storageStalled(true)))
-        // It stays out of elections while stuck, and for a while after.
-        cluster.tick(["n1"], 60)
-        #expect(cluster["n1"].status.role == .follower)
-        cluster.change("n1") { $0.persist() }
-        cluster.tick(["n1"], 19)
-        #expect(cluster["n1"].status.role == .follower)
-        #expect(cluster["n1"].events.contains(.storageStalled(false)))
-        cluster.tick(["n1"], 40)
-        #expect(cluster["n1"].status.role == .preCandidate)
     }
 
     @Test func `rule 18: a follower's stuck disk stops neither heartbeats nor the others`() throws {

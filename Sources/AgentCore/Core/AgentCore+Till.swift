@@ -268,8 +268,6 @@ extension Fact {
 
 /// The names that an agent gives.
 enum AgentNames {
-    /// Bytes of an instance's name at most, so that a sale's name fits into 64.
-    static let instanceBytesMax = 32
     /// The greatest sequence of a fact, for the same reason.
     static let sequenceMax: UInt64 = 999_999_999_999
 

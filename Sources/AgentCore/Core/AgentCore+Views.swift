@@ -103,7 +103,6 @@ extension AgentCore {
 
 /// What there is of an item at the store, as the agent sees it.
 package struct AgentStock: Equatable, Sendable {
-    /// The item.
     package var item: Item
     /// What a unit costs here.
     package var price: Money?

@@ -23,6 +23,5 @@ package struct AgentCounts: Equatable, Sendable {
     /// From a fact to its acknowledgement.
     package var delays = FactDelays()
 
-    /// Nothing yet.
     package init() {}
 }

@@ -41,7 +41,6 @@ package struct AgentHead: Equatable, Sendable {
         }
     }
 
-    /// The store.
     package var location: LocationID
     /// Minted with the database: at most 32 bytes.
     package var instance: Reference

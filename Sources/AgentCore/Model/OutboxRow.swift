@@ -20,7 +20,6 @@ package struct OutboxRow: Equatable, Sendable {
     /// What was asked and answered; nil: the agent did it by itself.
     package var till: AnsweredTill?
 
-    /// Puts the parts together.
     package init(
         sequence: UInt64,
         epoch: UInt32,
@@ -49,7 +48,6 @@ package struct AnsweredTill: Equatable, Sendable {
     /// What it was told.
     package var answer: TillAnswer
 
-    /// Puts the parts together.
     package init(request: RequestID, digest: UInt64, answer: TillAnswer) {
         self.request = request
         self.digest = digest
@@ -66,7 +64,6 @@ package struct EncodedFact: Equatable, Sendable {
     /// The payload.
     package var bytes: [UInt8]
 
-    /// Puts the parts together.
     package init(kind: UInt32, version: UInt32, bytes: [UInt8]) {
         self.kind = kind
         self.version = version

@@ -4,14 +4,12 @@ package import Ledger
 package struct PriceEdit: Equatable, Sendable {
     /// Under which it is sent, however often.
     package var request: RequestID
-    /// The item.
     package var sku: SKU
     /// Nil: the item's own price holds again.
     package var price: Money?
     /// The price that it was based on.
     package var base: Money?
 
-    /// Puts the parts together.
     package init(request: RequestID, sku: SKU, price: Money?, base: Money?) {
         self.request = request
         self.sku = sku

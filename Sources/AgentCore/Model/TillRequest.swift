@@ -12,7 +12,6 @@ package struct TillRequest: Equatable, Sendable {
     /// lines say.
     package var countsAgainstBook: Bool
 
-    /// Puts the parts together.
     package init(
         id: RequestID,
         command: Command,
@@ -40,12 +39,10 @@ package struct TillRequest: Equatable, Sendable {
 
 /// What a unit of an item costs.
 package struct ItemPrice: Equatable, Sendable {
-    /// The item.
     package var sku: SKU
     /// For one unit.
     package var price: Money
 
-    /// Puts the parts together.
     package init(sku: SKU, price: Money) {
         self.sku = sku
         self.price = price
@@ -80,11 +77,8 @@ package enum AgentTrouble: Equatable, Sendable {
 
 /// What was done at a till.
 package struct TillReceipt: Equatable, Sendable {
-    /// One line of it.
     package struct Line: Equatable, Sendable {
-        /// The item.
         package var sku: SKU
-        /// How many units.
         package var quantity: Quantity
         /// What a unit was sold for.
         package var price: Money?
@@ -93,7 +87,6 @@ package struct TillReceipt: Equatable, Sendable {
         /// The agent's own book afterwards.
         package var onHand: Quantity
 
-        /// Puts the parts together.
         package init(
             sku: SKU,
             quantity: Quantity,
@@ -120,7 +113,6 @@ package struct TillReceipt: Equatable, Sendable {
     /// One an item.
     package var lines: [Line]
 
-    /// Puts the parts together.
     package init(
         epoch: UInt32,
         sequence: UInt64,

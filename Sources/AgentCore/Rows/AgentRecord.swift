@@ -32,7 +32,6 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case answer = 8
         /// By number: the names of their requests, so that the oldest can be forgotten.
         case answerOrder = 9
-        /// By number.
         case edit = 10
         /// By the sale's name and the item: units of own sales that came back.
         case returned = 11
@@ -61,7 +60,6 @@ package struct AgentKey: Hashable, Comparable, Sendable {
     /// Its name among those of its kind.
     package var name: String
 
-    /// Puts the parts together.
     package init(_ kind: Kind, _ name: String) {
         self.kind = kind
         self.name = name

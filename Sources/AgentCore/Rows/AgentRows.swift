@@ -36,10 +36,8 @@ extension AgentRows {
 package struct AgentEntry: Equatable, Sendable {
     /// Its name among those of its kind.
     package var name: String
-    /// The record.
     package var record: AgentRecord
 
-    /// Puts the parts together.
     package init(name: String, record: AgentRecord) {
         self.name = name
         self.record = record
@@ -59,7 +57,6 @@ package struct AgentWrites: Equatable, Sendable {
     /// Whether the copy that was being made takes the place of the old one.
     package var promotesCopy = false
 
-    /// Nothing yet.
     package init() {}
 
     /// Whether there is nothing to commit.

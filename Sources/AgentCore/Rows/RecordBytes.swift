@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 
 /// Bytes that an agent kept and that make no sense.
@@ -47,11 +48,10 @@ struct RecordWriter {
 /// Reads what `RecordWriter` wrote.
 struct RecordReader {
     static let format: UInt8 = 1
-    private let bytes: [UInt8]
-    private var offset = 0
+    private var reader: ByteReader
 
     init(_ bytes: [UInt8]) throws(AgentCodecError) {
-        self.bytes = bytes
+        reader = ByteReader(bytes)
         guard try byte() == Self.format else {
             throw AgentCodecError(what: "a row of another format")
         }
@@ -62,15 +62,14 @@ struct RecordReader {
     }
 
     private mutating func take(_ count: Int) throws(AgentCodecError) -> [UInt8] {
-        guard count >= 0, count <= bytes.count - offset else {
+        guard let bytes = reader.take(count) else {
             throw AgentCodecError(what: "a row that is cut off")
         }
-        defer { offset += count }
-        return Array(bytes[offset..<offset + count])
+        return Array(bytes)
     }
 
     func end() throws(AgentCodecError) {
-        guard offset == bytes.count else { throw AgentCodecError(what: "a row that is too long") }
+        guard reader.isAtEnd else { throw AgentCodecError(what: "a row that is too long") }
     }
 
     mutating func number() throws(AgentCodecError) -> UInt64 {

@@ -29,7 +29,6 @@ package enum FeedLoss: Equatable, Sendable {
 
 /// Something that an agent wants done; what it rests on is durable already.
 package enum AgentEffect: Equatable, Sendable {
-    /// A till is answered.
     indirect case answer(ticket: UInt64, TillAnswer)
     /// The cluster is asked.
     indirect case call(CentreCall)

@@ -2,7 +2,6 @@ package import Ledger
 
 /// Something that the agent asks of the cluster; whoever carries it answers it once, or not at all.
 package struct CentreCall: Equatable, Sendable {
-    /// What is asked.
     package enum Question: Equatable, Sendable {
         /// A command, to be sent with this one id until there is an answer.
         indirect case command(Request)
@@ -16,10 +15,8 @@ package struct CentreCall: Equatable, Sendable {
 
     /// Names the call, among those of one run of the agent.
     package var id: UInt64
-    /// What is asked.
     package var question: Question
 
-    /// Puts the parts together.
     package init(id: UInt64, question: Question) {
         self.id = id
         self.question = question
@@ -30,7 +27,6 @@ package struct CentreCall: Equatable, Sendable {
 package struct OutboxSubmission: Equatable, Sendable {
     /// Names the request.
     package var request: RequestID
-    /// The store.
     package var location: LocationID
     /// The epoch of the links.
     package var epoch: UInt32
@@ -43,7 +39,6 @@ package struct OutboxSubmission: Equatable, Sendable {
     /// See `SubmitFacts`.
     package var completeThrough: LogTime?
 
-    /// Puts the parts together.
     package init(
         request: RequestID,
         location: LocationID,
@@ -135,7 +130,6 @@ package struct CopyPage: Equatable, Sendable {
     /// Nil: it is the last one.
     package var nextToken: String?
 
-    /// Puts the parts together.
     package init(position: Position, rows: Rows, nextToken: String?) {
         self.position = position
         self.rows = rows

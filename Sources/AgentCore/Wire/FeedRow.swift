@@ -4,7 +4,6 @@ package import Ledger
 package struct FeedRow: Equatable, Sendable {
     /// The log entry that caused it.
     package var position: Position
-    /// The time of that.
     package var logTime: LogTime
     /// The fact that the row tells of, if it is one of the location's.
     package var fact: FactMark?

@@ -25,7 +25,6 @@ public struct AccessGrant: Equatable, Sendable {
     public var locations: [LocationID]
     /// What they are known by beside a certificate, the newest first.
     public var tokens: [TokenDigest]
-    /// Puts the parts together.
     public init(name: Actor, role: AccessRole, locations: [LocationID], tokens: [TokenDigest]) {
         self.name = name
         self.role = role
@@ -64,7 +63,6 @@ public struct SetAccess: Equatable, Sendable {
     public var locations: [LocationID]
     /// A further token; nil: those that there are.
     public var token: TokenDigest?
-    /// Puts the parts together.
     public init(
         name: Actor,
         role: AccessRole?,

@@ -1,14 +1,11 @@
 /// A product of the catalogue.
 public struct Item: Equatable, Sendable {
-    /// Where it stands in its life.
     public enum State: UInt8, CaseIterable, Choice, Sendable {
         case active = 1
         case archived = 2
     }
 
-    /// The item.
     public var sku: SKU
-    /// What people call it.
     public var title: String
     /// Sorted by name, names unique.
     public var attributes: [Attribute]
@@ -16,7 +13,6 @@ public struct Item: Equatable, Sendable {
     public var price: Int64
     /// ISO 4217, three capital letters; empty when the item has no price.
     public var currency: String
-    /// Where it stands in its life.
     public var state: State
     /// Each finds this item and no other; EAN and UPC with or without leading zeros.
     public var barcodes: [String] = []
@@ -25,7 +21,6 @@ public struct Item: Equatable, Sendable {
     /// 1 at creation, one more with each change.
     public var version: UInt64
 
-    /// Puts the parts together.
     public init(
         sku: SKU,
         title: String,
@@ -88,17 +83,13 @@ extension Item: Entity {
 public struct UpsertItem: Equatable, Sendable {
     /// The parts of an item that can be replaced alone.
     public struct Fields: OptionSet, Sendable {
-        /// One bit a field.
         public let rawValue: UInt8
-        /// Gives the bits their meaning.
         public init(rawValue: UInt8) { self.rawValue = rawValue }
-        /// What people call it.
         public static let title = Fields(rawValue: 1)
         /// The named properties, all of them.
         public static let attributes = Fields(rawValue: 2)
         /// The price with its currency.
         public static let price = Fields(rawValue: 4)
-        /// Where it stands in its life.
         public static let state = Fields(rawValue: 8)
         /// The four above, which an edit without a mask always replaces.
         public static let all: Fields = [.title, .attributes, .price, .state]
@@ -114,7 +105,6 @@ public struct UpsertItem: Equatable, Sendable {
     ///
     /// With some, the item must exist.
     public var fields: Fields
-    /// Puts the parts together.
     public init(
         sku: SKU,
         title: String,

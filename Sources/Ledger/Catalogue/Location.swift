@@ -1,11 +1,9 @@
 /// A store or a warehouse.
 public struct Location: Equatable, Sendable {
-    /// What kind it is.
     public enum Kind: UInt8, CaseIterable, Choice, Sendable {
         case store = 1
         case warehouse = 2
     }
-    /// Where it stands in its life.
     public enum State: UInt8, CaseIterable, Choice, Sendable {
         case active = 1
         case draining = 2
@@ -14,20 +12,16 @@ public struct Location: Equatable, Sendable {
 
     /// The identity that the client chose.
     public var id: LocationID
-    /// What people call it.
     public var name: String
-    /// What kind it is.
     public var kind: Kind
     /// Lower is tried first when the ledger places an order.
     public var priority: Int32
     /// Whether the digital channel may sell its stock.
     public var sellsOnline: Bool
-    /// Where it stands in its life.
     public var state: State
     /// 1 at creation, one more with each change.
     public var version: UInt64
 
-    /// Puts the parts together.
     public init(
         id: LocationID,
         name: String,
@@ -88,21 +82,15 @@ extension Location: Entity {
 public struct UpsertLocation: Equatable, Sendable {
     /// The parts of a location that can be replaced alone.
     public struct Fields: OptionSet, Sendable {
-        /// One bit a field.
         public let rawValue: UInt8
-        /// Gives the bits their meaning.
         public init(rawValue: UInt8) { self.rawValue = rawValue }
-        /// What people call it.
         public static let name = Fields(rawValue: 1)
-        /// What kind it is.
         public static let kind = Fields(rawValue: 2)
         /// When it is tried.
         public static let priority = Fields(rawValue: 4)
         /// Whether the digital channel may sell its stock.
         public static let sellsOnline = Fields(rawValue: 8)
-        /// Where it stands in its life.
         public static let state = Fields(rawValue: 16)
-        /// Every field.
         public static let all: Fields = [.name, .kind, .priority, .sellsOnline, .state]
     }
 
@@ -114,7 +102,6 @@ public struct UpsertLocation: Equatable, Sendable {
     ///
     /// With some, the location must exist.
     public var fields: Fields
-    /// Puts the parts together.
     public init(
         id: LocationID,
         name: String,

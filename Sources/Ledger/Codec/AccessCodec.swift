@@ -1,3 +1,5 @@
+import Bytes
+
 /// Grants, and the command that changes them.
 extension SetAccess {
     func write(to bytes: inout [UInt8]) {

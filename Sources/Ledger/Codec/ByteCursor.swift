@@ -1,31 +1,13 @@
-/// Reads values from the front of borrowed bytes; every read is checked against their end.
-///
-/// The bytes are handed to each call, since a value that keeps a span can't be stored yet.
-struct ByteCursor {
-    /// Where the next value begins.
-    private(set) var offset = 0
+public import Bytes
 
-    /// Throws unless every byte has been read.
-    func expectEnd(_ bytes: RawSpan) throws(LedgerCodecError) {
-        let rest = bytes.byteCount - offset
-        guard rest == 0 else { throw .trailingBytes(rest) }
-    }
+typealias ByteCursor = Cursor<LedgerCodecError>
 
-    /// Moves past `count` bytes and gives where they began.
-    mutating func skip(_ count: Int, _ bytes: RawSpan) throws(LedgerCodecError) -> Int {
-        guard count >= 0, count <= bytes.byteCount - offset else { throw .truncated }
-        let start = offset
-        offset += count
-        return start
-    }
+extension LedgerCodecError: ReadingError {
+    public static func ended(at offset: Int) -> Self { .truncated }
+    public static func goesOn(at offset: Int, by count: Int) -> Self { .trailingBytes(count) }
+}
 
-    mutating func byte(_ bytes: RawSpan) throws(LedgerCodecError) -> UInt8 {
-        guard offset < bytes.byteCount else { throw .truncated }
-        let value = bytes.unsafeLoad(fromByteOffset: offset, as: UInt8.self)
-        offset += 1
-        return value
-    }
-
+extension ByteCursor {
     mutating func bool(_ bytes: RawSpan) throws(LedgerCodecError) -> Bool {
         switch try byte(bytes) {
         case 0: return false
@@ -34,35 +16,18 @@ struct ByteCursor {
         }
     }
 
-    /// Eight bytes, little-endian.
     mutating func fixed64(_ bytes: RawSpan) throws(LedgerCodecError) -> UInt64 {
-        let start = try skip(8, bytes)
-        let word = bytes.unsafeLoadUnaligned(fromByteOffset: start, as: UInt64.self)
-        return UInt64(littleEndian: word)
+        try integer(bytes)
     }
-
-    /// Two bytes, little-endian.
     mutating func fixed16(_ bytes: RawSpan) throws(LedgerCodecError) -> UInt16 {
-        let start = try skip(2, bytes)
-        let word = bytes.unsafeLoadUnaligned(fromByteOffset: start, as: UInt16.self)
-        return UInt16(littleEndian: word)
+        try integer(bytes)
     }
 
-    /// Seven bits a byte, least significant first, in its shortest form.
+    /// Only in its shortest form.
     mutating func varint(_ bytes: RawSpan) throws(LedgerCodecError) -> UInt64 {
-        var value: UInt64 = 0
-        var shift: UInt64 = 0
-        while true {
-            let next = try byte(bytes)
-            // The tenth byte has room for the topmost bit only.
-            guard shift < 63 || next <= 1 else { throw .outOfRange }
-            value |= UInt64(next & 0x7F) << shift
-            if next & 0x80 == 0 {
-                guard next != 0 || shift == 0 else { throw .notCanonical }
-                return value
-            }
-            shift += 7
-        }
+        guard let (value, isShortest) = try base128(bytes) else { throw .outOfRange }
+        guard isShortest else { throw .notCanonical }
+        return value
     }
 
     /// A signed number whose small absolute values are short.

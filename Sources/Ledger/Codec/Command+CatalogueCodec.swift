@@ -1,3 +1,5 @@
+import Bytes
+
 extension SetOffer {
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: sku)

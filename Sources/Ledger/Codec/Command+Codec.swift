@@ -1,3 +1,5 @@
+import Bytes
+
 extension Command {
     /// The command's name in the journal, and its tag on the wire.
     public var kind: JournalRow.Kind {

@@ -1,3 +1,5 @@
+import Bytes
+
 /// Commands about reservations.
 extension Reserve {
     func write(to bytes: inout [UInt8]) {

@@ -1,3 +1,5 @@
+import Bytes
+
 /// Commands about stock: lines, then why, then the document.
 extension [UInt8] {
     mutating func append(_ lines: [StockLine], _ document: Reference?) {

@@ -1,3 +1,5 @@
+import Bytes
+
 /// Commands about store agents.
 extension RegisterStore {
     func write(to bytes: inout [UInt8]) {

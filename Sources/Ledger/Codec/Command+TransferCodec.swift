@@ -1,3 +1,5 @@
+import Bytes
+
 /// Commands about transfers.
 extension CreateTransfer {
     func write(to bytes: inout [UInt8]) {

@@ -1,3 +1,5 @@
+import Bytes
+
 /// Sales, transfers and offers.
 extension [UInt8] {
     mutating func append(sale: Sale) {
@@ -111,13 +113,11 @@ extension TransferLine {
 }
 
 extension Sale: LedgerRecord {
-    /// Appends the sale's bytes.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         bytes.append(sale: self)
     }
 
-    /// The sale that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Sale {
         var cursor = try ByteCursor(Self.self, bytes)
         let sale = try cursor.sale(bytes)
@@ -127,13 +127,11 @@ extension Sale: LedgerRecord {
 }
 
 extension Transfer: LedgerRecord {
-    /// Appends the transfer's bytes.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         bytes.append(transfer: self)
     }
 
-    /// The transfer that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Transfer {
         var cursor = try ByteCursor(Self.self, bytes)
         let transfer = try cursor.transfer(bytes)
@@ -143,13 +141,11 @@ extension Transfer: LedgerRecord {
 }
 
 extension Offer: LedgerRecord {
-    /// Appends the offer's bytes.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         bytes.append(offer: self)
     }
 
-    /// The offer that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Offer {
         var cursor = try ByteCursor(Self.self, bytes)
         let offer = try cursor.offer(bytes)

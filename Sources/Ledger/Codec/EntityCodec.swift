@@ -1,3 +1,5 @@
+import Bytes
+
 /// Items, locations and their edits as bytes, by their lists of fields.
 ///
 /// ```

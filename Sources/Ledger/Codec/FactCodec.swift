@@ -1,3 +1,5 @@
+import Bytes
+
 /// Facts, links and what became of them.
 extension [UInt8] {
     mutating func append(hash: FactHash) {

@@ -1,3 +1,5 @@
+import Bytes
+
 /// The fields that several values have in common.
 extension [UInt8] {
     mutating func append(stockLines lines: [StockLine]) {

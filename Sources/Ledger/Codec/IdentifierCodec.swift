@@ -1,3 +1,5 @@
+import Bytes
+
 /// Identifiers on the wire: a byte that tells their form, then their text.
 ///
 /// ```

@@ -1,3 +1,5 @@
+import Bytes
+
 /// The bytes of a journal row:
 ///
 /// ```
@@ -11,7 +13,6 @@
 /// The kind tells which cause it is, with a flag for a part of a batch, one for a fact or a cure, and
 /// one for the name of a sale. With all three it is a kind from 32 on, in a byte of its own. A one-line reservation with UUIDs takes some 140 bytes.
 extension JournalRow: LedgerRecord {
-    /// Appends the row's bytes.
     public func encode(into bytes: inout [UInt8]) {
         appendHead(to: &bytes)
         for movement in movements { bytes.append(movement: movement) }
@@ -92,7 +93,6 @@ extension JournalRow: LedgerRecord {
         }
     }
 
-    /// The row that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> JournalRow {
         var cursor = try ByteCursor(Self.self, bytes)
         var flags = try cursor.byte(bytes)

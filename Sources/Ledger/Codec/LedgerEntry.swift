@@ -1,3 +1,5 @@
+import Bytes
+
 /// What one entry of the replicated log asks of the ledger.
 public struct LedgerEntry: Equatable, Sendable {
     /// The kinds of entries.
@@ -13,7 +15,6 @@ public struct LedgerEntry: Equatable, Sendable {
 
     /// The leader's clock when it proposed the entry; apply derives the log time from it.
     public var stamp: LogTime
-    /// What is asked.
     public var content: Content
 
     /// An entry of known content; `request(_:stamp:)` finds a request's digest.
@@ -53,7 +54,6 @@ extension LedgerEntry {
         static let headBytes = 12
     }
 
-    /// Appends the entry's bytes.
     public func encode(into bytes: inout [UInt8]) {
         switch content {
         case .request(let request, digest: _):
@@ -95,7 +95,6 @@ extension LedgerEntry {
         }
     }
 
-    /// The entry that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> LedgerEntry {
         var cursor = ByteCursor()
         let version = try cursor.byte(bytes)

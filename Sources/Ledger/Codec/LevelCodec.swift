@@ -1,3 +1,5 @@
+import Bytes
+
 /// Levels and movements: a mask of the fields that are not zero, then only those.
 extension [UInt8] {
     mutating func append(level: StockLevel) {

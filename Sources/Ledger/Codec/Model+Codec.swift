@@ -1,3 +1,5 @@
+import Bytes
+
 /// The rows that a store keeps, as bytes: the version of their kind, then the value.
 ///
 /// A value is written in the oldest version that holds it. So it has the same bytes, and the same digest, in every
@@ -25,13 +27,11 @@ extension ByteCursor {
 }
 
 extension StockLevel: LedgerRecord {
-    /// Appends the level's bytes.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         bytes.append(level: self)
     }
 
-    /// The level that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> StockLevel {
         var cursor = try ByteCursor(Self.self, bytes)
         let level = try cursor.level(bytes)
@@ -41,13 +41,11 @@ extension StockLevel: LedgerRecord {
 }
 
 extension Reservation: LedgerRecord {
-    /// Appends the reservation's bytes.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         bytes.append(reservation: self, at: LogTime(microseconds: 0))
     }
 
-    /// The reservation that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Reservation {
         var cursor = try ByteCursor(Self.self, bytes)
         let reservation = try cursor.reservation(bytes, at: LogTime(microseconds: 0))

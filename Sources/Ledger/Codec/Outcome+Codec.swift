@@ -1,3 +1,5 @@
+import Bytes
+
 /// The tags of outcomes; what an outcome carries follows, a refusal begins with a tag of its own.
 private enum OutcomeTag {
     static let version: UInt8 = 1
@@ -180,13 +182,11 @@ extension ByteCursor {
 extension Outcome: LedgerRecord {
     private static let alone = OutcomeContext(time: LogTime(microseconds: 0), movements: [])
 
-    /// Appends the outcome's bytes.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         bytes.append(outcome: self, in: Self.alone)
     }
 
-    /// The outcome that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Outcome {
         var cursor = try ByteCursor(Self.self, bytes)
         let outcome = try cursor.outcome(bytes, in: alone)
@@ -199,7 +199,6 @@ extension Answer: LedgerRecord {
     private static let replayedFlag: UInt8 = 1
     private static let validatedFlag: UInt8 = 2
 
-    /// Appends the answer's bytes.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         bytes.append(varint: position.rawValue)
@@ -208,7 +207,6 @@ extension Answer: LedgerRecord {
         bytes.append(outcome: outcome, in: OutcomeContext(time: logTime, movements: []))
     }
 
-    /// The answer that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Answer {
         var cursor = try ByteCursor(Self.self, bytes)
         let position = Position(try cursor.varint(bytes))

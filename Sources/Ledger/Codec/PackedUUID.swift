@@ -5,7 +5,6 @@
 /// └──high──────────┘ └──low───────────┘     eight digits are converted at a time
 /// ```
 public struct PackedUUID: Hashable, Sendable {
-    /// The bytes of a text.
     public static let textBytes = 36
     private static let hyphen = UInt8(ascii: "-")
 

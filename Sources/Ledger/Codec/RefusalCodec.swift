@@ -1,3 +1,5 @@
+import Bytes
+
 /// The tags of refusals; a number is never used again for something else.
 private enum RefusalTag: UInt8 {
     case insufficientStock = 1

@@ -1,3 +1,5 @@
+import Bytes
+
 /// Set in a reservation's state when units came back: then every line tells how many.
 private let returnsFlag: UInt8 = 0x80
 

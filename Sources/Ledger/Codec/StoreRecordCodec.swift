@@ -1,3 +1,5 @@
+import Bytes
+
 /// The rows that are kept for store agents, and what answers say of them.
 extension StoreRecord: LedgerRecord {
     private enum Tag: UInt8 {
@@ -10,7 +12,6 @@ extension StoreRecord: LedgerRecord {
         case access = 7
     }
 
-    /// Appends the row's bytes.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         switch self {
@@ -43,7 +44,6 @@ extension StoreRecord: LedgerRecord {
         }
     }
 
-    /// The row that exactly these bytes are.
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> StoreRecord {
         var cursor = try ByteCursor(Self.self, bytes)
         let record = try read(&cursor, bytes)

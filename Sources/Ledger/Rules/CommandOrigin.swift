@@ -6,7 +6,6 @@ struct CommandOrigin {
         case part(index: Int)
     }
 
-    /// The request's id.
     let id: RequestID
     let actor: Actor
     let place: Place

@@ -18,7 +18,6 @@ public struct LedgerTally: Equatable, Sendable {
 
     private static let kinds = JournalRow.Kind.allCases.count + 1
 
-    /// Nothing yet.
     public init() {}
 
     /// Commands of a kind that were done.

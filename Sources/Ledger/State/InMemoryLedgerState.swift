@@ -41,12 +41,10 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     /// An empty ledger, before the first entry.
     public init() {}
 
-    /// The key of a SKU.
     public func itemKey(_ sku: SKU) -> ItemKey? { itemKeys[sku] }
 
     public func lastHolder(of code: ItemCode) -> ItemKey? { holders[code] }
 
-    /// The item with this key.
     public func item(_ key: ItemKey) -> Item? {
         let index = Int(key.rawValue) - 1
         return items.indices.contains(index) ? items[index] : nil
@@ -66,10 +64,8 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         }
     }
 
-    /// The key of a location.
     public func locationKey(_ id: LocationID) -> LocationKey? { locationKeys[id] }
 
-    /// The location with this key.
     public func location(_ key: LocationKey) -> Location? {
         let index = Int(key.rawValue) - 1
         return locations.indices.contains(index) ? locations[index] : nil

@@ -1,6 +1,6 @@
 /// A broken invariant.
 public struct LedgerViolation: Equatable, Sendable, CustomStringConvertible {
-    /// Its number in the list of the design.
+    /// Its number in docs/rules.md.
     public var invariant: Int
     /// What is wrong, and where.
     public var detail: String

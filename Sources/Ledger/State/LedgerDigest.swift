@@ -4,15 +4,12 @@
 public struct LedgerDigest: Equatable, Sendable, CustomStringConvertible {
     /// Where in the log it was taken.
     public var position = Position(0)
-    /// Of the items.
     public var items: UInt64 = 0
-    /// Of the locations.
     public var locations: UInt64 = 0
     /// Of the levels that are not all zeros.
     public var levels: UInt64 = 0
     /// Of the reservations, in any state.
     public var reservations: UInt64 = 0
-    /// Of the offers.
     public var offers: UInt64 = 0
     /// Of the sales of which something came back; the journal has all of them.
     public var sales: UInt64 = 0
@@ -71,12 +68,10 @@ public struct LedgerDigester: LedgerVisitor {
     /// No rows yet.
     public init() {}
 
-    /// Adds an item.
     public mutating func visit(_ item: Item, key: ItemKey) {
         digest.items &+= hash(item, key: UInt64(key.rawValue), Domain.item)
     }
 
-    /// Adds a location.
     public mutating func visit(_ location: Location, key: LocationKey) {
         digest.locations &+= hash(location, key: UInt64(key.rawValue), Domain.location)
     }
@@ -87,12 +82,10 @@ public struct LedgerDigester: LedgerVisitor {
         digest.levels &+= hash(level, key: key.rawValue, Domain.level)
     }
 
-    /// Adds a reservation.
     public mutating func visit(_ reservation: Reservation) {
         digest.reservations &+= hash(reservation, key: 0, Domain.reservation)
     }
 
-    /// Adds an offer.
     public mutating func visit(_ offer: Offer, key: LevelKey) {
         digest.offers &+= hash(offer, key: key.rawValue, Domain.offer)
     }
@@ -102,7 +95,6 @@ public struct LedgerDigester: LedgerVisitor {
         digest.sales &+= hash(sale, key: 0, Domain.sale)
     }
 
-    /// Adds a transfer.
     public mutating func visit(_ transfer: Transfer) {
         digest.transfers &+= hash(transfer, key: 0, Domain.transfer)
     }

@@ -5,7 +5,6 @@
 public protocol LedgerVisitor {
     /// An item of the catalogue.
     mutating func visit(_ item: Item, key: ItemKey)
-    /// A location.
     mutating func visit(_ location: Location, key: LocationKey)
     /// A level; those that were never written need not come.
     mutating func visit(_ level: StockLevel, key: LevelKey)
@@ -19,7 +18,6 @@ public protocol LedgerVisitor {
     mutating func visit(_ transfer: Transfer)
     /// A row that is kept for store agents.
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey)
-    /// A row of the journal.
     mutating func visit(_ row: JournalRow)
     /// The counters and clocks.
     mutating func visit(_ header: LedgerHeader)

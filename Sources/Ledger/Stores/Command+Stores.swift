@@ -1,6 +1,5 @@
 /// Makes a store's agent known, renews what is known of it, or lets another take over.
 public struct RegisterStore: Equatable, Sendable {
-    /// The store.
     public var location: LocationID
     /// The agent's database, by the name that was minted with it.
     public var instance: Reference
@@ -8,7 +7,6 @@ public struct RegisterStore: Equatable, Sendable {
     public var takeover: Bool
     /// Nil: as they are, or the usual ones.
     public var settings: StoreSettings?
-    /// Puts the parts together.
     public init(
         location: LocationID,
         instance: Reference,
@@ -24,7 +22,6 @@ public struct RegisterStore: Equatable, Sendable {
 
 /// What happened at a store, in its order: each fact is taken in exactly once.
 public struct SubmitFacts: Equatable, Sendable {
-    /// The store.
     public var location: LocationID
     /// The epoch that the ledger gave the agent.
     public var epoch: UInt32
@@ -39,7 +36,6 @@ public struct SubmitFacts: Equatable, Sendable {
     public var completeThrough: LogTime?
     /// Facts of an epoch that is over, from a disk that was thought lost: all are put aside.
     public var isSalvage: Bool
-    /// Puts the parts together.
     public init(
         location: LocationID,
         epoch: UInt32,
@@ -61,13 +57,11 @@ public struct SubmitFacts: Equatable, Sendable {
 
 /// Asks for rights to sell without asking; less may be granted than was asked for.
 public struct GrantAllotment: Equatable, Sendable {
-    /// The store.
     public var location: LocationID
     /// The epoch of the agent that asks.
     public var epoch: UInt32
     /// Each item once.
     public var lines: [ItemLine]
-    /// Puts the parts together.
     public init(location: LocationID, epoch: UInt32, lines: [ItemLine]) {
         self.location = location
         self.epoch = epoch
@@ -77,11 +71,9 @@ public struct GrantAllotment: Equatable, Sendable {
 
 /// Asks an agent to give rights back, when it is heard of next.
 public struct RecallAllotment: Equatable, Sendable {
-    /// The store.
     public var location: LocationID
     /// Each item once.
     public var lines: [ItemLine]
-    /// Puts the parts together.
     public init(location: LocationID, lines: [ItemLine]) {
         self.location = location
         self.lines = lines
@@ -93,7 +85,6 @@ public struct RecallAllotment: Equatable, Sendable {
 /// Naming the current epoch ends it; the rights of ended epochs to the items named are made
 /// available. Naming an ended one only does the second.
 public struct RevokeAllotment: Equatable, Sendable {
-    /// The store.
     public var location: LocationID
     /// The last epoch whose rights are revoked.
     public var epoch: UInt32
@@ -101,7 +92,6 @@ public struct RevokeAllotment: Equatable, Sendable {
     public var skus: [SKU]
     /// Why.
     public var reason: Reference?
-    /// Puts the parts together.
     public init(location: LocationID, epoch: UInt32, skus: [SKU], reason: Reference?) {
         self.location = location
         self.epoch = epoch
@@ -120,13 +110,11 @@ public struct ResolveConflict: Equatable, Sendable {
         case apply = 2
     }
 
-    /// Which one.
     public var conflict: StoreRecordKey
     /// What is done.
     public var decision: Decision
     /// Why.
     public var reason: Reference?
-    /// Puts the parts together.
     public init(conflict: StoreRecordKey, decision: Decision, reason: Reference?) {
         self.conflict = conflict
         self.decision = decision
@@ -136,7 +124,6 @@ public struct ResolveConflict: Equatable, Sendable {
 
 /// Settles a fact that was put aside, now that it can be read.
 public struct ReplayFact: Equatable, Sendable {
-    /// Which one.
     public var mark: FactMark
     /// The link: that of the fact that was put aside.
     public var hash: FactHash
@@ -144,7 +131,6 @@ public struct ReplayFact: Equatable, Sendable {
     public var fact: Fact?
     /// Why.
     public var reason: Reference?
-    /// Puts the parts together.
     public init(mark: FactMark, hash: FactHash, fact: Fact?, reason: Reference?) {
         self.mark = mark
         self.hash = hash

@@ -1,6 +1,5 @@
 /// Something that a late fact left for people to look at.
 public struct Conflict: Equatable, Sendable {
-    /// What is wrong.
     public enum Kind: UInt8, CaseIterable, Sendable {
         /// More is promised than there is: open for exactly as long as that is so.
         case oversold = 1
@@ -16,7 +15,6 @@ public struct Conflict: Equatable, Sendable {
         case fork = 6
     }
 
-    /// What is wrong.
     public var kind: Kind
     /// At which store.
     public var location: LocationID
@@ -37,7 +35,6 @@ public struct Conflict: Equatable, Sendable {
     /// Of an edit: what the store wants.
     public var wanted: Money?
 
-    /// Puts the parts together.
     public init(
         kind: Kind,
         location: LocationID,
@@ -59,14 +56,12 @@ public struct Conflict: Equatable, Sendable {
 
 /// A fact that was put aside, until an admin replays it.
 public struct QuarantinedFact: Equatable, Sendable {
-    /// Which one.
     public var mark: FactMark
     /// The fact itself.
     public var fact: SubmittedFact
     /// When it was taken in.
     public var since: LogTime
 
-    /// Puts the parts together.
     public init(mark: FactMark, fact: SubmittedFact, since: LogTime) {
         self.mark = mark
         self.fact = fact

@@ -14,7 +14,6 @@ public struct Fact: Equatable, Sendable {
     /// What a unit of each line was sold for; empty when nothing was sold.
     public var prices: [Money]
 
-    /// Puts the parts together.
     public init(
         command: Command,
         rightsEpoch: UInt32 = 0,
@@ -32,7 +31,6 @@ public struct Fact: Equatable, Sendable {
 public struct ReturnAllotment: Equatable, Sendable {
     /// Each item once.
     public var lines: [StockLine]
-    /// Puts the parts together.
     public init(lines: [StockLine]) { self.lines = lines }
 }
 
@@ -52,7 +50,6 @@ public struct SubmittedFact: Equatable, Sendable {
     /// What it says.
     public var content: Content
 
-    /// Puts the parts together.
     public init(hash: FactHash, claimedTime: LogTime, content: Content) {
         self.hash = hash
         self.claimedTime = claimedTime
@@ -69,7 +66,6 @@ public struct UnreadFact: Equatable, Sendable {
     /// As the agent wrote it; never changed.
     public var payload: [UInt8]
 
-    /// Puts the parts together.
     public init(kind: UInt32, version: UInt32, payload: [UInt8]) {
         self.kind = kind
         self.version = version
@@ -79,14 +75,11 @@ public struct UnreadFact: Equatable, Sendable {
 
 /// Which fact of which store.
 public struct FactMark: Hashable, Sendable {
-    /// The store.
     public var location: LocationID
-    /// In which epoch of it.
     public var epoch: UInt32
     /// Counted from 1 without a gap.
     public var sequence: UInt64
 
-    /// Puts the parts together.
     public init(location: LocationID, epoch: UInt32, sequence: UInt64) {
         self.location = location
         self.epoch = epoch
@@ -96,7 +89,6 @@ public struct FactMark: Hashable, Sendable {
 
 /// What the journal says of a fact beside what it moved.
 public struct FactTrace: Equatable, Sendable {
-    /// Which one.
     public var mark: FactMark
     /// The link of the chain.
     public var hash: FactHash
@@ -107,7 +99,6 @@ public struct FactTrace: Equatable, Sendable {
     /// What became of it.
     public var fate: FactFate
 
-    /// Puts the parts together.
     public init(
         mark: FactMark,
         hash: FactHash,
@@ -127,7 +118,6 @@ public struct FactTrace: Equatable, Sendable {
 public struct FactFate: OptionSet, Hashable, Sendable {
     /// One bit a note.
     public let rawValue: UInt16
-    /// Gives the bits their meaning.
     public init(rawValue: UInt16) { self.rawValue = rawValue }
 
     /// Kept aside as it is: of an unknown kind or version, beyond a limit, or salvaged.

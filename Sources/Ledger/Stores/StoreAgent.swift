@@ -7,7 +7,6 @@ public struct StoreAgent: Equatable, Sendable {
         case frozen = 2
     }
 
-    /// The store.
     public var location: LocationID
     /// Raised whenever rights are revoked or another agent takes over; 1 at first.
     public var epoch: UInt32
@@ -15,7 +14,6 @@ public struct StoreAgent: Equatable, Sendable {
     public var instance: Reference
     /// Where it stands.
     public var state: State
-    /// Its settings.
     public var settings: StoreSettings
     /// The last fact that was taken in; 0: none yet.
     public var lastSequence: UInt64 = 0
@@ -77,7 +75,6 @@ public struct ClosedEpoch: Equatable, Sendable {
     /// Its link.
     public var lastHash: FactHash
 
-    /// Puts the parts together.
     public init(instance: Reference, lastSequence: UInt64, lastHash: FactHash) {
         self.instance = instance
         self.lastSequence = lastSequence
@@ -101,7 +98,6 @@ public struct Allotment: Equatable, Sendable {
     /// Rights of earlier epochs, which nobody can use: a count frees them, or an admin.
     public var frozen: Quantity = 0
 
-    /// Nothing yet.
     public init(epoch: UInt32) { self.epoch = epoch }
 
     /// What the agent may still use.
@@ -120,11 +116,9 @@ public struct Allotment: Equatable, Sendable {
 
 /// An allotment with its item, as answers show it.
 public struct AllotmentView: Equatable, Sendable {
-    /// The item.
     public var sku: SKU
     /// Its counters.
     public var allotment: Allotment
-    /// Puts the parts together.
     public init(sku: SKU, allotment: Allotment) {
         self.sku = sku
         self.allotment = allotment
@@ -133,9 +127,7 @@ public struct AllotmentView: Equatable, Sendable {
 
 /// The answer to a submission of facts.
 public struct FactsReceipt: Equatable, Sendable {
-    /// The store.
     public var location: LocationID
-    /// In which epoch.
     public var epoch: UInt32
     /// The last fact that was taken in, by this submission or before.
     public var lastSequence: UInt64
@@ -144,7 +136,6 @@ public struct FactsReceipt: Equatable, Sendable {
     /// What became of each fact of the submission, now or when it came first.
     public var fates: [FactFate]
 
-    /// Puts the parts together.
     public init(
         location: LocationID,
         epoch: UInt32,

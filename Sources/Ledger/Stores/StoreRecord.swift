@@ -108,7 +108,6 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         Self(.quarantined, location, epoch, sequence)
     }
 
-    /// The store.
     public var location: LocationKey { LocationKey(UInt32(truncatingIfNeeded: place >> 32)) }
 
     /// Whether a conflict is kept there.

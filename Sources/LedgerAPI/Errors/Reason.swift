@@ -72,7 +72,6 @@ public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConverti
         Reason(rawValue: $0.label.uppercased())
     }
 
-    /// The word itself.
     public var description: String { rawValue }
 
     /// Nil for what the ledger didn't say.

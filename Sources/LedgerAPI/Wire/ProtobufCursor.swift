@@ -1,47 +1,35 @@
+import Bytes
 import Ledger
 
 /// The bytes are not what the fast readers know: broken, or rare, such as a field of a newer peer.
 ///
 /// Whoever catches it reads the same bytes again with the generated messages, which know all that
 /// the format allows and say what is wrong.
-struct UnusualMessage: Error {}
+struct UnusualMessage: ReadingError {
+    static func ended(at offset: Int) -> Self { Self() }
+    static func goesOn(at offset: Int, by count: Int) -> Self { Self() }
+}
 
-/// Reads fields in protobuf's binary format from borrowed bytes; every read is checked against the
-/// end of its message.
-///
-/// The bytes are handed to each call, since a value that keeps a span can't be stored yet.
-struct ProtobufCursor {
-    private(set) var offset: Int
-    private let end: Int
+typealias ProtobufCursor = Cursor<UnusualMessage>
 
-    /// Invariant: `offset <= end <= bytes.byteCount` of the bytes that the range was taken from.
-    init(_ range: Range<Int>) {
-        offset = range.lowerBound
-        end = range.upperBound
-    }
+/// Fields in protobuf's binary format.
+extension ProtobufCursor {
+    /// Of one message.
+    init(_ range: Range<Int>) { self.init(offset: range.lowerBound, end: range.upperBound) }
 
     /// The next field's number and wire type as one number; nil at the end of the message.
     ///
     /// Numbers above 15 have two bytes, and none of the messages read here has them.
     mutating func key(_ bytes: RawSpan) throws(UnusualMessage) -> UInt8? {
-        guard offset < end else { return nil }
-        let byte = load(bytes)
+        guard remaining(in: bytes) > 0 else { return nil }
+        let byte = try byte(bytes)
         guard byte & 0x80 == 0 else { throw UnusualMessage() }
         return byte
     }
 
     mutating func varint(_ bytes: RawSpan) throws(UnusualMessage) -> UInt64 {
-        var value: UInt64 = 0
-        var shift: UInt64 = 0
-        while offset < end, shift < 64 {
-            let byte = load(bytes)
-            // The tenth byte has room for one bit.
-            if shift == 63, byte > 1 { throw UnusualMessage() }
-            value |= UInt64(byte & 0x7F) << shift
-            if byte & 0x80 == 0 { return value }
-            shift += 7
-        }
-        throw UnusualMessage()
+        guard let number = try base128(bytes) else { throw UnusualMessage() }
+        return number.value
     }
 
     mutating func flag(_ bytes: RawSpan) throws(UnusualMessage) -> Bool {
@@ -66,9 +54,7 @@ struct ProtobufCursor {
     /// Where the content of a text or a message lies.
     mutating func block(_ bytes: RawSpan) throws(UnusualMessage) -> Range<Int> {
         let length = try varint(bytes)
-        guard length <= UInt64(end - offset) else { throw UnusualMessage() }
-        let start = offset
-        offset += Int(length)
+        let start = try skip(Int(clamping: length), bytes)
         return start..<offset
     }
 
@@ -89,15 +75,6 @@ struct ProtobufCursor {
         return id
     }
 
-    func expectEnd() throws(UnusualMessage) {
-        guard offset == end else { throw UnusualMessage() }
-    }
-
-    private mutating func load(_ bytes: RawSpan) -> UInt8 {
-        let byte = bytes.unsafeLoad(fromByteOffset: offset, as: UInt8.self)
-        offset += 1
-        return byte
-    }
 }
 
 /// A field's number with its wire type, as it stands in the bytes.

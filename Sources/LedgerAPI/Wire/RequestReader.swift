@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 
 /// Reads the hottest commands, Reserve and Sell, straight into the ledger's requests: a fifth of the
@@ -35,7 +36,7 @@ enum RequestReader {
             default: throw UnusualMessage()
             }
         let inner = try cursor.block(bytes)
-        try cursor.expectEnd()
+        try cursor.expectEnd(bytes)
         return try request(method, bytes, inner)
     }
 

@@ -14,7 +14,7 @@ public struct EstoqueError: Error, Equatable, Sendable, CustomStringConvertible 
     /// The id that the command was sent with; nil for reads.
     public var requestID: RequestID?
 
-    /// Puts the parts together.
+    /// For whatever stands in for a client, as in tests.
     public init(
         _ problem: Problem,
         refused: Answer? = nil,

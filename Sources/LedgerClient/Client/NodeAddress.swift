@@ -5,7 +5,7 @@ public struct NodeAddress: Hashable, Sendable, CustomStringConvertible {
     /// 1…65535.
     public var port: Int
 
-    /// Puts the parts together.
+    /// Nothing is looked up or checked before the first call.
     public init(host: String, port: Int) {
         self.host = host
         self.port = port

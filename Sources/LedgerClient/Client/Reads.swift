@@ -45,7 +45,7 @@ public struct StockedItem: Equatable, Sendable {
     /// By location; where it never had stock is left out.
     public var levels: [LevelView]
 
-    /// Puts the parts together.
+    /// The levels must be of that item, and of the same position.
     public init(item: Item, levels: [LevelView]) {
         self.item = item
         self.levels = levels

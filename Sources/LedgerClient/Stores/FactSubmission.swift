@@ -11,7 +11,7 @@ public struct WrittenFact: Equatable, Sendable {
     /// Sent as it is, to the byte.
     public var payload: [UInt8]
 
-    /// Puts the parts together.
+    /// For a payload that is encoded already, as `stores.proto` describes it.
     public init(claimedTime: LogTime, kind: UInt32, version: UInt32, payload: [UInt8]) {
         self.claimedTime = claimedTime
         self.kind = kind
@@ -38,7 +38,7 @@ public struct FactSubmission: Equatable, Sendable {
     /// Facts of an epoch that is over, from a disk that was thought lost.
     public var isSalvage: Bool
 
-    /// Puts the parts together.
+    /// The facts must follow each other without a gap.
     public init(
         location: LocationID,
         epoch: UInt32,

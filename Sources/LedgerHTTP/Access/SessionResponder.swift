@@ -4,24 +4,8 @@ import LedgerAPI
 import NIOCore
 import Replica
 
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
 /// Signs people in on pages, and out again.
 struct SessionResponder {
-    private struct Body: Decodable {
-        let token: String
-
-        init(from decoder: any Decoder) throws {
-            let container = try decoder.container(keyedBy: HoldBody.AnyKey.self)
-            try HoldBody.check(container, knows: ["token"])
-            token = try container.decode(String.self, forKey: HoldBody.AnyKey("token"))
-        }
-    }
-
     /// Nil where everybody may do everything.
     let doorkeeper: Doorkeeper?
     let cookie: SessionCookie
@@ -70,12 +54,6 @@ struct SessionResponder {
         } catch {
             throw Problem(.bodyTooLarge, detail: "at most \(bodyBytesMax) bytes are allowed")
         }
-        do {
-            return try JSONDecoder().decode(Body.self, from: Data(bytes.readableBytesView)).token
-        } catch let problem as Problem {
-            throw problem
-        } catch {
-            throw .invalid("token", "is required, in a JSON object; empty to sign out")
-        }
+        return try BodyMembers(BodyValue.read(bytes), knows: ["token"]).text("token")
     }
 }

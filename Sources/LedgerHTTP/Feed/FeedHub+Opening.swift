@@ -190,7 +190,7 @@ struct FeedSnapshot: Sendable {
         _ completion: @escaping @Sendable (Result<FeedSnapshot, ReadFailure>) -> Void
     ) {
         guard let place = places.first else { return completion(.success(snapshot)) }
-        node.location(place, consistency: .stale, deadline: deadline) { result in
+        node.find(.location(place), consistency: .stale, deadline: deadline) { result in
             switch result {
             case .failure(let failure): completion(.failure(failure))
             case .success(let found):

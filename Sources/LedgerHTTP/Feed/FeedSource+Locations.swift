@@ -38,7 +38,7 @@ extension FeedSource {
 
     private func fetch(_ id: LocationID) {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        node.location(id, consistency: .stale, deadline: .now() + .seconds(5)) {
+        node.find(.location(id), consistency: .stale, deadline: .now() + .seconds(5)) {
             [eventLoop] result in
             eventLoop.execute {
                 let source = bound.value

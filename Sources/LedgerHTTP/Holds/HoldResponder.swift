@@ -55,7 +55,7 @@ final class HoldResponder: Sendable {
         var action = HoldAction.take
         var id: ReservationID?
         if target.route == .hold { (action, id) = try HoldAction.parse(target.segments.first) }
-        let body = try HoldBody.read(bytes, action)
+        let body = try HoldBody(bytes, action)
         let command = try HoldCommand.request(action, id, body, of: caller, limits)
         let deadline = NIODeadline.now() + limits.writeTimeout
         if let id { try await checkOwner(of: id, body.cart, deadline) }

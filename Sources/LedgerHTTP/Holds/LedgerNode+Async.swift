@@ -19,7 +19,7 @@ extension LedgerNode {
         _ deadline: NIODeadline
     ) async -> Result<Stamped<Reservation?>, ReadFailure> {
         await withCheckedContinuation { continuation in
-            reservation(id, consistency: consistency, deadline: deadline) {
+            find(.reservation(id), consistency: consistency, deadline: deadline) {
                 continuation.resume(returning: $0)
             }
         }

@@ -91,7 +91,7 @@ final class VisitorDesk: Sendable {
         guard case .reserve(let reserve) = command else { return }
         // What this node shows as available lacks the units once it has come so far itself.
         let level = Consistency.session(minPosition: answer.position)
-        node.reservation(reserve.reservation, consistency: level, deadline: deadline) {
+        node.find(.reservation(reserve.reservation), consistency: level, deadline: deadline) {
             [self] result in saw(reserve.reservation, result)
         }
     }

@@ -12,7 +12,6 @@ package struct ImportCaller: Sendable {
     /// By which the ledger knows them.
     package let token: BearerToken
 
-    /// Puts the parts together.
     package init(name: String, isAdmin: Bool, token: BearerToken) {
         self.name = name
         self.isAdmin = isAdmin

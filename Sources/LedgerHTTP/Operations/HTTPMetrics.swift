@@ -18,7 +18,6 @@ final class HTTPMetrics: Sendable {
         var requests = [UInt64](repeating: 0, count: Route.allCases.count * classes)
         /// By route and bucket; not cumulative.
         var buckets = [UInt64](repeating: 0, count: Route.allCases.count * (bounds.count + 1))
-        /// By route.
         var nanoseconds = [UInt64](repeating: 0, count: Route.allCases.count)
         var inFlight = 0
         var connections = 0

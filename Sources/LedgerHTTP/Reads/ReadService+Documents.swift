@@ -18,19 +18,24 @@ extension ReadService {
         switch request.resource {
         case .reservation(let id):
             let done = Self.document(finish, .reservationNotFound) { $0.writeReservation($1) }
-            node.reservation(id, consistency: level, deadline: deadline, completion: done)
+            node.find(.reservation(id), consistency: level, deadline: deadline, completion: done)
         case .transfer(let id):
             let done = Self.document(finish, .transferNotFound) { $0.writeTransfer($1) }
-            node.transfer(id, consistency: level, deadline: deadline, completion: done)
+            node.find(.transfer(id), consistency: level, deadline: deadline, completion: done)
         case .sale(let id):
             let done = Self.document(finish, .saleNotFound) { $0.writeSale($1) }
-            node.sale(id, consistency: level, deadline: deadline, completion: done)
+            node.find(.sale(id), consistency: level, deadline: deadline, completion: done)
         case .offer(let location, let sku):
             let done = Self.document(finish, .offerNotFound) { $0.writeOffer($1) }
-            node.offer(sku, at: location, consistency: level, deadline: deadline, completion: done)
+            node.find(
+                .offer(sku, at: location),
+                consistency: level,
+                deadline: deadline,
+                completion: done
+            )
         case .location(let id):
             let done = Self.document(finish, .locationNotFound) { $0.writeLocation($1) }
-            node.location(id, consistency: level, deadline: deadline, completion: done)
+            node.find(.location(id), consistency: level, deadline: deadline, completion: done)
         default: preconditionFailure("not a document")
         }
     }

@@ -21,9 +21,6 @@ final class ReadService: Sendable {
         self.configuration = configuration
     }
 
-    /// Reads that wait for the node now.
-    var waitingReads: Int { waiting.load(ordering: .relaxed) }
-
     /// The answer from the in-memory view, without leaving the caller's thread; nil when the view
     /// doesn't have it, or not as fresh as asked.
     func immediateReply(to request: ReadRequest) -> Reply? {
@@ -93,7 +90,8 @@ final class ReadService: Sendable {
                 guard let location = locationInDoubt(request, items.value) else {
                     return finish(.items(items))
                 }
-                node.location(location, consistency: consistency, deadline: deadline) { result in
+                node.find(.location(location), consistency: consistency, deadline: deadline) {
+                    result in
                     switch result {
                     case .failure(let failure): finish(.failed(failure))
                     case .success(let found): finish(.located(items: items, location: found))

@@ -34,6 +34,12 @@ indirect enum BodyValue: Decodable, Equatable {
     private static let notAnObject = "the body must be a JSON object"
 
     init(from decoder: any Decoder) throws {
+        let single = try decoder.singleValueContainer()
+        // Each wrong guess costs an error, and most values are texts.
+        if let text = try? single.decode(String.self) {
+            self = .text(text)
+            return
+        }
         if let members = try? decoder.container(keyedBy: Name.self) {
             var values: [String: BodyValue] = [:]
             for name in members.allKeys {
@@ -48,13 +54,10 @@ indirect enum BodyValue: Decodable, Equatable {
             self = .list(values)
             return
         }
-        let single = try decoder.singleValueContainer()
         if single.decodeNil() {
             self = .null
         } else if let bool = try? single.decode(Bool.self) {
             self = .bool(bool)
-        } else if let text = try? single.decode(String.self) {
-            self = .text(text)
         } else if let number = try? single.decode(Int64.self) {
             self = .whole(number)
         } else {

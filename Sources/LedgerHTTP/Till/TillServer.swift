@@ -10,7 +10,6 @@ package struct TillLimits: Sendable {
     package var connectionsMax = 512
     /// Connections that the kernel holds until they are accepted.
     package var backlogMax = 128
-    /// Bytes of one header field.
     package var headerFieldBytesMax = 16_384
     /// Bytes of the request line and all headers together.
     package var headerBytesMax = 32_768

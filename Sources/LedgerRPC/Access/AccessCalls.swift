@@ -29,8 +29,8 @@ extension LedgerServices {
                 return
             }
             // The state that says that there is such a location lacks no revocation either.
-            node.location(
-                place,
+            node.find(
+                .location(place),
                 consistency: .linearizable,
                 deadline: deadline(of: call),
                 completion: reply(to: call) {

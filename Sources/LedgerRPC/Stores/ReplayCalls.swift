@@ -35,7 +35,7 @@ extension LedgerServices {
         let handle = call.handle
         let fail: @Sendable (Problem) -> Void = { handle.fail(GRPCStatus($0)) }
         // What was put aside a moment ago, anywhere, is in this node's database first.
-        node.location(bare.mark.location, consistency: .linearizable, deadline: deadline) {
+        node.find(.location(bare.mark.location), consistency: .linearizable, deadline: deadline) {
             [self] read in
             switch read {
             case .failure(let failure): fail(problem(failure))

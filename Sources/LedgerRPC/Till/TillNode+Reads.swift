@@ -28,55 +28,32 @@ extension TillNode {
     /// Nothing is in the memory of others.
     package func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>? { nil }
 
-    package func reservation(
-        _ id: ReservationID,
+    package func find<Row>(
+        _ lookup: Lookup<Row>,
         consistency: Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Reservation?>, ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     ) {
-        read(consistency, completion) { desk throws(DeskClosed) in try await desk.pickUp(id) }
-    }
-
-    package func sale(
-        _ id: SaleID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Sale?>, ReadFailure>) -> Void
-    ) {
-        read(consistency, completion) { desk throws(DeskClosed) in try await desk.sale(id) }
-    }
-
-    package func transfer(
-        _ id: TransferID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Transfer?>, ReadFailure>) -> Void
-    ) {
-        read(consistency, completion) { desk throws(DeskClosed) in try await desk.transfer(id) }
-    }
-
-    package func offer(
-        _ sku: SKU,
-        at location: LocationID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Offer?>, ReadFailure>) -> Void
-    ) {
-        guard location == desk.location else {
-            eventLoop.execute { completion(.failure(.noQuorum)) }
-            return
+        switch lookup.name {
+        case .reservation(let id):
+            read(consistency, completion) { desk throws(DeskClosed) in
+                try await desk.pickUp(id) as? Row
+            }
+        case .sale(let id):
+            read(consistency, completion) { desk throws(DeskClosed) in
+                try await desk.sale(id) as? Row
+            }
+        case .transfer(let id):
+            read(consistency, completion) { desk throws(DeskClosed) in
+                try await desk.transfer(id) as? Row
+            }
+        case .offer(let sku, desk.location):
+            read(consistency, completion) { desk throws(DeskClosed) in
+                try await desk.offer(sku) as? Row
+            }
+        // The agent knows no other location, and its own by name only.
+        case .offer, .location: eventLoop.execute { completion(.failure(.noQuorum)) }
         }
-        read(consistency, completion) { desk throws(DeskClosed) in try await desk.offer(sku) }
-    }
-
-    /// The agent knows of no location but by name.
-    package func location(
-        _ id: LocationID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Location?>, ReadFailure>) -> Void
-    ) {
-        eventLoop.execute { completion(.failure(.noQuorum)) }
     }
 
     /// Looks at the desk, where what is asked for is no more than a copy can promise.

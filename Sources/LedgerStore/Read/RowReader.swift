@@ -198,7 +198,6 @@ final class RowReader {
         return LevelColumns.level(levelByKey)
     }
 
-    /// The stored levels of an item, by key.
     func levels(ofItem item: ItemKey) throws(StoreError) -> [(key: LevelKey, level: StockLevel)] {
         levelsByItem.bind(1, item.rawValue)
         defer { levelsByItem.reset() }
@@ -274,7 +273,6 @@ final class RowReader {
         return try Self.offer(offerByKey, 0)
     }
 
-    /// The stored offers of an item, by key.
     func offers(ofItem item: ItemKey) throws(StoreError) -> [(key: LevelKey, offer: Offer)] {
         offersByItem.bind(1, item.rawValue)
         defer { offersByItem.reset() }
@@ -294,7 +292,6 @@ final class RowReader {
         return try StoreRecordColumns.record(storeRecordByKey, 0, key)
     }
 
-    /// The offer in a column.
     static func offer(_ row: Statement, _ column: Int32) throws(StoreError) -> Offer {
         try row.withBytes(column) { bytes throws(StoreError) in
             do throws(LedgerCodecError) {

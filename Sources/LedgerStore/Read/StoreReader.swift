@@ -94,24 +94,19 @@ package final class StoreReader {
         return id
     }
 
-    /// The key of a SKU.
     package func itemKey(_ sku: SKU) throws(StoreError) -> ItemKey? { try rows.itemKey(sku) }
 
-    /// An item, by key.
     package func item(_ key: ItemKey) throws(StoreError) -> Item? { try rows.item(key) }
 
-    /// An item with its key, by SKU.
     package func item(_ sku: SKU) throws(StoreError) -> (key: ItemKey, item: Item)? {
         guard let key = try rows.itemKey(sku), let item = try rows.item(key) else { return nil }
         return (key, item)
     }
 
-    /// The key of a location.
     func locationKey(_ id: LocationID) throws(StoreError) -> LocationKey? {
         try rows.locationKey(id)
     }
 
-    /// A row of the journal.
     package func journalRow(_ sequence: UInt64) throws(StoreError) -> JournalRow? {
         try rows.journalRow(sequence)
     }
@@ -139,7 +134,6 @@ package final class StoreReader {
         try rows.journalPlace(sequence)
     }
 
-    /// A location, by key.
     package func location(_ key: LocationKey) throws(StoreError) -> Location? {
         try rows.location(key)
     }
@@ -195,7 +189,6 @@ package final class StoreReader {
         return items
     }
 
-    /// All locations, by key.
     package func locations() throws(StoreError) -> [(key: LocationKey, location: Location)] {
         let statement = try connection.prepare(
             "SELECT \(LocationColumns.names), key FROM location ORDER BY key"

@@ -34,7 +34,4 @@ final class Backup {
         case let code: throw StoreError(sqlite: code, on: target.handle, doing: "copy pages")
         }
     }
-
-    /// Pages of the source, known after the first step.
-    var pageCount: Int { Int(sqlite3_backup_pagecount(handle)) }
 }

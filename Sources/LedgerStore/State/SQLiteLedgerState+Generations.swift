@@ -3,12 +3,8 @@ import Threads
 
 /// Closing generations, and hearing of what was committed.
 extension SQLiteLedgerState {
-    /// What the generation being filled holds so far.
-    package var openSize: GenerationSize { open.size }
     /// What was sealed and is not committed yet.
     package var backlog: GenerationSize { backlogSize }
-    /// How many generations that is.
-    package var backlogCount: Int { sealed.count }
     /// Whether the backlog is at its bound: the caller seals nothing more until some is committed.
     package var isBacklogFull: Bool {
         sealed.count >= limits.generationsMax || backlogSize.bytes >= limits.backlogBytesMax

@@ -43,7 +43,6 @@ struct SlotIndex {
         count += 1
     }
 
-    /// Removes a slot that is in it.
     mutating func remove(_ slot: Int, hash: UInt64) {
         let entry = Self.entry(hash, slot)
         var hole = home(entry)

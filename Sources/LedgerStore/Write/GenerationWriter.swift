@@ -15,7 +15,6 @@ package final class GenerationWriter {
     private let begin: Statement
     private let commit: Statement
     private let rollback: Statement
-    /// What the store is at.
     package private(set) var header: StoreHeader
 
     init(_ connection: Connection, _ limits: StoreLimits) throws(StoreError) {

@@ -1,3 +1,5 @@
+import Bytes
+
 /// An append's entries leave out their index, which follows from the position before them.
 extension Append {
     private static let entryHeaderByteCount = 13
@@ -32,7 +34,7 @@ extension Append {
         var index = previous.index
         for _ in 0..<count {
             index = index.next
-            let kind = EntryKind(rawValue: try cursor.readUInt8(from: bytes))
+            let kind = EntryKind(rawValue: try cursor.byte(bytes))
             let term: Term = try cursor.readCounter(from: bytes)
             let payload = try cursor.readPayload(from: bytes, limits: limits)
             entries.append(Entry(term: term, index: index, kind: kind, payload: payload))

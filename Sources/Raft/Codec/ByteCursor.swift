@@ -1,43 +1,25 @@
-/// A place in a span of bytes, moved by reading; every read is checked against the span's end.
-///
-/// Numbers are little-endian. The span is passed to each call instead of being stored, so that one
-/// decoder serves the network's buffers and the log's mapped files without lifetimes to annotate.
-public struct ByteCursor: Sendable {
-    /// Where the next read begins.
-    public private(set) var offset: Int
+public import Bytes
 
-    /// A cursor at an offset.
-    public init(offset: Int = 0) { self.offset = offset }
+public typealias ByteCursor = Cursor<CodecError>
 
-    /// Reads one byte.
-    public mutating func readUInt8(from bytes: RawSpan) throws(CodecError) -> UInt8 {
-        try readInteger(from: bytes, as: UInt8.self)
-    }
+extension CodecError: ReadingError {
+    public static func ended(at offset: Int) -> Self { .truncated(at: offset) }
+    public static func goesOn(at offset: Int, by count: Int) -> Self { .trailingBytes(at: offset) }
+}
 
-    /// Reads a 32-bit number.
+extension ByteCursor {
     public mutating func readUInt32(from bytes: RawSpan) throws(CodecError) -> UInt32 {
-        UInt32(littleEndian: try readInteger(from: bytes, as: UInt32.self))
+        try integer(bytes)
     }
-
-    /// Reads a 64-bit number.
     public mutating func readUInt64(from bytes: RawSpan) throws(CodecError) -> UInt64 {
-        UInt64(littleEndian: try readInteger(from: bytes, as: UInt64.self))
+        try integer(bytes)
     }
 
-    /// Reads so many bytes into an array; the caller has checked the count against a limit.
-    public mutating func readBytes(
-        _ count: Int,
-        from bytes: RawSpan
-    ) throws(CodecError) -> [UInt8] {
-        try require(count, in: bytes)
-        let start = offset
-        offset += count
-        return bytes.extracting(start..<start + count).withUnsafeBytes { Array($0) }
-    }
-
-    /// Fails unless everything was read.
-    public func requireEnd(of bytes: RawSpan) throws(CodecError) {
-        guard offset == bytes.byteCount else { throw .trailingBytes(at: offset) }
+    /// The caller has checked the count against a limit.
+    public mutating func readBytes(_ count: Int, from bytes: RawSpan) throws(CodecError) -> [UInt8]
+    {
+        let start = try skip(count, bytes)
+        return bytes.extracting(start..<offset).withUnsafeBytes { Array($0) }
     }
 
     /// Reads a number that `next` may be called on without fear.
@@ -56,7 +38,7 @@ public struct ByteCursor: Sendable {
     }
 
     mutating func readFlag(from bytes: RawSpan) throws(CodecError) -> Bool {
-        switch try readUInt8(from: bytes) {
+        switch try byte(bytes) {
         case 0: return false
         case 1: return true
         case let other: throw .badFlag(other)
@@ -74,24 +56,6 @@ public struct ByteCursor: Sendable {
         return try readBytes(count, from: bytes)
     }
 
-    private func require(_ count: Int, in bytes: RawSpan) throws(CodecError) {
-        guard offset >= 0, offset <= bytes.byteCount, count <= bytes.byteCount - offset else {
-            throw .truncated(at: bytes.byteCount)
-        }
-    }
-
-    private mutating func readInteger<T: FixedWidthInteger & BitwiseCopyable>(
-        from bytes: RawSpan,
-        as type: T.Type
-    ) throws(CodecError) -> T {
-        let size = MemoryLayout<T>.size
-        try require(size, in: bytes)
-        let start = offset
-        offset += size
-        return bytes.extracting(start..<start + size).withUnsafeBytes {
-            $0.loadUnaligned(as: T.self)
-        }
-    }
 }
 
 extension [UInt8] {

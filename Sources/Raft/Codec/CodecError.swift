@@ -34,7 +34,6 @@ public enum CodecLimit: Hashable, Sendable {
 public struct CodecLimits: Hashable, Sendable {
     /// Bytes in one entry's payload.
     public var payloadBytesMax = 16 << 20
-    /// Entries in one append.
     public var appendEntriesMax = 65_536
     /// Nodes in each list of a configuration.
     public var membersMax = 64

@@ -1,3 +1,5 @@
+public import Bytes
+
 /// The encoding of members: a version, then five lists of a count and length-prefixed names, the
 /// addresses, and who is joining in whose place; from version 3 on, the level is before all that.
 ///
@@ -47,11 +49,11 @@ extension Configuration {
         limits: CodecLimits = CodecLimits()
     ) throws(CodecError) {
         let start = cursor.offset
-        let version = try cursor.readUInt8(from: bytes)
+        let version = try cursor.byte(bytes)
         guard version == Self.codecVersion || version == Self.leveledVersion else {
             throw .unknownVersion(version)
         }
-        let level = version == Self.leveledVersion ? try cursor.readUInt8(from: bytes) : 0
+        let level = version == Self.leveledVersion ? try cursor.byte(bytes) : 0
         guard level > 0 || version == Self.codecVersion else { throw .badConfiguration(at: start) }
         let members = limits.membersMax
         let voters = try Self.list(from: bytes, at: &cursor, countMax: members)
@@ -88,7 +90,7 @@ extension Configuration {
     ) throws(CodecError) {
         var cursor = ByteCursor()
         try self.init(decoding: payload.span.bytes, at: &cursor, limits: limits)
-        try cursor.requireEnd(of: payload.span.bytes)
+        try cursor.expectEnd(payload.span.bytes)
     }
 
     /// Reads one list; it must be strictly rising, so that every configuration has one encoding.
@@ -119,7 +121,7 @@ extension Configuration {
         var addresses: [MemberAddress] = []
         for _ in 0..<(try cursor.readCount(from: bytes, countMax: countMax)) {
             let id = try NodeID(decoding: bytes, at: &cursor)
-            let count = Int(try cursor.readUInt8(from: bytes))
+            let count = Int(try cursor.byte(bytes))
             let text = String(decoding: try cursor.readBytes(count, from: bytes), as: UTF8.self)
             guard let address = MemberAddress(id: id, text: text),
                 addresses.last.map({ $0.id < id }) ?? true
@@ -148,8 +150,8 @@ extension ByteCursor {
         from bytes: RawSpan,
         countMax: Int
     ) throws(CodecError) -> Int {
-        let low = try readUInt8(from: bytes)
-        let count = Int(low) | Int(try readUInt8(from: bytes)) << 8
+        let low = try byte(bytes)
+        let count = Int(low) | Int(try byte(bytes)) << 8
         guard count <= countMax else { throw .limitExceeded(.members, found: count) }
         return count
     }
@@ -163,7 +165,7 @@ extension NodeID {
 
     init(decoding bytes: RawSpan, at cursor: inout ByteCursor) throws(CodecError) {
         let start = cursor.offset
-        let count = Int(try cursor.readUInt8(from: bytes))
+        let count = Int(try cursor.byte(bytes))
         guard count <= Self.byteCountMax else { throw .badNodeID(at: start) }
         let name = try cursor.readBytes(count, from: bytes)
         guard let id = NodeID(String(decoding: name, as: UTF8.self)) else {

@@ -1,3 +1,5 @@
+public import Bytes
+
 /// The encoding of a single entry: kind (1), term (8), index (8), payload length (4), payload.
 extension Entry {
     /// The size of an encoded entry without its payload.
@@ -28,7 +30,7 @@ extension Entry {
         at cursor: inout ByteCursor,
         limits: CodecLimits = CodecLimits()
     ) throws(CodecError) {
-        let kind = EntryKind(rawValue: try cursor.readUInt8(from: bytes))
+        let kind = EntryKind(rawValue: try cursor.byte(bytes))
         let term: Term = try cursor.readCounter(from: bytes)
         let index: LogIndex = try cursor.readCounter(from: bytes)
         self.init(

@@ -1,3 +1,5 @@
+import Bytes
+
 /// The encoding of a message: version, kind, sender, receiver, term, then the kind's own fields.
 extension Envelope {
     private static let codecVersion: UInt8 = 2
@@ -25,9 +27,9 @@ extension Envelope {
         limits: CodecLimits = CodecLimits()
     ) throws(CodecError) {
         var cursor = ByteCursor()
-        let version = try cursor.readUInt8(from: bytes)
+        let version = try cursor.byte(bytes)
         guard version == Self.codecVersion else { throw .unknownVersion(version) }
-        let kindNumber = try cursor.readUInt8(from: bytes)
+        let kindNumber = try cursor.byte(bytes)
         guard let kind = MessageKind(rawValue: kindNumber) else {
             throw .unknownMessage(kindNumber)
         }
@@ -35,7 +37,7 @@ extension Envelope {
         let to = try NodeID(decoding: bytes, at: &cursor)
         let term: Term = try cursor.readCounter(from: bytes)
         let message = try Message(decoding: kind, from: bytes, at: &cursor, limits: limits)
-        try cursor.requireEnd(of: bytes)
+        try cursor.expectEnd(bytes)
         self.init(from: from, to: to, term: term, message: message)
     }
 }

@@ -49,9 +49,6 @@ extension RaftCore {
     /// The configuration in force at the applied index, which a copy of the state carries.
     public var appliedConfiguration: LoggedConfiguration { log.configurations[0] }
 
-    /// Whether this node leads and an entry of its own term has committed.
-    public var isReadyToServe: Bool { role == .leader && commitIndex >= termStartIndex }
-
     /// The term of an entry, durable or not; nil outside the log, whose snapshot's position is inside.
     public func term(at index: LogIndex) -> Term? { log.term(at: index) }
 

@@ -73,7 +73,6 @@ public struct DeferredEnvelope: Hashable, Sendable {
 public struct CommittedRange: Hashable, Sendable {
     /// The first index to apply.
     public var first: LogIndex
-    /// The last one.
     public var last: LogIndex
     /// All entries of the stretch, or none if memory no longer holds them: then read the log store.
     public var entries: [Entry]
@@ -98,7 +97,6 @@ public struct LoadRequest: Hashable, Sendable {
     /// Stop before the payloads exceed this, but load one entry at least.
     public var payloadBytesMax: Int
 
-    /// A request made of its parts.
     public init(peer: NodeID, from: LogIndex, through: LogIndex, payloadBytesMax: Int) {
         self.peer = peer
         self.from = from
@@ -116,7 +114,6 @@ public struct SnapshotFetch: Hashable, Sendable {
     /// The configuration in force there.
     public var configuration: LoggedConfiguration
 
-    /// A request made of its parts.
     public init(leader: NodeID, last: LogPosition, configuration: LoggedConfiguration) {
         self.leader = leader
         self.last = last

@@ -61,7 +61,6 @@ public struct ProposalToken: RawRepresentable, Hashable, Sendable {
     /// The bare number.
     public var rawValue: UInt64
 
-    /// Wraps a number.
     @inlinable
     public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
@@ -72,7 +71,6 @@ public struct ReadToken: RawRepresentable, Hashable, Sendable {
     /// The bare number.
     public var rawValue: UInt64
 
-    /// Wraps a number.
     @inlinable
     public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
@@ -100,7 +98,6 @@ public struct LoadedEntries: Sendable {
     /// Contiguous entries from there on; empty if the log no longer has them.
     public var entries: [Entry]
 
-    /// An answer made of its parts.
     public init(peer: NodeID, from: LogIndex, entries: [Entry]) {
         self.peer = peer
         self.from = from
@@ -117,7 +114,6 @@ public struct SnapshotTaken: Sendable {
     /// The configuration in force there.
     public var configuration: LoggedConfiguration
 
-    /// An answer made of its parts.
     public init(peer: NodeID, last: LogPosition, configuration: LoggedConfiguration) {
         self.peer = peer
         self.last = last

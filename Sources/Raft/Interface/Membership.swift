@@ -4,7 +4,6 @@ public struct MembershipToken: RawRepresentable, Hashable, Sendable {
     /// The bare number.
     public var rawValue: UInt64
 
-    /// Wraps a number.
     @inlinable
     public init(rawValue: UInt64) { self.rawValue = rawValue }
 }
@@ -51,7 +50,6 @@ public struct MembershipRequest: Hashable, Sendable {
 public struct MembershipOutcome: Hashable, Sendable {
     /// Which change.
     public var token: MembershipToken
-    /// Its result.
     public var result: MembershipResult
 
     /// An outcome for a token.

@@ -1,8 +1,6 @@
 /// What became of a proposal at once; whether it commits is seen in `Effects.apply`.
 public struct ProposalOutcome: Hashable, Sendable {
-    /// Which proposal.
     public var token: ProposalToken
-    /// Its result.
     public var result: ProposalResult
 
     /// An outcome for a token.
@@ -34,9 +32,7 @@ public enum ProposalRefusal: Hashable, Sendable {
 
 /// What became of a linearizable read.
 public struct ReadOutcome: Hashable, Sendable {
-    /// Which read.
     public var token: ReadToken
-    /// Its result.
     public var result: ReadResult
 
     /// An outcome for a token.

@@ -57,7 +57,6 @@ public struct Lease: Hashable, Sendable {
 
 /// Bounds on everything that could grow in a core.
 public struct Limits: Hashable, Sendable {
-    /// Entries in one append.
     public var appendEntriesMax = 4096
     /// Payload bytes in one append; a single larger entry still goes.
     public var appendBytesMax = 1 << 20

@@ -13,11 +13,9 @@ public enum Role: UInt8, Hashable, Sendable {
 
 /// A view of a core at one moment.
 public struct Status: Hashable, Sendable {
-    /// The node.
     public var id: NodeID
     /// What it is doing.
     public var role: Role
-    /// Its term.
     public var term: Term
     /// Its vote in that term.
     public var vote: NodeID?

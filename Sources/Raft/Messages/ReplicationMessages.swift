@@ -7,7 +7,6 @@ public struct Append: Hashable, Sendable {
     /// Contiguous entries, from `previous.index + 1`.
     public var entries: [Entry]
 
-    /// An append made of its parts.
     public init(previous: LogPosition, commit: LogIndex, entries: [Entry]) {
         self.previous = previous
         self.commit = commit
@@ -38,7 +37,6 @@ public struct Heartbeat: Hashable, Sendable {
     /// The leader's newest read round in this term; zero asks for no reply (a commit notice).
     public var sequence: UInt64
 
-    /// A heartbeat made of its parts.
     public init(commit: LogIndex, sequence: UInt64) {
         self.commit = commit
         self.sequence = sequence
@@ -82,7 +80,6 @@ public struct SnapshotReply: Hashable, Sendable {
     /// Whether the state was taken (or not needed); otherwise it must be offered anew.
     public var isInstalled: Bool
 
-    /// A reply made of its parts.
     public init(match: LogIndex, isInstalled: Bool) {
         self.match = match
         self.isInstalled = isInstalled

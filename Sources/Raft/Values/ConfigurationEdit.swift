@@ -12,7 +12,6 @@ public struct ConfigurationEdit: Hashable, Sendable {
 
     /// What the node shall be.
     public var kind: Kind
-    /// The node.
     public var node: NodeID
 
     /// An edit of one node.

@@ -5,7 +5,6 @@
 public protocol Counter: RawRepresentable<UInt64>, Hashable, Strideable, Sendable,
     ExpressibleByIntegerLiteral, CustomStringConvertible
 where Stride == Int {
-    /// Wraps a number.
     init(_ rawValue: UInt64)
 }
 

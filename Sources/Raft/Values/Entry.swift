@@ -31,7 +31,6 @@ public struct Entry: Hashable, Sendable {
     /// The bytes, which the core never looks into (except a configuration's).
     public var payload: [UInt8]
 
-    /// An entry made of its parts.
     @inlinable
     public init(term: Term, index: LogIndex, kind: EntryKind, payload: [UInt8]) {
         self.term = term

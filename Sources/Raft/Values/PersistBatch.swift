@@ -14,7 +14,6 @@ public struct PersistBatch: Hashable, Sendable {
     /// Entries to append, contiguous, the first one right after the log's remaining end.
     public var entries: [Entry]
 
-    /// A batch made of its parts.
     public init(
         ticket: Ticket,
         install: SnapshotInstall? = nil,
@@ -44,7 +43,6 @@ public struct SnapshotInstall: Hashable, Sendable {
     /// whole log goes.
     public var keepsSuffix: Bool
 
-    /// An installation made of its parts.
     public init(last: LogPosition, configuration: LoggedConfiguration, keepsSuffix: Bool) {
         self.last = last
         self.configuration = configuration

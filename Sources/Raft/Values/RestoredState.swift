@@ -20,7 +20,6 @@ public struct RestoredState: Hashable, Sendable {
     /// How far the state machine has applied the log; commit starts there.
     public var appliedIndex: LogIndex
 
-    /// A state made of its parts.
     public init(
         hardState: HardState,
         snapshot: LogPosition,

@@ -6,7 +6,6 @@ public struct Tick: Counter {
     /// The bare number, for codecs and metrics.
     public var rawValue: UInt64
 
-    /// Wraps a number.
     @inlinable
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 }

@@ -1,3 +1,4 @@
+import Bytes
 import Raft
 
 /// An entry on disk, with a checksum of its own so that it can be read alone.
@@ -18,7 +19,7 @@ struct EntryRecord {
     static let headerBytes = 25
 
     /// Reads the fixed part and goes past the payload; the frame's checksum has covered both.
-    static func decode(_ cursor: inout RecordCursor) -> Self? {
+    static func decode(_ cursor: inout ByteReader) -> Self? {
         let start = cursor.offset
         guard cursor.skip(4), let payloadBytes: UInt32 = cursor.integer(),
             let term = cursor.counter(), let index = cursor.counter(),
@@ -34,11 +35,11 @@ struct EntryRecord {
 
     /// Reads a whole entry and checks it against its checksum; `nil` if it is not valid.
     static func decodeEntry(_ bytes: [UInt8], _ range: Range<Int>, salt: LogSalt) -> Entry? {
-        var cursor = RecordCursor(bytes, from: range.lowerBound, to: range.upperBound)
+        var cursor = ByteReader(bytes, from: range.lowerBound, to: range.upperBound)
         guard let checksum: UInt32 = cursor.integer(), cursor.remaining > 0 else { return nil }
         let covered = cursor.offset..<cursor.end
         guard checksum == Checksum.of(bytes, covered, seed: salt.directory) else { return nil }
-        cursor = RecordCursor(bytes, from: range.lowerBound, to: range.upperBound)
+        cursor = ByteReader(bytes, from: range.lowerBound, to: range.upperBound)
         guard let record = decode(&cursor), record.range == range else { return nil }
         let payload = bytes[range.lowerBound + headerBytes..<range.upperBound]
         return Entry(

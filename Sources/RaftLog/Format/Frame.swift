@@ -1,3 +1,4 @@
+import Bytes
 import Raft
 
 /// The unit of atomicity on disk: all batches of one write under one checksum.
@@ -36,7 +37,7 @@ struct Frame {
         segment: UInt64,
         salt: LogSalt
     ) -> Self? {
-        var cursor = RecordCursor(bytes, from: offset)
+        var cursor = ByteReader(bytes, from: offset)
         guard cursor.integer() == magic, let headerChecksum: UInt32 = cursor.integer(),
             let payloadBytes: UInt32 = cursor.integer(),
             let payloadChecksum: UInt32 = cursor.integer(),

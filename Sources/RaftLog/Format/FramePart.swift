@@ -1,3 +1,4 @@
+import Bytes
 import Raft
 
 /// One thing that a frame says; recovery repeats them in order.
@@ -25,7 +26,7 @@ enum FramePart {
     }
 
     /// Reads the next part, `end` after the last; `nil` if the bytes make no sense.
-    static func decode(_ cursor: inout RecordCursor) -> Self? {
+    static func decode(_ cursor: inout ByteReader) -> Self? {
         guard cursor.remaining > 0 else { return .end }
         switch cursor.integer(UInt8.self) {
         case Code.hardState:

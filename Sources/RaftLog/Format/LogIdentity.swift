@@ -1,3 +1,4 @@
+import Bytes
 package import Raft
 
 /// Whose log a directory holds: written once, when the directory is made.
@@ -31,7 +32,6 @@ package struct LogIdentity: Hashable, Sendable {
     /// back with another one, and can be told from the voter that made its old promises.
     package let incarnation: UInt64
 
-    /// An identity made of its parts.
     package init(cluster: Cluster, node: NodeID, incarnation: UInt64) {
         self.cluster = cluster
         self.node = node
@@ -61,7 +61,7 @@ extension LogIdentity {
         let damaged = LogError.damaged(
             LogDamage(file: file, offset: 0, detail: "this is not a valid identity")
         )
-        var cursor = RecordCursor(bytes)
+        var cursor = ByteReader(bytes)
         guard cursor.integer() == magic, let checksum: UInt32 = cursor.integer(),
             let version: UInt16 = cursor.integer()
         else { throw damaged }

@@ -1,3 +1,4 @@
+import Bytes
 import Raft
 
 /// The first bytes of a segment: what recovery must know if all older segments are gone.
@@ -56,7 +57,7 @@ struct SegmentHeader: Hashable {
         file: String
     ) throws(LogError) -> Self? {
         guard bytes.count >= byteCount else { return nil }
-        var cursor = RecordCursor(bytes, to: byteCount)
+        var cursor = ByteReader(bytes, to: byteCount)
         guard cursor.integer() == magic, let checksum: UInt32 = cursor.integer(),
             let version: UInt16 = cursor.integer()
         else { return nil }
@@ -104,7 +105,7 @@ extension [UInt8] {
     }
 }
 
-extension RecordCursor {
+extension ByteReader {
     /// The next term and vote, or `nil` if they are not valid.
     mutating func hardState() -> HardState? {
         guard let term = counter(), let count: UInt8 = integer(),

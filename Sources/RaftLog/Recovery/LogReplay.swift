@@ -1,3 +1,4 @@
+import Bytes
 import Raft
 
 /// The state of a log while recovery repeats what was written, frame by frame.
@@ -42,7 +43,7 @@ struct LogReplay {
             return "frame \(frame.sequence) follows frame \(sequence)"
         }
         sequence = frame.sequence
-        var cursor = RecordCursor(
+        var cursor = ByteReader(
             bytes,
             from: frame.payload.lowerBound,
             to: frame.payload.upperBound

@@ -122,7 +122,6 @@ package struct LogExtent: Hashable, Sendable {
     /// What it takes on the disk.
     package var byteCount: Int
 
-    /// An extent made of its parts.
     package init(endIndex: LogIndex, byteCount: Int) {
         self.endIndex = endIndex
         self.byteCount = byteCount

@@ -81,9 +81,6 @@ package final class LogStore {
     /// The failure that ended all writing (rule 17).
     package var failure: LogError? { frames.failure }
 
-    /// Why the next segment could not be prepared, if so: an early sign of a full disk.
-    package var spaceWarning: FileSystemError? { supply.failure }
-
     // MARK: Writing
 
     /// Writes the persist commands from `start` on, as many as fit into one group, in one write.

@@ -1,3 +1,5 @@
+import Bytes
+
 /// The file `synced`: how far the log was known to be durable, kept beside it.
 ///
 /// The last frame of a log looks the same whether a crash tore it or the disk rotted it. The mark
@@ -57,7 +59,7 @@ struct SyncedMark {
     }
 
     private static func decode(_ bytes: [UInt8], at offset: Int, salt: LogSalt) -> UInt64? {
-        var cursor = RecordCursor(bytes, from: offset)
+        var cursor = ByteReader(bytes, from: offset)
         guard cursor.integer() == magic, let checksum: UInt32 = cursor.integer(),
             let sequence: UInt64 = cursor.integer(),
             checksum == Checksum.of(bytes, offset + 8..<offset + slotBytes, seed: salt.directory)

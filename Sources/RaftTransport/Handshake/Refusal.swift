@@ -24,7 +24,6 @@ package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
         case other = 255
     }
 
-    /// What is wrong.
     package let reason: Reason
     /// The facts, for a log; printable ASCII, at most 200 bytes.
     package let text: String

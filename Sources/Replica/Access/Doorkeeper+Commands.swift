@@ -54,7 +54,7 @@ extension Doorkeeper {
         // It has but its own location's documents, and those of others are the cluster's to judge.
         case _ where node.isStoreAgent: decide([])
         case .reservation(let id):
-            node.reservation(id, consistency: .linearizable, deadline: deadline) { read in
+            node.find(.reservation(id), consistency: .linearizable, deadline: deadline) { read in
                 switch read {
                 case .failure(let failure): completion(.unreadable(failure))
                 case .success(let found):
@@ -65,7 +65,7 @@ extension Doorkeeper {
                 }
             }
         case .origin(let id), .destination(let id):
-            node.transfer(id, consistency: .linearizable, deadline: deadline) { read in
+            node.find(.transfer(id), consistency: .linearizable, deadline: deadline) { read in
                 switch read {
                 case .failure(let failure): completion(.unreadable(failure))
                 case .success(let found):

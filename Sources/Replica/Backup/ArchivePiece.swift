@@ -1,3 +1,4 @@
+import Bytes
 package import Raft
 
 /// Committed entries that follow each other, in a file that says whose they are.

@@ -1,3 +1,4 @@
+import Bytes
 package import Raft
 
 /// How far a node's disk has come, in measures that never fall unless the disk goes back in time.
@@ -26,7 +27,7 @@ package struct DiskMark: Equatable, Sendable {
     }
 }
 
-extension TextReader {
+extension ByteReader {
     mutating func diskMark() -> DiskMark? {
         guard let starts = number(), let lot = number(), let settled = number(),
             max(starts, settled) <= .max >> 2
@@ -52,7 +53,7 @@ struct MarksFrame: Equatable {
 
 extension MarksFrame {
     init?(decoding bytes: RawSpan) {
-        var reader = TextReader(bytes)
+        var reader = ByteReader(bytes)
         guard let own = reader.diskMark(), let yours = reader.diskMark(),
             let version = reader.text(), reader.isAtEnd
         else { return nil }

@@ -1,3 +1,4 @@
+import Bytes
 package import Raft
 import RaftLog
 
@@ -67,7 +68,7 @@ package struct DiskMarks: Equatable, Sendable {
 
     private static func decode(_ bytes: [UInt8]) -> [NodeID: DiskMark]? {
         guard let payload = CheckedRecord.decode(magic, bytes) else { return nil }
-        var reader = TextReader(payload.span.bytes)
+        var reader = ByteReader(payload.span.bytes)
         var marks: [NodeID: DiskMark] = [:]
         while !reader.isAtEnd {
             guard let node = reader.text().flatMap({ NodeID($0) }), let mark = reader.diskMark()

@@ -1,3 +1,4 @@
+import Bytes
 import CChecksum
 
 /// A few bytes with a checksum, for small files that must be right or be seen to be wrong.
@@ -19,7 +20,7 @@ enum CheckedRecord {
 
     /// The payload of a record that begins at an offset; nil if it is not one.
     static func decode(_ magic: UInt32, _ bytes: [UInt8], at offset: Int = 0) -> [UInt8]? {
-        var reader = FieldReader(Array(bytes.dropFirst(offset)))
+        var reader = ByteReader(Array(bytes.dropFirst(offset)))
         guard reader.integer() == magic, let expected: UInt32 = reader.integer(),
             let count: UInt32 = reader.integer(), count <= reader.remaining
         else { return nil }
@@ -38,30 +39,5 @@ enum CheckedRecord {
 extension [UInt8] {
     mutating func append<Number: FixedWidthInteger>(little number: Number) {
         Swift.withUnsafeBytes(of: number.littleEndian) { append(contentsOf: $0) }
-    }
-}
-
-/// Reads little-endian fields, and nil past the end.
-struct FieldReader {
-    private let bytes: [UInt8]
-    private var offset = 0
-
-    init(_ bytes: [UInt8]) { self.bytes = bytes }
-
-    var remaining: Int { bytes.count - offset }
-
-    mutating func integer<Number: FixedWidthInteger>() -> Number? {
-        let size = MemoryLayout<Number>.size
-        guard remaining >= size else { return nil }
-        defer { offset += size }
-        return bytes.withUnsafeBytes {
-            Number(littleEndian: $0.loadUnaligned(fromByteOffset: offset, as: Number.self))
-        }
-    }
-
-    /// All that is left.
-    mutating func rest() -> [UInt8] {
-        defer { offset = bytes.count }
-        return Array(bytes[offset...])
     }
 }

@@ -1,3 +1,4 @@
+import Bytes
 import RaftLog
 
 /// The file beside an incoming state that says how much of it is durable.
@@ -38,7 +39,7 @@ struct IncomingProgress: Hashable {
 
     private static func decode(_ bytes: [UInt8], at offset: Int) -> IncomingProgress? {
         guard let payload = CheckedRecord.decode(magic, bytes, at: offset) else { return nil }
-        var reader = FieldReader(payload)
+        var reader = ByteReader(payload)
         guard let description = SnapshotDescription(&reader),
             let durableBytes: UInt64 = reader.integer(), let sequence: UInt64 = reader.integer(),
             reader.remaining == 0, durableBytes <= description.byteCount

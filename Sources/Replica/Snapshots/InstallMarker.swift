@@ -1,3 +1,4 @@
+import Bytes
 import Raft
 import RaftLog
 
@@ -76,7 +77,7 @@ struct InstallMarker: Hashable {
         guard let payload = CheckedRecord.decode(Self.magic, bytes),
             bytes.count == CheckedRecord.encode(Self.magic, payload).count
         else { return nil }
-        var reader = FieldReader(payload)
+        var reader = ByteReader(payload)
         guard reader.integer() == Self.version, let keepsSuffix: UInt8 = reader.integer(),
             keepsSuffix <= 1, let state = SnapshotDescription(&reader),
             let configuration = Membership.decode(reader.rest())

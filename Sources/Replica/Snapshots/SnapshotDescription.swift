@@ -1,3 +1,4 @@
+import Bytes
 package import Raft
 package import RaftLog
 
@@ -46,7 +47,7 @@ package struct SnapshotDescription: Hashable, Sendable {
     }
 
     /// Reads what ``append(to:)`` wrote; nil for anything else.
-    init?(_ reader: inout FieldReader) {
+    init?(_ reader: inout ByteReader) {
         guard let index: UInt64 = reader.integer(), let term: UInt64 = reader.integer(),
             let byteCount: UInt64 = reader.integer(), let checksum: UInt64 = reader.integer(),
             index <= .max >> 2, term <= .max >> 2, byteCount <= .max >> 2

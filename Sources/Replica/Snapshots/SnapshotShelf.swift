@@ -5,7 +5,6 @@ package import Raft
 /// Book-keeping only, confined to the loop. A copy is made when a peer needs one, offered to further
 /// peers while it is young, and goes when nobody has read it for a while.
 package struct SnapshotShelf {
-    /// A copy that is there.
     package struct Copy {
         package var description: SnapshotDescription
         package var configuration: LoggedConfiguration

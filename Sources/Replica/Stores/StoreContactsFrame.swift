@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 
 /// Contacts on their way to another node: their number, then each as its texts and numbers.
@@ -23,7 +24,7 @@ struct StoreContactsFrame {
     }
 
     init?(decoding bytes: RawSpan) {
-        var reader = TextReader(bytes)
+        var reader = ByteReader(bytes)
         guard let count = reader.number(), count <= Self.countMax else { return nil }
         contacts = []
         for _ in 0..<count {

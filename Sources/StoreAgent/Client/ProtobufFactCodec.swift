@@ -29,7 +29,6 @@ package struct ProtobufFactCodec: FactCodec {
         return fact
     }
 
-    /// The link.
     package func link(
         after previous: FactHash,
         epoch: UInt32,

@@ -32,7 +32,6 @@ package struct SQLiteAgentRows: AgentRows {
         return head
     }
 
-    /// The record with this key.
     package func record(_ key: AgentKey) throws(StoreError) -> AgentRecord? {
         let statement = statements.record
         defer { statement.reset() }
@@ -114,7 +113,6 @@ package struct SQLiteAgentRows: AgentRows {
         return item
     }
 
-    /// The fact with this sequence.
     package func fact(_ sequence: UInt64) throws(StoreError) -> OutboxRow? {
         let statement = statements.fact
         defer { statement.reset() }

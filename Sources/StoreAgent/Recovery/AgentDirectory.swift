@@ -31,7 +31,6 @@ package struct AgentDirectory: Sendable {
         return try HeldDirectory(self, files)
     }
 
-    /// Takes the directory if it is there.
     package func takeIfThere() throws(StoreError) -> HeldDirectory? {
         try exists(path) ? HeldDirectory(self, files) : nil
     }

@@ -9,7 +9,6 @@ import LedgerStore
 /// salvaged. When it is interrupted, the same again goes on: the new database is made first, and has its
 /// name from then on.
 package struct Reprovisioning: Sendable {
-    /// What came of it.
     package struct Report: Equatable, Sendable {
         /// The store as the ledger has it now.
         package var agent: StoreAgent

@@ -6,7 +6,6 @@ import LedgerStore
 /// Tells the ledger what an old disk has beyond what was taken in of its epoch; it is put aside there, for a
 /// person to look at.
 package struct Salvage: Sendable {
-    /// What came of it.
     package struct Report: Equatable, Sendable {
         /// The old epoch.
         package var epoch: UInt32

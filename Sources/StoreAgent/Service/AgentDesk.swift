@@ -18,10 +18,8 @@ package struct AgentDesk<Codec: FactCodec>: StoreDesk {
         self.settings = settings
     }
 
-    /// The store.
     package var location: LocationID { service.location }
 
-    /// Answers a till.
     package func ask(_ request: TillRequest) async throws(DeskClosed) -> TillAnswer {
         do { return try await service.ask(request) } catch { throw DeskClosed() }
     }

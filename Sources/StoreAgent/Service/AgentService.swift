@@ -10,7 +10,6 @@ import Synchronization
 package final class AgentService<Codec: FactCodec>: Sendable {
     typealias Core = AgentLoop<Codec>.Core
 
-    /// The store.
     package let location: LocationID
     private let loop: AgentLoop<Codec>
     private let centre: any StoreCentre

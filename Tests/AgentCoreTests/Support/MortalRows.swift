@@ -1,4 +1,5 @@
 import AgentCore
+import Doubles
 import Ledger
 
 /// Rows of a machine that may die at any commit, just before it or just after, and whose disk may be full.

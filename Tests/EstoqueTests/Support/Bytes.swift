@@ -1,4 +1,4 @@
-@testable import estoque
+@testable import Program
 
 /// Bytes in memory that come in chunks of chosen sizes.
 struct ChunkedSource: ByteSource {

@@ -3,7 +3,7 @@ import LedgerAPI
 import LedgerClient
 import Synchronization
 
-@testable import estoque
+@testable import Program
 
 /// A cluster that shows one status after the other, the last one again and again.
 final class FakeAdmin: ClusterAdmin {

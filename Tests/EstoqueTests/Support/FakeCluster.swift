@@ -3,7 +3,7 @@ import LedgerAPI
 import LedgerClient
 import Synchronization
 
-@testable import estoque
+@testable import Program
 
 /// The ledger's own rules in memory, behind a network that can fail.
 final class FakeCluster: BatchSender, LedgerReader {

@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@testable import estoque
+@testable import Program
 
 /// What an import told.
 struct Told {

@@ -1,6 +1,7 @@
 import Foundation
 
-@testable import estoque
+@testable import Lab
+@testable import Program
 
 /// The program beside its tests, and clusters made of it.
 enum LocalRig {

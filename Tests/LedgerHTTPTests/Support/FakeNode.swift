@@ -114,63 +114,12 @@ final class FakeNode: LedgerNode {
         }
     }
 
-    func sale(
-        _ id: SaleID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Sale?>, ReadFailure>) -> Void
-    ) {
-        answer(completion) { state in
-            let found = state.books.sale.flatMap { $0.id == id ? $0 : nil }
-            return Stamped(value: found, stamp: state.stamp)
-        }
-    }
-
-    func transfer(
-        _ id: TransferID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Transfer?>, ReadFailure>) -> Void
-    ) {
-        answer(completion) { state in
-            let found = state.books.transfer.flatMap { $0.id == id ? $0 : nil }
-            return Stamped(value: found, stamp: state.stamp)
-        }
-    }
-
-    func offer(
-        _ sku: SKU,
-        at location: LocationID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Offer?>, ReadFailure>) -> Void
-    ) {
-        answer(completion) { state in
-            let found = state.books.offer
-                .flatMap { $0.sku == sku && $0.location == location ? $0 : nil }
-            return Stamped(value: found, stamp: state.stamp)
-        }
-    }
-
     func validate(
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
     ) {
         completion(.failure(.notReady))
-    }
-
-    func location(
-        _ id: LocationID,
-        consistency: Consistency,
-        deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Location?>, ReadFailure>) -> Void
-    ) {
-        answer(completion) { state in
-            var found = state.locations.contains(id) ? place(id.text) : nil
-            found?.version = state.locationVersion
-            return Stamped(value: found, stamp: state.stamp)
-        }
     }
 
     private func answer<Value: Sendable>(
@@ -206,14 +155,29 @@ final class FakeNode: LedgerNode {
         }
     }
 
-    func reservation(
-        _ id: ReservationID,
+    func find<Row>(
+        _ lookup: Lookup<Row>,
         consistency: Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Reservation?>, ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     ) {
         answer(completion) { state in
-            let found = state.books.reservation.flatMap { $0.id == id ? $0 : nil }
+            let books = state.books
+            var found: Row?
+            switch lookup.name {
+            case .reservation(let id):
+                if books.reservation?.id == id { found = books.reservation as? Row }
+            case .sale(let id): if books.sale?.id == id { found = books.sale as? Row }
+            case .transfer(let id): if books.transfer?.id == id { found = books.transfer as? Row }
+            case .offer(let sku, let id):
+                if books.offer?.sku == sku, books.offer?.location == id {
+                    found = books.offer as? Row
+                }
+            case .location(let id):
+                var location = state.locations.contains(id) ? place(id.text) : nil
+                location?.version = state.locationVersion
+                found = location as? Row
+            }
             return Stamped(value: found, stamp: state.stamp)
         }
     }

@@ -1,4 +1,5 @@
 import AgentCore
+import Doubles
 import Ledger
 import LedgerHTTP
 import Logging

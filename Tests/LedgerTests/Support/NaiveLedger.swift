@@ -3,7 +3,7 @@ import Ledger
 /// The ledger as one would first write it: no keys, no buckets that are kept, no order of expiry.
 ///
 /// What is on hand is added up from all movements of goods, what is promised from all reservations.
-/// It follows the design's tables, and shares nothing with the rules but the words of the answers.
+/// It shares nothing with the rules but the words of the answers.
 struct NaiveLedger {
     struct Pair: Hashable {
         let sku: String

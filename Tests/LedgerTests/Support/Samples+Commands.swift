@@ -7,19 +7,13 @@ extension Samples {
         if !inBatch, random.once(in: 4) { return storeCommand() }
         switch Int.random(in: 0..<(inBatch ? 20 : 22), using: &random) {
         case 0:
-            let item = item()
-            return .upsertItem(
-                UpsertItem(
-                    sku: item.sku,
-                    title: item.title,
-                    attributes: item.attributes,
-                    price: item.price,
-                    currency: item.currency,
-                    state: item.state,
-                    expectedVersion: maybe { $0.number() },
-                    fields: maybe { UpsertItem.Fields(rawValue: $0.mask(4)) } ?? []
-                )
-            )
+            var edit = UpsertItem(values: item())
+            edit.values.version = 0
+            edit.expectedVersion = maybe { $0.number() }
+            edit.fields = maybe { UpsertItem.Fields(rawValue: $0.mask(6)) } ?? []
+            edit.barcodes = maybe { ["\($0.number())", edit.title] } ?? []
+            edit.image = maybe { "https://shop.example/\($0.number())" } ?? ""
+            return edit.command
         case 1:
             let place = location()
             return .upsertLocation(

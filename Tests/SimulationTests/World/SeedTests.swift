@@ -23,6 +23,19 @@ import Testing
         }
     }
 
+    @Test func `rule 27: a disk that goes back in time breaks a promise unless it is reminded`() {
+        let broken = (1...300 as ClosedRange<UInt64>).lazy
+            .map { SimulationOptions(seed: $0, nodes: 3, operations: 300, steps: 30_000) }
+            .first { options in
+                let world = World(options)
+                world.heedsReminders = false
+                return world.plan.faults.contains(.rewind) && (try? world.run()) == nil
+            }
+        let reminded = broken.map(SimulationRun.run)
+        #expect(reminded?.statistics.rewinds ?? 0 > 0)
+        #expect(reminded?.failure == nil)
+    }
+
     private func check(_ options: SimulationOptions) {
         let run = SimulationRun.run(options)
         guard let failure = run.failure else { return }

@@ -1,0 +1,125 @@
+import AgentCore
+import Foundation
+import Ledger
+import LedgerClient
+import LedgerStore
+import Program
+import StoreAgent
+
+/// Stores with an agent each, beside the load: each with its own database, thread and connection, all of them in
+/// this process.
+final class BenchStores: Sendable {
+    private typealias Service = AgentService<ProtobufFactCodec>
+
+    private struct Store: Sendable {
+        let agent: Service
+        let centre: LedgerClientCentre
+        let directory: HeldDirectory
+        let work: Task<Void, Never>
+    }
+
+    private let stores: [Store]
+    private let files: URL
+
+    /// Those that begin at once: each copies the catalogue first.
+    private static let startedTogether = 20
+    private static let startLimit = Duration.seconds(300)
+
+    private init(_ stores: [Store], _ files: URL) {
+        self.stores = stores
+        self.files = files
+    }
+
+    /// Starts so many, and waits until all are connected.
+    static func start(
+        _ count: Int,
+        run: String,
+        at probe: ClusterProbe,
+        _ client: EstoqueClient
+    ) async throws -> BenchStores {
+        let locations = (0..<count).map { LocationID(unchecked: "bench-\(run)-store-\($0)") }
+        for chunk in locations.chunks(of: 500) {
+            let commands = chunk.map { location in
+                Command.upsertLocation(UpsertLocation(id: location, name: location.text))
+            }
+            for result in try await client.batch(commands.map { Request(client, $0) }) {
+                _ = try result.get()
+            }
+        }
+        _ = FileLimit.raise()
+        let files = FileManager.default.temporaryDirectory.appending(path: "estoque-stores-\(run)")
+        let deadline = ContinuousClock.now + startLimit
+        var stores: [Store] = []
+        do {
+            for chunk in locations.chunks(of: startedTogether) {
+                let new = try chunk.map { try start($0, in: files, probe) }
+                stores += new
+                for store in new { try await wait(for: store, until: deadline) }
+            }
+        } catch {
+            await BenchStores(stores, files).stop()
+            throw error
+        }
+        return BenchStores(stores, files)
+    }
+
+    private static func start(
+        _ location: LocationID,
+        in files: URL,
+        _ probe: ClusterProbe
+    ) throws -> Store {
+        let directory = try AgentDirectory(files.appending(path: location.text).path).take()
+        let (nodes, certificates) = (probe.addresses, probe.certificates)
+        let centre = LedgerClientCentre(at: location) {
+            var options = ClientOptions()
+            options.spreadBy = location.text
+            options.certificates = certificates
+            return EstoqueClient(nodes: nodes, actor: LoadNames.actor, options: options)
+        }
+        let agent = try Service(
+            rows: directory.open(location),
+            codec: ProtobufFactCodec(),
+            centre: centre,
+            settings: AgentSettings()
+        )
+        let work = Task {
+            do {
+                try await agent.serve()
+            } catch {
+                Terminal.err("the agent of \(location) stopped: \(error)")
+            }
+        }
+        return Store(agent: agent, centre: centre, directory: directory, work: work)
+    }
+
+    private static func wait(
+        for store: Store,
+        until deadline: ContinuousClock.Instant
+    ) async throws {
+        while true {
+            let status = try await store.agent.status()
+            if !status.isCutOff, !status.isCopying, status.head.copy != nil { return }
+            guard ContinuousClock.now < deadline else {
+                throw CommandFailure("the agent of \(store.agent.location) isn't connected")
+            }
+            try await Task.sleep(for: .milliseconds(20))
+        }
+    }
+
+    /// Ends them, and deletes what they kept.
+    func stop() async {
+        for store in stores { store.agent.stop() }
+        for store in stores {
+            await store.work.value
+            await store.centre.close()
+            store.directory.release()
+        }
+        try? FileManager.default.removeItem(at: files)
+    }
+}
+
+extension Request {
+    fileprivate init(_ client: EstoqueClient, _ command: Command) {
+        self.init(id: .mint(), actor: client.actor, command: command)
+    }
+}

@@ -1,0 +1,7 @@
+import Ledger
+import Program
+
+/// The names under which the load generator and the demonstration appear in the ledger.
+enum LoadNames {
+    static let actor = ClusterProbe.actor
+}

@@ -1,0 +1,88 @@
+import Doubles
+import Ledger
+import Raft
+import RaftLog
+import Replica
+
+/// A machine's disk at one moment, and what was known of it then.
+struct DiskCopy {
+    let image: [String: [UInt8]]
+    let record: NodeRecord
+    let point: StoredPoint
+    let base: Position
+    let marks: DiskMarks
+    let status: Status
+}
+
+/// Disks that go back in time, and the marks by which their neighbours know (rule 27).
+extension World {
+    func copyDisk(of node: SimulatedNode) {
+        guard node.copy == nil, node.isSound, let status = node.core?.raftStatus,
+            status.configuration.configuration.voters.count > 2, let point = node.stored.last
+        else { return }
+        node.copy = DiskCopy(
+            image: node.disk.image(),
+            record: node.record,
+            point: point,
+            base: node.base,
+            marks: node.savedMarks,
+            status: status
+        )
+    }
+
+    /// Puts the copy in the disk's place, at some time after each neighbour has seen the node get beyond it: what
+    /// nobody has seen, nobody can miss.
+    func rewindIfDue(_ node: SimulatedNode) {
+        guard stage == .breaking, let copy = node.copy, node.chance.once(in: 20), node.isSound,
+            mayLose(node), humans.pending == nil
+        else { return }
+        let configurations = configurationsInForce + [copy.status.configuration.configuration]
+        let neighbours = nodes.filter { other in
+            other !== node && other.phase != .lost
+                && configurations.contains { $0.isMember(other.id) }
+        }
+        let last = max(copy.status.last.index, copy.record.durable.log.lastIndex)
+        let isKnown = neighbours.allSatisfy {
+            copy.marks[node.id].hasForgotten($0.savedMarks[node.id], last: last)
+        }
+        guard isKnown else { return }
+        note(.rewind, [node.slot])
+        statistics.rewinds += 1
+        crash(node, .kill)
+        node.forgotten = node.record.durable.log
+        node.disk = FaultyFileSystem(image: copy.image)
+        (node.record, node.savedMarks, node.base) = (copy.record, copy.marks, copy.base)
+        (node.restartPoint, node.stored) = (copy.point, [copy.point])
+        node.copy = nil
+    }
+
+    func countStart(of node: SimulatedNode) {
+        node.savedMarks.countStart(of: node.id, lot: UInt64(node.starts))
+        node.marks = node.savedMarks
+    }
+
+    /// Saves the marks, and tells them to the members that can be reached.
+    func keepMarks(_ node: SimulatedNode) {
+        guard plan.faults.contains(.rewind),
+            now > node.marksKeptAt.advanced(by: DiskMarks.interval),
+            let status = node.core?.raftStatus
+        else { return }
+        node.marksKeptAt = now
+        node.marks.advance(status, peers: node.core?.peerStatuses ?? [])
+        node.savedMarks = node.marks
+        for other in members
+        where other.phase == .running && network.isOpen(from: node.slot, to: other.slot) {
+            other.marks[node.id].advance(to: node.marks[node.id])
+        }
+    }
+
+    /// What a connection begins with; false if the node has halted over it.
+    func remind(_ node: SimulatedNode, by sender: SimulatedNode) throws(Violation) -> Bool {
+        guard plan.faults.contains(.rewind), heedsReminders, let last = node.core?.raftStatus.last,
+            node.marks[node.id].hasForgotten(sender.marks[node.id], last: last.index)
+        else { return true }
+        try halted(node, .wentBackInTime("\(sender.id) remembers more"))
+        node.phase = .lost
+        return false
+    }
+}

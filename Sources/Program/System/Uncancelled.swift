@@ -1,0 +1,15 @@
+import Dispatch
+
+/// Waiting that a cancelled task still does, for ending things in good order.
+package enum Uncancelled {
+    /// Sleeps, even in a cancelled task.
+    package static func sleep(for duration: Duration) async {
+        let (seconds, attoseconds) = duration.components
+        let nanoseconds = Int(seconds) * 1_000_000_000 + Int(attoseconds / 1_000_000_000)
+        await withCheckedContinuation { continuation in
+            DispatchQueue.global().asyncAfter(deadline: .now() + .nanoseconds(nanoseconds)) {
+                continuation.resume()
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package import Ledger
+
+/// Names one row of the ledger.
+package enum RowName: Sendable {
+    case reservation(ReservationID)
+    case sale(SaleID)
+    case transfer(TransferID)
+    case offer(SKU, LocationID)
+    case location(LocationID)
+}
+
+/// A name, with the type of what it finds.
+package struct Lookup<Row: Sendable>: Sendable {
+    package let name: RowName
+
+    package static func reservation(_ id: ReservationID) -> Self where Row == Reservation {
+        Self(name: .reservation(id))
+    }
+    package static func sale(_ id: SaleID) -> Self where Row == Sale { Self(name: .sale(id)) }
+    package static func transfer(_ id: TransferID) -> Self where Row == Transfer {
+        Self(name: .transfer(id))
+    }
+    package static func offer(_ sku: SKU, at location: LocationID) -> Self where Row == Offer {
+        Self(name: .offer(sku, location))
+    }
+    package static func location(_ id: LocationID) -> Self where Row == Location {
+        Self(name: .location(id))
+    }
+
+    package func find<Rows: LedgerRows>(in rows: inout Rows) throws(Rows.Failure) -> Row? {
+        switch name {
+        case .reservation(let id): return try rows.reservation(id) as? Row
+        case .sale(let id): return try rows.sale(id) as? Row
+        case .transfer(let id): return try rows.transfer(id) as? Row
+        case .offer(let sku, let location):
+            guard let item = try rows.itemKey(sku), let place = try rows.locationKey(location)
+            else { return nil }
+            return try rows.offer(LevelKey(location: place, item: item)) as? Row
+        case .location(let id):
+            guard let key = try rows.locationKey(id) else { return nil }
+            return try rows.location(key) as? Row
+        }
+    }
+}
