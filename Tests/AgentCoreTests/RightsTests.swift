@@ -1,3 +1,4 @@
+import Doubles
 import AgentCore
 import AgentTesting
 import Ledger

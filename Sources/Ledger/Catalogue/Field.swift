@@ -58,7 +58,12 @@ package struct Field<Owner: Entity>: Sendable {
     package var isRequired: Bool { bit == 1 }
 
     package func isPresent(in entity: Owner) -> Bool {
-        !isLater || differs(entity, Owner(blank: entity.identity))
+        guard isLater else { return true }
+        return switch shape {
+        case .text(let path): !entity[keyPath: path].isEmpty
+        case .codes(let path): !entity[keyPath: path].isEmpty
+        default: preconditionFailure("later fields are texts or codes")
+        }
     }
 
     package func differs(_ one: Owner, _ other: Owner) -> Bool {

@@ -33,7 +33,7 @@ def barcodes_find_one_item_everywhere_and_survive_programs_that_do_not_know_them
         for more in (("--dry-run",), ()):
             told = str(imported(f"sku,title,barcodes\nmug,Mug,0{UPC}\npan,Pan,5.01235E+12\n", *more))
             assert "'BARCODE_TAKEN': 1" in told and "'MALFORMED': 1" in told, told
-        assert "image" in run(own, "item", "edit", sku, "--image", "javascript:alert(1)", *at, code=1)
+        assert "image" in run(own, "item", "edit", sku, "--image", "javascript:alert(1)", *at, code=2)
 
         with agents.agent(own, location, node.directory / location) as till:
             def found(code):

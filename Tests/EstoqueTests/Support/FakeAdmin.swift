@@ -74,7 +74,7 @@ final class FakeAdmin: ClusterAdmin {
         _ task: AdminTask,
         limit: Duration = .seconds(60),
         isWaiting: Bool = true
-    ) async -> estoque.AdminResult {
+    ) async -> Program.AdminResult {
         var run = AdminRun(
             task,
             on: self,
