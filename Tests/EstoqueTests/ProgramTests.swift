@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import Testing
 
+@testable import Lab
 @testable import Program
 
 /// The built program, run as people run it; nothing listens at the address it asks.
@@ -193,7 +194,7 @@ import Testing
     }
 
     private func command(_ words: [String]) throws -> any ParsableCommand.Type {
-        var command: any ParsableCommand.Type = Estoque.self
+        var command: any ParsableCommand.Type = words == ["replay"] ? Laboratory.self : Estoque.self
         for word in words {
             command = try #require(
                 command.configuration.subcommands.first { $0._commandName == word }

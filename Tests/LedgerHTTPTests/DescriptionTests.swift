@@ -1,6 +1,7 @@
 import Ledger
 import LedgerAPI
 import LedgerStore
+import NIOCore
 import Replica
 import Testing
 
@@ -86,6 +87,9 @@ import Testing
             }
         }
         try await checkShops(&check)
+        var detailed = ByteBuffer()
+        detailed.writeEntry(WriteSample.details.edited(nil))
+        check.check(try parse(String(buffer: detailed)), by: "Item")
         #expect(check.faults == [])
         // A member that no answer ever has would be described for nothing.
         for schema in OpenAPI.schemas.members {

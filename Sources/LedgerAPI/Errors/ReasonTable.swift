@@ -58,6 +58,7 @@ extension Reason {
     public static let quorumAtRisk = Reason("QUORUM_AT_RISK", .failedPrecondition, 409, .change, "Too few of the voters-to-be live: the cluster could commit nothing any more")
     public static let badAddress = Reason("BAD_ADDRESS", .invalidArgument, 400, .change, "The address is none")
     public static let tooManyMembers = Reason("TOO_MANY_MEMBERS", .failedPrecondition, 409, .change, "More voters or members than a cluster may have")
+    public static let memberBehind = Reason("MEMBER_BEHIND", .failedPrecondition, 409, .askAdmin, "A member runs an earlier program, or hasn't said which")
     public static let notAnotherVoter = Reason("NOT_ANOTHER_VOTER", .failedPrecondition, 409, .change, "Only another voter can lead")
 }
 
@@ -124,7 +125,7 @@ extension Reason {
         .quantityOverflow, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,
         .sequenceGap, .forked, .staleEpoch, .conflictNotFound, .conflictStands, .factNotFound, .changeInProgress,
         .configurationMoved, .termNotOpen, .leadershipMoving, .nodeNotFound, .nodeAlreadySo, .nodeIDRetired, .lastVoter,
-        .quorumAtRisk, .badAddress, .tooManyMembers, .notAnotherVoter, .factUnreadable, .offerNotFound, .storeFailed, .malformed,
+        .quorumAtRisk, .badAddress, .tooManyMembers, .memberBehind, .notAnotherVoter, .factUnreadable, .offerNotFound, .storeFailed, .malformed,
         .notLeader, .noQuorum, .notReady, .overloaded, .outcomeUnknown, .stale, .sessionAhead, .unauthenticated, .storeScope,
         .role, .unreachable, .connectionLost, .unreadableAnswer, .cancelled, .malformedRequest, .bodyNotAllowed, .requestTimeout,
         .notFound, .methodNotAllowed, .bodyTooLarge, .targetTooLong, .unsupportedMediaType, .headersTooLarge,

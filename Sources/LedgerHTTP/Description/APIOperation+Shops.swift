@@ -122,7 +122,7 @@ extension APIOperation {
             "/v1/items:upsert",
             id: "upsertItem",
             "Creates an item, or replaces all of it",
-            "For admins. What is left out is empty then, and the item ACTIVE.",
+            "For admins. What is left out is empty then, but for barcodes and image, and the item ACTIVE. See `only`.",
             body: "ItemRequest",
             .upsertItem
         ),

@@ -62,7 +62,29 @@ struct WriteSample: Sendable {
             ),
             outcome: .version(3)
         ),
+        WriteSample(
+            route: .itemUpsert,
+            path: "/v1/items:upsert",
+            body:
+                #"{"sku":"tea","barcodes":["96385074"],"image":"https://a.example/b","only":["barcodes","image"]}"#,
+            command: details.command,
+            outcome: .version(4)
+        ),
+        WriteSample(
+            route: .locationUpsert,
+            path: "/v1/locations:upsert",
+            body: #"{"location":"s1","priority":7,"only":["priority"]}"#,
+            command: UpsertLocation(id: "s1", name: "", priority: 7, fields: .priority).command,
+            outcome: .version(4)
+        ),
     ]
+
+    static var details: UpsertItem {
+        var edit = UpsertItem(sku: "tea", title: "", fields: [.barcodes, .image])
+        edit.barcodes = ["96385074"]
+        edit.image = "https://a.example/b"
+        return edit
+    }
 
     static func ofShops() -> [WriteSample] {
         let books = FakeNode.documented().with { $0.books }
