@@ -59,7 +59,7 @@ struct ClockComparison {
     private var heirNamedAt: NodeInstant?
 
     private var own: ClockOffset = 0
-    /// The own clock without a step that hasn't lasted yet.
+    /// The time that counted last: the own clock without a step that hasn't lasted yet.
     private var steady: ClockOffset?
     private var step: (offset: ClockOffset, since: NodeInstant)?
 
@@ -144,6 +144,8 @@ struct ClockComparison {
         if judged.map({ abs($0 - own) > 10_000 }) ?? true {
             judged = own
             verdict = judge(now)
+            // Left alone, it goes on from what a majority showed, and doesn't leap back to before a step of all clocks.
+            steady = verdict.shared ?? steady
         }
         guard let shared = verdict.isOwnShared ? own : verdict.shared else { return nil }
         return UInt64(max(0, Self.microseconds(now) + shared))

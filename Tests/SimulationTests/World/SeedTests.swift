@@ -9,6 +9,11 @@ import Testing
         check(SimulationOptions(seed: seed, operations: 120))
     }
 
+    @Test(arguments: [21_231, 21_680] as [UInt64])
+    func `all clocks are set back, and soon one voter is left`(seed: UInt64) {
+        check(SimulationOptions(seed: seed, steps: 60_000))
+    }
+
     @Test(arguments: [3, 5])
     func `a cluster of so many`(nodes: Int) {
         check(SimulationOptions(seed: 77, nodes: nodes, operations: 120))
