@@ -1,6 +1,6 @@
-import Doubles
 import AgentCore
 import AgentTesting
+import Doubles
 import Ledger
 import Testing
 

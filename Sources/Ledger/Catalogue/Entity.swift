@@ -46,7 +46,7 @@ extension EntityEdit {
     package func edited(_ current: Values?) -> Values {
         var next = current ?? values
         for field in Values.fields where replaces(field) {
-            field.copy(from: values, to: &next)
+            if current != nil { field.copy(from: values, to: &next) }
             if case .attributes(let path) = field.shape {
                 next[keyPath: path] = next[keyPath: path].sortedByName
             }
@@ -56,6 +56,6 @@ extension EntityEdit {
     }
 
     var level: EntryLevel {
-        Values.fields.filter { names($0) || $0.isPresent(in: values) }.map(\.level).max() ?? .first
+        Values.fields.last { names($0) || $0.isPresent(in: values) }?.level ?? .first
     }
 }

@@ -1,5 +1,7 @@
 /// One field of an item or a location: codecs, masks, JSON, OpenAPI, CSV and tables follow from the list of them.
-package struct Field<Owner: Entity>: Sendable {
+///
+/// A class, since each walk over the list would copy all its texts.
+package final class Field<Owner: Entity>: Sendable {
     package typealias Path<Value> = any WritableKeyPath<Owner, Value> & Sendable
 
     /// What it holds, and where.

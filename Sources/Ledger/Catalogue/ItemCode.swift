@@ -18,12 +18,12 @@ public struct ItemCode: Hashable, Sendable {
 }
 
 extension Item {
-    /// As they were written.
-    package var codes: [String] {
-        Self.fields.flatMap { field -> [String] in
-            if case .codes(let path) = field.shape { self[keyPath: path] } else { [] }
-        }
+    private static let codePaths = fields.compactMap { field -> Field<Item>.Path<[String]>? in
+        if case .codes(let path) = field.shape { path } else { nil }
     }
+
+    /// As they were written.
+    package var codes: [String] { Self.codePaths.flatMap { self[keyPath: $0] } }
 
     package func has(_ code: ItemCode) -> Bool { codes.contains { ItemCode($0) == code } }
 }

@@ -19,9 +19,12 @@ extension ByteBuffer {
         case .text(let path): writeJSONString(entity[keyPath: path])
         case .codes(let path): writeList("", entity[keyPath: path]) { $0.writeJSONString($1) }
         case .attributes(let path):
-            writeJSON(
-                .object(entity[keyPath: path].map { .init(name: $0.name, value: .text($0.value)) })
-            )
+            writeStaticString("{")
+            for (index, attribute) in entity[keyPath: path].enumerated() {
+                writeText(index > 0 ? "," : "", attribute.name)
+                writeText(":", attribute.value)
+            }
+            writeStaticString("}")
         case .price(let path):
             let price = entity[keyPath: path]
             writePrice(price.currency.isEmpty ? nil : price)

@@ -54,9 +54,11 @@ final class LaterFields {
     }
 
     func write(_ item: Item, _ key: ItemKey) throws(StoreError) {
-        delete.bind(1, key.rawValue)
-        try delete.run()
-        for field in item.presentFields where field.isLater {
+        if item.version > 1 {
+            delete.bind(1, key.rawValue)
+            try delete.run()
+        }
+        for field in Item.fields where field.isLater && field.isPresent(in: item) {
             let rows: [(value: String, code: ItemCode?)] =
                 switch field.shape {
                 case .text(let path): [(item[keyPath: path], nil)]

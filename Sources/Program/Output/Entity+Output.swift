@@ -64,7 +64,9 @@ extension Field {
         }
     }
 
-    var isBrief: Bool { !isLater && !columns.isEmpty }
+    var isBrief: Bool {
+        if case .attributes = shape { false } else { !isLater }
+    }
 }
 
 extension Table {

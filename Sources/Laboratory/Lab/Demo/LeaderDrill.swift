@@ -1,5 +1,5 @@
-import Program
 import LedgerAPI
+import Program
 
 /// The accident: the leader is killed with SIGKILL in the middle of the business, and comes back.
 struct LeaderDrill: Sendable {
