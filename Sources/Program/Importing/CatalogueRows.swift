@@ -66,6 +66,7 @@ struct CatalogueRows<Thing: Importable>: RowMapping {
     }
 
     let columnCount: Int
+    let numbers: [NumberField]
     private let manner: ImportManner
     private let identity: Int
     private let currency: Int?
@@ -85,6 +86,13 @@ struct CatalogueRows<Thing: Importable>: RowMapping {
                 field.columns.isEmpty ? attributes.first?.index : header.index(of: field.column)
             return index.map { (field, $0) }
         }
+        numbers = fields.compactMap { field, index in
+            switch field.shape {
+            case .price: NumberField(index: index, currency: header.index(of: "currency"))
+            case .number: NumberField(index: index)
+            default: nil
+            }
+        }
         guard !fields.isEmpty else {
             let names = Thing.fields.map { $0.columns.first ?? "attribute:NAME" }
             throw ImportFileError(
@@ -94,16 +102,6 @@ struct CatalogueRows<Thing: Importable>: RowMapping {
     }
 
     var subject: [Int] { [identity] }
-
-    var numbers: [NumberField] {
-        fields.compactMap { field, index in
-            switch field.shape {
-            case .price: NumberField(index: index, currency: currency)
-            case .number: NumberField(index: index)
-            default: nil
-            }
-        }
-    }
 
     func saysNothing(_ row: TableRow) -> Bool {
         !row.isEmpty(identity) && !fields.contains { says(row, $0.field, $0.index) }
