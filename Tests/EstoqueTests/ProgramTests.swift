@@ -189,12 +189,16 @@ import Testing
         ["restore"],
     ])
     func `help teaches by an example`(words: [String]) throws {
-        let help = Estoque.helpMessage(for: try command(words))
+        let help = root(of: words).helpMessage(for: try command(words))
         #expect(help.contains("Example: estoque \(words.joined(separator: " "))"))
     }
 
+    private func root(of words: [String]) -> any ParsableCommand.Type {
+        words == ["replay"] ? Laboratory.self : Estoque.self
+    }
+
     private func command(_ words: [String]) throws -> any ParsableCommand.Type {
-        var command: any ParsableCommand.Type = words == ["replay"] ? Laboratory.self : Estoque.self
+        var command = root(of: words)
         for word in words {
             command = try #require(
                 command.configuration.subcommands.first { $0._commandName == word }
