@@ -84,5 +84,5 @@ extension SetOffer {
 }
 
 extension [Attribute] {
-    var sortedByName: [Attribute] { sorted { $0.name.precedesByBytes($1.name) } }
+    package var sortedByName: [Attribute] { sorted { $0.name.precedesByBytes($1.name) } }
 }

@@ -25,7 +25,7 @@ extension Request {
 
 extension Command {
     fileprivate var level: EntryLevel {
-        let ofNames = namesArticlesFreely ? EntryLevel.articleNames : .first
+        var ofNames: EntryLevel { namesArticlesFreely ? .articleNames : .first }
         return switch self {
         case .setAccess: .access
         case .upsertItem(let edit): max(edit.level, ofNames)

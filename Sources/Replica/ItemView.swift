@@ -47,8 +47,9 @@ package struct ItemView: Equatable, Sendable {
 
     /// About what it takes in memory.
     var memoryBytes: Int {
-        item.attributes.reduce(
-            192 + item.title.utf8.count + 176 * levels.count + 80 * offers.count
+        let details = item.barcodes.reduce(item.image.utf8.count) { $0 + 32 + $1.utf8.count }
+        return item.attributes.reduce(
+            192 + item.title.utf8.count + details + 176 * levels.count + 80 * offers.count
         ) { $0 + 64 + $1.name.utf8.count + $1.value.utf8.count }
     }
 }

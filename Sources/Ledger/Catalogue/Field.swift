@@ -88,11 +88,14 @@ package final class Field<Owner: Entity>: Sendable {
 }
 
 /// An enumeration whose cases count from 1, and are shown by their names in capitals.
-package protocol Choice: CaseIterable, RawRepresentable<UInt8> {}
+package protocol Choice: CaseIterable, RawRepresentable<UInt8> {
+    /// Stored, since reflection is too slow for each answer.
+    static var words: [String] { get }
+}
 
 extension Choice {
-    package static var words: [String] { allCases.map(\.word) }
-    package var word: String { "\(self)".uppercased() }
+    static var namesInCapitals: [String] { allCases.map { "\($0)".uppercased() } }
+    package var word: String { Self.words[Int(rawValue) - 1] }
 
     /// A number that is no case changes nothing.
     var ordinal: UInt8 {

@@ -3,6 +3,8 @@ public struct Item: Equatable, Sendable {
     public enum State: UInt8, CaseIterable, Choice, Sendable {
         case active = 1
         case archived = 2
+
+        package static let words = namesInCapitals
     }
 
     public var sku: SKU
@@ -93,8 +95,8 @@ public struct UpsertItem: Equatable, Sendable {
         public static let state = Fields(rawValue: 8)
         /// The four above, which an edit without a mask always replaces.
         public static let all: Fields = [.title, .attributes, .price, .state]
-        public static let image = Fields(rawValue: 32)
         public static let barcodes = Fields(rawValue: 16)
+        public static let image = Fields(rawValue: 32)
     }
 
     /// Its version is of no account.

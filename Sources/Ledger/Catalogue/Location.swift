@@ -3,11 +3,15 @@ public struct Location: Equatable, Sendable {
     public enum Kind: UInt8, CaseIterable, Choice, Sendable {
         case store = 1
         case warehouse = 2
+
+        package static let words = namesInCapitals
     }
     public enum State: UInt8, CaseIterable, Choice, Sendable {
         case active = 1
         case draining = 2
         case closed = 3
+
+        package static let words = namesInCapitals
     }
 
     /// The identity that the client chose.

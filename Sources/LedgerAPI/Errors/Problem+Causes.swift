@@ -129,6 +129,7 @@ extension Problem {
 /// The names in ``Problem/metadata``.
 package enum MetadataName {
     package static let sku = "sku"
+    package static let barcode = "barcode"
     package static let location = "location_id"
     package static let reservation = "reservation_id"
     package static let state = "state"

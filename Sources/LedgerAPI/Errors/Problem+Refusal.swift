@@ -25,7 +25,7 @@ extension Problem {
         case .barcodeTaken(let code, let sku):
             say(
                 "\(code) stands for item \(sku); take it from that one first",
-                ["barcode": code, Name.sku: sku]
+                [Name.barcode: code, Name.sku: sku]
             )
         case .locationNotFound(let id): say("there is no location \(id)", [Name.location: id])
         case .locationClosed(let id): say("location \(id) is closed", [Name.location: id])
@@ -156,54 +156,60 @@ extension Refusal {
     /// The refusal that a problem tells of; nil when it tells of none, or of one that is unknown here.
     package init?(_ problem: Problem) {
         guard let reason = problem.reason.ofRefusal else { return nil }
-        let facts = Facts(metadata: problem.metadata)
+        let metadata = ProblemMetadata(problem.metadata)
         let refusal: Refusal? =
             switch reason {
             case .insufficientStock, .exceedsOpenQuantity, .versionMismatch,
                 .exceedsUnavailable, .exceedsSoldQuantity, .exceedsRequested,
                 .exceedsInTransit, .countOutdated, .batchRefused:
                 problem.detail.flatMap(Self.init)
-            case .itemNotFound: facts.sku.map(Self.itemNotFound)
-            case .itemArchived: facts.sku.map(Self.itemArchived)
+            case .itemNotFound: metadata.sku.map(Self.itemNotFound)
+            case .itemArchived: metadata.sku.map(Self.itemArchived)
             case .barcodeTaken:
-                facts.both(facts.identifier("barcode"), facts.sku).map(Self.barcodeTaken)
-            case .locationNotFound: facts.location.map(Self.locationNotFound)
-            case .locationClosed: facts.location.map(Self.locationClosed)
-            case .reservationNotFound: facts.reservation.map(Self.reservationNotFound)
-            case .reservationExists: facts.reservation.map(Self.reservationExists)
-            case .reservationExpired: facts.reservation.map(Self.reservationExpired)
+                metadata.both(metadata.identifier(MetadataName.barcode), metadata.sku).map(
+                    Self.barcodeTaken
+                )
+            case .locationNotFound: metadata.location.map(Self.locationNotFound)
+            case .locationClosed: metadata.location.map(Self.locationClosed)
+            case .reservationNotFound: metadata.reservation.map(Self.reservationNotFound)
+            case .reservationExists: metadata.reservation.map(Self.reservationExists)
+            case .reservationExpired: metadata.reservation.map(Self.reservationExpired)
             case .reservationClosed:
-                facts.both(facts.reservation, facts.state).map(Self.reservationClosed)
+                metadata.both(metadata.reservation, metadata.state).map(Self.reservationClosed)
             case .maxTTLReached:
-                facts.both(facts.reservation, facts.latestExpireTime)
+                metadata.both(metadata.reservation, metadata.latestExpireTime)
                     .map { .maxTTLReached($0, latest: $1) }
             case .holdQuotaExceeded:
-                facts.both(facts.owner, facts.limit).map { .holdQuotaExceeded($0, limit: $1) }
+                metadata.both(metadata.owner, metadata.limit).map {
+                    .holdQuotaExceeded($0, limit: $1)
+                }
             case .quantityOverflow:
-                facts.both(facts.sku, facts.location).map(Self.quantityOverflow)
-            case .stockRemains: .stockRemains(facts.sku, facts.location)
+                metadata.both(metadata.sku, metadata.location).map(Self.quantityOverflow)
+            case .stockRemains: .stockRemains(metadata.sku, metadata.location)
             case .reasonRequired: .reasonRequired
             case .malformed: problem.violations.first.map(Self.malformed)
-            case .saleNotFound: facts.sale.map(Self.saleNotFound)
-            case .saleExists: facts.sale.map(Self.saleExists)
-            case .transferNotFound: facts.transfer.map(Self.transferNotFound)
-            case .transferExists: facts.transfer.map(Self.transferExists)
+            case .saleNotFound: metadata.sale.map(Self.saleNotFound)
+            case .saleExists: metadata.sale.map(Self.saleExists)
+            case .transferNotFound: metadata.transfer.map(Self.transferNotFound)
+            case .transferExists: metadata.transfer.map(Self.transferExists)
             case .transferClosed:
-                facts.both(facts.transfer, facts.transferState).map(Self.transferClosed)
-            case .idempotencyKeyReused: facts.request.map(Self.idempotencyKeyReused)
-            case .storeNotRegistered: facts.location.map(Self.storeNotRegistered)
-            case .storeFrozen: facts.location.map(Self.storeFrozen)
+                metadata.both(metadata.transfer, metadata.transferState).map(Self.transferClosed)
+            case .idempotencyKeyReused: metadata.request.map(Self.idempotencyKeyReused)
+            case .storeNotRegistered: metadata.location.map(Self.storeNotRegistered)
+            case .storeFrozen: metadata.location.map(Self.storeFrozen)
             case .storeTaken:
-                facts.both(facts.location, facts.both(facts.instance, facts.epoch))
+                metadata.both(metadata.location, metadata.both(metadata.instance, metadata.epoch))
                     .map { .storeTaken($0, instance: $1.0, epoch: $1.1) }
-            case .epochFenced: facts.both(facts.location, facts.currentEpoch).map(Self.epochFenced)
-            case .staleEpoch: facts.both(facts.location, facts.currentEpoch).map(Self.staleEpoch)
+            case .epochFenced:
+                metadata.both(metadata.location, metadata.currentEpoch).map(Self.epochFenced)
+            case .staleEpoch:
+                metadata.both(metadata.location, metadata.currentEpoch).map(Self.staleEpoch)
             case .sequenceGap:
-                facts.both(facts.location, facts.expectedSequence).map(Self.sequenceGap)
-            case .forked: facts.both(facts.location, facts.sequence).map(Self.forked)
-            case .conflictNotFound: facts.conflict.map(Self.conflictNotFound)
-            case .conflictStands: facts.conflict.map(Self.conflictStands)
-            case .factNotFound: facts.mark.map(Self.factNotFound)
+                metadata.both(metadata.location, metadata.expectedSequence).map(Self.sequenceGap)
+            case .forked: metadata.both(metadata.location, metadata.sequence).map(Self.forked)
+            case .conflictNotFound: metadata.conflict.map(Self.conflictNotFound)
+            case .conflictStands: metadata.conflict.map(Self.conflictStands)
+            case .factNotFound: metadata.mark.map(Self.factNotFound)
             }
         guard let refusal else { return nil }
         self = refusal

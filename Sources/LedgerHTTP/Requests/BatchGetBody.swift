@@ -5,7 +5,9 @@ import NIOCore
 enum BatchGetBody {
     /// The SKUs listed, in their order, or what is wrong.
     static func skus(in body: ByteBuffer, max: Int) throws(Problem) -> [SKU] {
-        guard let value = try? BodyValue.read(body) else {
+        // The decoder lets a comma pass behind the last element, which JSON doesn't.
+        let tail = body.readableBytesView.reversed().prefix { $0 != UInt8(ascii: "\"") }
+        guard !tail.contains(UInt8(ascii: ",")), let value = try? BodyValue.read(body) else {
             throw .invalid("skus", "the body must be {\"skus\": [\"…\", …]}")
         }
         let texts = try BodyMembers(value, knows: ["skus"]).texts(ifAny: "skus") ?? []
@@ -16,5 +18,4 @@ enum BatchGetBody {
         for text in texts { skus.append(try ReadQuery.identifier(text, "skus")) }
         return skus
     }
-
 }

@@ -16,10 +16,11 @@ extension EntityEdit {
                 next.values[keyPath: path] = before[keyPath: path].merged(
                     with: values[keyPath: path]
                 )
-                // They are replaced together, so nobody may have changed another one meanwhile.
-                if field.differs(next.values, before) { next.expectedVersion = before.version }
             }
-            if present != nil, field.differs(next.values, before) { next.include(field) }
+            guard present != nil, field.differs(next.values, before) else { continue }
+            next.include(field)
+            // They are replaced together, so nobody may have changed another one meanwhile.
+            if case .attributes = field.shape { next.expectedVersion = before.version }
         }
         guard present == nil else { return next.fields.isEmpty ? nil : next }
         for field in Values.fields where field.isRequired && !names(field) {
@@ -62,6 +63,6 @@ extension [Attribute] {
             all.removeAll { $0.name == name }
             if !other.value.isEmpty { all.append(Attribute(name: name, value: other.value)) }
         }
-        return all.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
+        return all.sortedByName
     }
 }

@@ -111,7 +111,7 @@ extension ImportEntry {
         guard case .command(let command, _) = content else { return false }
         return switch command {
         case .upsertItem(let item):
-            !item.values.codes.isEmpty || item.fields.contains(.state) && item.state == .archived
+            item.setsCodes || item.fields.contains(.state) && item.state == .archived
         case .upsertLocation(let place): place.fields.contains(.state) && place.state == .closed
         default: false
         }
@@ -122,6 +122,16 @@ extension ImportEntry {
         return switch command {
         case .upsertItem, .upsertLocation, .setOffer: true
         default: false
+        }
+    }
+}
+
+extension UpsertItem {
+    /// An import's edit carries the codes that stay, too.
+    fileprivate var setsCodes: Bool {
+        Item.fields.contains { field in
+            guard case .codes = field.shape else { return false }
+            return replaces(field) && field.isPresent(in: values)
         }
     }
 }

@@ -97,7 +97,7 @@ def bodies_that_are_no_json_are_refused(cluster):
     node = cluster.nodes[0]
     deep = b"{\"skus\":" + b"[" * 60_000 + b"]" * 60_000 + b"}"
     for body in (b"\xff\xfe", b"{\"skus\":[\"\xff\"]}", b"{\"skus\":[\"\\ud800\"]}", b"{\"skus\":[\"a\"]",
-                 b"{\"skus\":[\"a\"]}}", b"{\"skus\":[\"a\0\"]}", b"{skus:[]}",
+                 b"{\"skus\":[\"a\"]}}", b"{\"skus\":[\"a\",]}", b"{\"skus\":[\"a\0\"]}", b"{skus:[]}",
                  b"{\"skus\":[\"\\u0000\"]}", b"{\"skus\":[1e999]}", b"null", b"\"\"", b"[]", b"{}", deep,
                  b"{\"skus\":{\"0\":\"a\"}}", b"{\"skus\":[[\"a\"]]}", b"\xef\xbb\xbf" + b"\xef\xbb\xbf{}"):
         answer = http_ask(node, "/v1/availability:batchGet", "POST", body,

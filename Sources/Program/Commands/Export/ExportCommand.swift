@@ -110,7 +110,7 @@ struct AttributeColumns: ParsableArguments {
 
     static func header(_ names: [String]) -> [String] { names.map { "attribute:\($0)" } }
 
-    /// The names that were asked for, or all that rows have.
+    /// Reads all rows; gives the names that were asked for, or else all that they have.
     func names<Row>(
         _ options: ExportOptions,
         _ next: @escaping (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
@@ -200,7 +200,10 @@ struct ExportOffers: AsyncParsableCommand {
     @OptionGroup var options: ExportOptions
 
     func run() async throws {
-        let names = try await attributes.names(options, Self.page) { $0.attributes }
+        var names = attributes.names
+        if names.isEmpty {
+            names = try await attributes.names(options, Self.page) { $0.attributes }
+        }
         try await options.run(
             ExportRows.offers + AttributeColumns.header(names),
             Self.page

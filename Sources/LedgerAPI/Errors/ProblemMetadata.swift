@@ -1,10 +1,10 @@
 import Ledger
 
 /// A problem's metadata with types.
-struct Facts {
+struct ProblemMetadata {
     private var metadata: [String: String]
 
-    init(metadata: [String: String]) { self.metadata = metadata }
+    init(_ metadata: [String: String]) { self.metadata = metadata }
 
     var sku: SKU? { identifier(MetadataName.sku) }
     var location: LocationID? { identifier(MetadataName.location) }

@@ -1,0 +1,92 @@
+import CSQLite
+import Glibc
+
+/// An open file of SQLite's with four of its methods replaced.
+struct GuardedFile {
+    typealias Handle = UnsafeMutablePointer<sqlite3_file>
+
+    /// The file points at these, and so leads to the rest.
+    private var methods: sqlite3_io_methods
+    private let plain: UnsafePointer<sqlite3_io_methods>
+    private let file: Handle
+    private let sums: PageSums
+    private let isLog: Bool
+
+    static func wrap(_ file: Handle, _ sums: PageSums, isLog: Bool) {
+        precondition(MemoryLayout<Self>.offset(of: \.methods) == 0, "the methods come first")
+        let plain: UnsafePointer<sqlite3_io_methods> = file.pointee.pMethods
+        var methods = plain.pointee
+        methods.xRead = {
+            GuardedFile.of($0).pointee.read(.init(start: $1, count: Int($2)), at: Int($3))
+        }
+        methods.xWrite = {
+            GuardedFile.of($0).pointee.write(.init(start: $1, count: Int($2)), at: Int($3))
+        }
+        methods.xSync = { GuardedFile.of($0).pointee.sync($1) }
+        methods.xClose = {
+            let guarded = GuardedFile.of($0)
+            defer { guarded.deinitialize(count: 1).deallocate() }
+            return guarded.pointee.plain.pointee.xClose($0)
+        }
+        let guarded = UnsafeMutablePointer<Self>.allocate(capacity: 1)
+        guarded.initialize(
+            to: Self(methods: methods, plain: plain, file: file, sums: sums, isLog: isLog)
+        )
+        file.pointee.pMethods = UnsafePointer(guarded).pointer(to: \.methods)
+    }
+
+    static func of(_ file: Handle?) -> UnsafeMutablePointer<GuardedFile> {
+        guard let methods = file?.pointee.pMethods else { preconditionFailure("the file is open") }
+        return UnsafeMutableRawPointer(mutating: methods).assumingMemoryBound(to: Self.self)
+    }
+
+    var byteCount: Int {
+        var count: sqlite3_int64 = 0
+        return plain.pointee.xFileSize(file, &count) == SQLITE_OK ? Int(count) : 0
+    }
+
+    func readUnchecked(_ bytes: UnsafeMutableRawBufferPointer, at offset: Int) -> Int32 {
+        plain.pointee.xRead(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))
+    }
+
+    func read(_ bytes: UnsafeMutableRawBufferPointer, at offset: Int) -> Int32 {
+        var code = readUnchecked(bytes, at: offset)
+        // All else is a header. A page that can't be read is no more sound than one that has changed.
+        guard bytes.count == sums.pageBytes else { return code }
+        let page = UnsafeRawBufferPointer(bytes)
+        let isSound =
+            isLog
+            ? sums.isSoundFrame(page, at: offset)
+            : sums.isSound(page, at: offset) { code = readUnchecked(bytes, at: offset) }
+        return isSound ? code : SQLITE_CORRUPT
+    }
+
+    private func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
+        var code = SQLITE_OK
+        func pass() -> Bool {
+            code = plain.pointee.xWrite(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))
+            return code == SQLITE_OK
+        }
+        guard !isLog else {
+            if pass(), bytes.count == sums.pageBytes { sums.wroteFrame(bytes, at: offset) }
+            return code
+        }
+        do throws(StoreError) {
+            try sums.writing(bytes, at: offset, write: pass)
+            return code
+        } catch {
+            return error.code == .full ? SQLITE_FULL : SQLITE_IOERR
+        }
+    }
+
+    private func sync(_ flags: Int32) -> Int32 {
+        let code = plain.pointee.xSync(file, flags)
+        guard code == SQLITE_OK, !isLog else { return code }
+        do throws(StoreError) {
+            try sums.synced()
+            return code
+        } catch {
+            return error.code == .full ? SQLITE_FULL : StoreError.syncCodes[0]
+        }
+    }
+}
