@@ -33,6 +33,7 @@ def the_browsers_language_is_spoken_and_the_switch_is_remembered(shop):
 def both_languages_have_the_same_words_with_the_same_holes(shop):
     with shop.visitor() as visitor:
         page = visitor.go("/")
+        page.evaluate("import('/assets/opswords.js')")
         words = page.evaluate("import('/assets/words.js').then((module) => module.words)")
     english, portuguese = words["en"], words["pt-BR"]
     assert english.keys() == portuguese.keys(), english.keys() ^ portuguese.keys()
@@ -54,6 +55,7 @@ def other_languages_get_english_and_their_words_are_complete(shop):
         # A key without words would show as nothing.
         missing = page.evaluate("""async () => {
           const { words } = await import("/assets/words.js");
+          await import("/assets/opswords.js");
           const found = new Set();
           for (const name of ["basket", "cart", "catalogue", "freshness", "journal", "nodes", "ops", "problem",
                               "product", "stock", "store", "agents", "silence"]) {

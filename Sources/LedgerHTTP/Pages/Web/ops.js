@@ -1,4 +1,5 @@
 // The operations page: asks its node once a second, and only looks.
+import "./opswords.js";
 import { refreshStores } from "./agents.js";
 import { get, moment, since } from "./api.js";
 import { chart } from "./chart.js";
