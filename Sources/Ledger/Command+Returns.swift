@@ -62,7 +62,10 @@ public struct Count: Equatable, Sendable {
     public var lines: [CountLine]
     /// A document elsewhere that it belongs to.
     public var document: Reference?
-    public init(lines: [CountLine], document: Reference? = nil) {
+    /// Yes, really: also beyond the location's ``Location/quantityBound``.
+    public var really: Bool
+    public init(lines: [CountLine], document: Reference? = nil, really: Bool = false) {
+        self.really = really
         self.lines = lines
         self.document = document
     }

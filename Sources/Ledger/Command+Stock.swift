@@ -3,7 +3,10 @@ public struct Receive: Equatable, Sendable {
     public var lines: [StockLine]
     /// A document elsewhere that it belongs to.
     public var document: Reference?
-    public init(lines: [StockLine], document: Reference? = nil) {
+    /// Yes, really: also beyond the location's ``Location/quantityBound``.
+    public var really: Bool
+    public init(lines: [StockLine], document: Reference? = nil, really: Bool = false) {
+        self.really = really
         self.lines = lines
         self.document = document
     }
@@ -16,7 +19,15 @@ public struct Adjust: Equatable, Sendable {
     public var reason: Reference?
     /// A document elsewhere that it belongs to.
     public var document: Reference?
-    public init(lines: [StockLine], reason: Reference?, document: Reference? = nil) {
+    /// Yes, really: also beyond the location's ``Location/quantityBound``.
+    public var really: Bool
+    public init(
+        lines: [StockLine],
+        reason: Reference?,
+        document: Reference? = nil,
+        really: Bool = false
+    ) {
+        self.really = really
         self.lines = lines
         self.reason = reason
         self.document = document

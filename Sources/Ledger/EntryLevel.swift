@@ -11,6 +11,8 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     case access = 2
     case barcodes = 3
     case images = 4
+    /// Payments, codes of cases, and bounds on quantities.
+    case shops = 5
 
     /// The greatest that this program understands.
     public static let newest = allCases[allCases.count - 1]
@@ -28,14 +30,16 @@ extension Command {
         var ofNames: EntryLevel { namesArticlesFreely ? .articleNames : .first }
         return switch self {
         case .setAccess: .access
-        case .upsertItem(let edit): max(edit.level, ofNames)
+        case .upsertItem(let edit): edit.addsCodes ? .shops : max(edit.level, ofNames)
         case .upsertLocation(let edit): edit.level
         case .batch(let batch): batch.commands.map(\.level).max() ?? .first
-        default: ofNames
+        case .submitFacts(let command): command.facts.lazy.map(\.level).max() ?? .first
+        case .replayFact(let command): command.fact?.level ?? .first
+        default: isMeant == true ? .shops : ofNames
         }
     }
 
-    /// Whether it has an article number that isn't plain.
+    /// Whether it has an article number that isn't plain; the commands within it aren't looked at.
     fileprivate var namesArticlesFreely: Bool {
         switch self {
         case .upsertItem(let command): !command.sku.isPlain
@@ -56,24 +60,25 @@ extension Command {
         case .shipTransfer(let command): command.lines.contains { !$0.sku.isPlain }
         case .receiveTransfer(let command): command.lines.contains { !$0.sku.isPlain }
         case .setOffer(let command): !command.sku.isPlain
-        case .batch(let command): command.commands.contains(where: \.namesArticlesFreely)
-        case .submitFacts(let command): command.facts.contains(where: \.namesArticlesFreely)
         case .grantAllotment(let command): command.lines.contains { !$0.sku.isPlain }
         case .recallAllotment(let command): command.lines.contains { !$0.sku.isPlain }
         case .revokeAllotment(let command): command.skus.contains { !$0.isPlain }
-        case .replayFact(let command): command.fact?.command.namesArticlesFreely ?? false
         case .returnAllotment(let command): command.lines.contains { !$0.sku.isPlain }
         case .upsertLocation, .extend, .confirm, .cancelTransfer, .registerStore, .resolveConflict,
-            .setAccess:
+            .setAccess, .batch, .submitFacts, .replayFact:
             false
         }
     }
 }
 
 extension SubmittedFact {
-    fileprivate var namesArticlesFreely: Bool {
-        if case .known(let fact) = content { fact.command.namesArticlesFreely } else { false }
+    fileprivate var level: EntryLevel {
+        if case .known(let fact) = content { fact.level } else { .first }
     }
+}
+
+extension Fact {
+    fileprivate var level: EntryLevel { payment == nil ? command.level : .shops }
 }
 
 extension SKU {

@@ -56,6 +56,8 @@ public enum Refusal: Equatable, Sendable {
     case malformed(FieldViolation)
     /// Another item has that code, or has it for its SKU.
     case barcodeTaken(Reference, by: SKU)
+    /// A line changes stock by more than the location's bound, and doesn't say that it is meant.
+    case quantityUnusual(SKU, LocationID, bound: Int32)
 }
 
 extension Refusal {
@@ -101,6 +103,7 @@ extension Refusal {
         case conflictStands
         case factNotFound
         case barcodeTaken
+        case quantityUnusual
     }
 
     /// Why, without the details.
@@ -146,6 +149,7 @@ extension Refusal {
         case .conflictStands: .conflictStands
         case .factNotFound: .factNotFound
         case .barcodeTaken: .barcodeTaken
+        case .quantityUnusual: .quantityUnusual
         }
     }
 }

@@ -15,10 +15,11 @@ import Testing
         for field in Thing.fields {
             switch field.shape {
             case .text(let path): thing[keyPath: path] = "https://shop.example/\(field.name)"
-            case .codes(let path): thing[keyPath: path] = ["z-\(field.name)", "a-\(field.name)"]
+            case .codes(let path):
+                thing[keyPath: path] = ["z-\(field.name)=6", "a-\(field.name)=12"]
             case .attributes(let path): thing[keyPath: path] = [Attribute(name: "a", value: "b")]
             case .price(let path): thing[keyPath: path] = Money(amount: 250, currency: "EUR")
-            case .number(let path): thing[keyPath: path] = -7
+            case .number(let path): thing[keyPath: path] = field.isLater ? 7 : -7
             case .flag(let path): thing[keyPath: path].toggle()
             case .choice(let path, _): thing[keyPath: path] = 2
             }

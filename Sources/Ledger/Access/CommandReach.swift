@@ -39,7 +39,9 @@ extension Command {
         case .registerStore(let command): command.takeover ? nil : [.location(command.location)]
         case .submitFacts(let command): [.location(command.location)]
         case .grantAllotment(let command): [.location(command.location)]
-        case .upsertItem, .upsertLocation, .recallAllotment, .revokeAllotment, .resolveConflict,
+        // Unknown codes turn up at tills; nothing that is there can be changed this way.
+        case .upsertItem(let edit): edit.onlyAddsCodes ? [] : nil
+        case .upsertLocation, .recallAllotment, .revokeAllotment, .resolveConflict,
             .replayFact, .setAccess, .returnAllotment:
             nil
         }

@@ -64,7 +64,8 @@ package final class Field<Owner: Entity>: Sendable {
         return switch shape {
         case .text(let path): !entity[keyPath: path].isEmpty
         case .codes(let path): !entity[keyPath: path].isEmpty
-        default: preconditionFailure("later fields are texts or codes")
+        case .number(let path): entity[keyPath: path] != 0
+        default: preconditionFailure("later fields are texts, codes or numbers")
         }
     }
 

@@ -20,6 +20,8 @@ public struct Item: Equatable, Sendable {
     public var barcodes: [String] = []
     /// The address of its picture; empty when there is none.
     public var image: String = ""
+    /// Barcodes that mean several units, each as `CODE=UNITS`.
+    public var cases: [String] = []
     /// 1 at creation, one more with each change.
     public var version: UInt64
 
@@ -68,6 +70,14 @@ extension Item: Entity {
             since: .images,
             column: "image_url"
         ),
+        Field(
+            "cases",
+            .cases,
+            .codes(\.cases),
+            "Barcodes that mean several units, each as CODE=UNITS.",
+            since: .shops,
+            column: "case_codes"
+        ),
     ]
 
     package init(blank identity: SKU) { self = UpsertItem(sku: identity, title: "").values }
@@ -97,6 +107,7 @@ public struct UpsertItem: Equatable, Sendable {
         public static let all: Fields = [.title, .attributes, .price, .state]
         public static let barcodes = Fields(rawValue: 16)
         public static let image = Fields(rawValue: 32)
+        public static let cases = Fields(rawValue: 64)
     }
 
     /// Its version is of no account.
@@ -107,6 +118,8 @@ public struct UpsertItem: Equatable, Sendable {
     ///
     /// With some, the item must exist.
     public var fields: Fields
+    /// The barcodes and cases that `fields` names are added to those that are there; a store may do that.
+    public var addsCodes = false
     public init(
         sku: SKU,
         title: String,
@@ -144,4 +157,8 @@ extension UpsertItem: EntityEdit {
     }
 
     package var command: Command { .upsertItem(self) }
+
+    var onlyAddsCodes: Bool {
+        addsCodes && !fields.isEmpty && fields.isSubset(of: [.barcodes, .cases])
+    }
 }

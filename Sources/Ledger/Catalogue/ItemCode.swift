@@ -17,13 +17,45 @@ public struct ItemCode: Hashable, Sendable {
     }
 }
 
+/// A barcode that means several units, written `CODE=UNITS`.
+struct CaseCode {
+    static let sizes: ClosedRange<Quantity> = 2...10_000
+
+    let code: String
+    let units: Quantity
+
+    init?(_ text: String) {
+        guard let mark = text.lastIndex(of: "="), let units = Quantity(text[mark...].dropFirst()),
+            Self.sizes.contains(units), text[mark...] == "=\(units)"
+        else { return nil }
+        code = String(text[..<mark])
+        self.units = units
+    }
+}
+
+extension Field<Item> {
+    /// What a scanner reads of one of its values.
+    package func code(of value: String) -> String {
+        bit == UpsertItem.Fields.cases.rawValue ? CaseCode(value)?.code ?? value : value
+    }
+
+    func codes(of item: Item) -> [String] {
+        if case .codes(let path) = shape { item[keyPath: path].map(code) } else { [] }
+    }
+}
+
 extension Item {
-    private static let codePaths = fields.compactMap { field -> Field<Item>.Path<[String]>? in
-        if case .codes(let path) = field.shape { path } else { nil }
+    private static let codeFields = fields.filter {
+        if case .codes = $0.shape { true } else { false }
     }
 
     /// As they were written.
-    package var codes: [String] { Self.codePaths.flatMap { self[keyPath: $0] } }
+    package var codes: [String] { Self.codeFields.flatMap { $0.codes(of: self) } }
 
     package func has(_ code: ItemCode) -> Bool { codes.contains { ItemCode($0) == code } }
+
+    /// How many units one scan of a code of its means.
+    package func units(of code: ItemCode) -> Quantity {
+        cases.compactMap(CaseCode.init).first { ItemCode($0.code) == code }?.units ?? 1
+    }
 }

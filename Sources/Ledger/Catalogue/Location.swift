@@ -23,6 +23,8 @@ public struct Location: Equatable, Sendable {
     /// Whether the digital channel may sell its stock.
     public var sellsOnline: Bool
     public var state: State
+    /// A line that changes stock by more must say `really`; 0: no bound.
+    public var quantityBound: Int32 = 0
     /// 1 at creation, one more with each change.
     public var version: UInt64
 
@@ -72,6 +74,14 @@ extension Location: Entity {
             .choice(\.state.ordinal, State.words),
             "DRAINING takes no goods or holds."
         ),
+        Field(
+            "quantity_bound",
+            .quantityBound,
+            .number(\.quantityBound),
+            "A line that changes stock by more must say `really`; 0: no bound.",
+            since: .shops,
+            label: "bound"
+        ),
     ]
 
     package init(blank identity: LocationID) {
@@ -96,13 +106,14 @@ public struct UpsertLocation: Equatable, Sendable {
         public static let sellsOnline = Fields(rawValue: 8)
         public static let state = Fields(rawValue: 16)
         public static let all: Fields = [.name, .kind, .priority, .sellsOnline, .state]
+        public static let quantityBound = Fields(rawValue: 32)
     }
 
     /// Its version is of no account.
     package var values: Location
     /// 0: must not exist; nil: whatever is there.
     public var expectedVersion: UInt64?
-    /// The fields to replace; empty: all of them.
+    /// The fields to replace; empty: `all`, and the bound if there is one.
     ///
     /// With some, the location must exist.
     public var fields: Fields

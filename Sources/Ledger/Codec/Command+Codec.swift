@@ -50,9 +50,18 @@ extension Command {
     ///
     /// Without them it has the same bytes as before there were any.
     private static let optionsFlag: UInt8 = 0x80
+    /// The whole tag of an edit that adds codes.
+    private static let addingCodes: UInt8 = 0xC1
+
+    private var tag: UInt8 {
+        if case .upsertItem(let edit) = self, edit.addsCodes, edit.hasOptions {
+            return Self.addingCodes
+        }
+        return kind.rawValue | (hasOptions ? Self.optionsFlag : 0)
+    }
 
     func write(to bytes: inout [UInt8]) {
-        bytes.append(kind.rawValue | (hasOptions ? Self.optionsFlag : 0))
+        bytes.append(tag)
         switch self {
         case .upsertItem(let command): command.write(to: &bytes)
         case .upsertLocation(let command): command.write(to: &bytes)
@@ -110,7 +119,7 @@ extension Command {
         case .sell(let command): command.sale != nil
         case .reserve(let command): command.hasOptions
         case .setOffer(let command): command.basePrice != nil
-        default: false
+        default: isMeant == true
         }
     }
 
@@ -121,6 +130,11 @@ extension Command {
         inBatch: Bool = false
     ) throws(LedgerCodecError) -> Command {
         let tag = try cursor.byte(bytes)
+        if tag == addingCodes {
+            var edit = try UpsertItem.read(&cursor, bytes, options: true)
+            edit.addsCodes = true
+            return edit.command
+        }
         let options = tag & optionsFlag != 0
         guard let kind = JournalRow.Kind(rawValue: tag & ~optionsFlag) else {
             throw .unknownKind(tag)
@@ -131,6 +145,9 @@ extension Command {
         case .sell: return .sell(try .read(&cursor, bytes, options: options))
         case .reserve: return .reserve(try .read(&cursor, bytes, options: options))
         case .setOffer: return .setOffer(try .read(&cursor, bytes, options: options))
+        case .receive: return .receive(try .read(&cursor, bytes, really: options))
+        case .adjust: return .adjust(try .read(&cursor, bytes, really: options))
+        case .count: return .count(try .read(&cursor, bytes, really: options))
         case .expire, .setAsideFact:
             // A row of the journal only: nobody can ask for it.
             throw .unknownKind(tag)
@@ -149,8 +166,6 @@ extension Command {
         _ bytes: RawSpan
     ) throws(LedgerCodecError) -> Command {
         switch kind {
-        case .receive: .receive(try .read(&cursor, bytes))
-        case .adjust: .adjust(try .read(&cursor, bytes))
         case .extend: .extend(try .read(&cursor, bytes))
         case .confirm: .confirm(try .read(&cursor, bytes))
         case .fulfill: .fulfill(try .read(&cursor, bytes))
@@ -159,7 +174,6 @@ extension Command {
         case .writeOff: .writeOff(try .read(&cursor, bytes))
         case .setStockPolicy: .setStockPolicy(try .read(&cursor, bytes))
         case .returnGoods: .returnGoods(try .read(&cursor, bytes))
-        case .count: .count(try .read(&cursor, bytes))
         case .createTransfer: .createTransfer(try .read(&cursor, bytes))
         case .shipTransfer: .shipTransfer(try .read(&cursor, bytes))
         case .receiveTransfer: .receiveTransfer(try .read(&cursor, bytes))
@@ -175,7 +189,8 @@ extension Command {
         case .setAccess: .setAccess(try .read(&cursor, bytes))
         case .returnAllotment:
             .returnAllotment(ReturnAllotment(lines: try cursor.stockLines(bytes)))
-        case .upsertItem, .upsertLocation, .sell, .reserve, .setOffer, .expire, .setAsideFact:
+        case .upsertItem, .upsertLocation, .sell, .reserve, .setOffer, .receive, .adjust, .count,
+            .expire, .setAsideFact:
             throw .unknownKind(kind.rawValue)
         }
     }

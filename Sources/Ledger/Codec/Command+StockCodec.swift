@@ -17,11 +17,13 @@ extension [UInt8] {
 extension Receive {
     static func read(
         _ cursor: inout ByteCursor,
-        _ bytes: RawSpan
+        _ bytes: RawSpan,
+        really: Bool
     ) throws(LedgerCodecError) -> Receive {
         Receive(
             lines: try cursor.stockLines(bytes),
-            document: try cursor.identifierIfAny(bytes)
+            document: try cursor.identifierIfAny(bytes),
+            really: really
         )
     }
 }
@@ -43,12 +45,14 @@ extension Sell {
 extension Adjust {
     static func read(
         _ cursor: inout ByteCursor,
-        _ bytes: RawSpan
+        _ bytes: RawSpan,
+        really: Bool
     ) throws(LedgerCodecError) -> Adjust {
         Adjust(
             lines: try cursor.stockLines(bytes),
             reason: try cursor.identifierIfAny(bytes),
-            document: try cursor.identifierIfAny(bytes)
+            document: try cursor.identifierIfAny(bytes),
+            really: really
         )
     }
 }
@@ -140,7 +144,8 @@ extension Count {
 
     static func read(
         _ cursor: inout ByteCursor,
-        _ bytes: RawSpan
+        _ bytes: RawSpan,
+        really: Bool
     ) throws(LedgerCodecError) -> Count {
         let count = try cursor.count(ofAtLeast: 7, bytes)
         var lines: [CountLine] = []
@@ -156,7 +161,7 @@ extension Count {
                 )
             )
         }
-        return Count(lines: lines, document: try cursor.identifierIfAny(bytes))
+        return Count(lines: lines, document: try cursor.identifierIfAny(bytes), really: really)
     }
 }
 

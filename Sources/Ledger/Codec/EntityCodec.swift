@@ -118,6 +118,8 @@ extension Item: LedgerRecord {
 }
 
 extension Location: LedgerRecord {
+    /// Version 2 has later fields.
+    public static var newestFormat: UInt8 { 2 }
     public func encode(into bytes: inout [UInt8]) { writeRecord(to: &bytes) }
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Self {
         try readRecord(bytes)

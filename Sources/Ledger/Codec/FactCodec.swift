@@ -1,5 +1,8 @@
 import Bytes
 
+/// Set above the 32 bits of a fact's epoch when a payment follows its prices.
+private let paidFlag: UInt64 = 1 << 32
+
 /// Facts, links and what became of them.
 extension [UInt8] {
     mutating func append(hash: FactHash) {
@@ -38,10 +41,11 @@ extension [UInt8] {
 
     mutating func append(fact: Fact) {
         fact.command.write(to: &self)
-        append(varint: UInt64(fact.rightsEpoch))
+        append(varint: UInt64(fact.rightsEpoch) | (fact.payment == nil ? 0 : paidFlag))
         append(count: fact.rights.count)
         for right in fact.rights { append(signed: right) }
         append(prices: fact.prices)
+        if let payment = fact.payment { append(payment: payment) }
     }
 
     mutating func append(submitted fact: SubmittedFact) {
@@ -123,7 +127,8 @@ extension ByteCursor {
     mutating func fact(_ bytes: RawSpan) throws(LedgerCodecError) -> Fact {
         let command = try Command.read(&self, bytes, inBatch: true)
         guard command.isPhysical else { throw .unknownKind(command.kind.rawValue) }
-        let rightsEpoch: UInt32 = try narrow(bytes)
+        let flagged = try varint(bytes)
+        guard let rightsEpoch = UInt32(exactly: flagged & ~paidFlag) else { throw .outOfRange }
         let count = try count(ofAtLeast: 1, bytes)
         var rights: [Quantity] = []
         rights.reserveCapacity(count)
@@ -132,7 +137,8 @@ extension ByteCursor {
             command: command,
             rightsEpoch: rightsEpoch,
             rights: rights,
-            prices: try prices(bytes)
+            prices: try prices(bytes),
+            payment: flagged & paidFlag == 0 ? nil : try payment(bytes)
         )
     }
 

@@ -9,10 +9,18 @@ import Bytes
 /// part of a batch:  id, index, actor, outcome
 /// fact:  its trace, actor, outcome                    cure:  the reservation, the fact
 /// then, if the sale has a name of its own:  that
+/// then, in format 2:  the fact's payment
 /// ```
 /// The kind tells which cause it is, with a flag for a part of a batch, one for a fact or a cure, and
 /// one for the name of a sale. With all three it is a kind from 32 on, in a byte of its own. A one-line reservation with UUIDs takes some 140 bytes.
 extension JournalRow: LedgerRecord {
+    /// Version 2 has a payment.
+    public static var newestFormat: UInt8 { 2 }
+
+    private var payment: Payment? {
+        if case .fact(let trace, actor: _, outcome: _) = cause { trace.payment } else { nil }
+    }
+
     public func encode(into bytes: inout [UInt8]) {
         appendHead(to: &bytes)
         for movement in movements { bytes.append(movement: movement) }
@@ -56,6 +64,7 @@ extension JournalRow: LedgerRecord {
             bytes.append(mark: mark)
         }
         if let sale { bytes.append(identifier: sale) }
+        if let payment { bytes.append(payment: payment) }
     }
 
     /// The kind, and what else the row has.
@@ -81,9 +90,9 @@ extension JournalRow: LedgerRecord {
         bytes.append(addingCapacity: FieldBytes.rowHead) {
             [
                 isLate = kind.rawValue > RowFlag.kindMax, kind = flaggedKind, sequence, position,
-                logTime, count = movements.count
+                logTime, count = movements.count, isPaid = payment != nil
             ] in
-            $0.append(Self.newestFormat)
+            $0.append(isPaid ? 2 : 1)
             if isLate { $0.append(RowFlag.all) }
             $0.append(kind)
             $0.append(varint: sequence)
@@ -109,7 +118,7 @@ extension JournalRow: LedgerRecord {
         let movements = try cursor.movements(bytes)
         let reason: Reference? = try cursor.identifierIfAny(bytes)
         let document: Reference? = try cursor.identifierIfAny(bytes)
-        let cause = try cursor.cause(
+        var cause = try cursor.cause(
             bytes,
             of: kind,
             flags: flags,
@@ -119,6 +128,11 @@ extension JournalRow: LedgerRecord {
         if flags & RowFlag.sale != 0 {
             guard kind == .sell else { throw .unknownKind(flags) }
             sale = try cursor.identifier(bytes)
+        }
+        if bytes.unsafeLoad(as: UInt8.self) == 2 {
+            guard case .fact(var trace, let actor, let outcome) = cause else { throw .notCanonical }
+            trace.payment = try cursor.payment(bytes)
+            cause = .fact(trace, actor: actor, outcome: outcome)
         }
         try cursor.expectEnd(bytes)
         return JournalRow(

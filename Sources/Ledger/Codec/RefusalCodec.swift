@@ -42,6 +42,7 @@ private enum RefusalTag: UInt8 {
     case conflictStands = 38
     case factNotFound = 39
     case barcodeTaken = 40
+    case quantityUnusual = 41
 }
 
 extension [UInt8] {
@@ -124,6 +125,10 @@ extension [UInt8] {
         case .conflictStands(let key):
             append(.conflictStands)
             append(key: key)
+        case .quantityUnusual(let sku, let location, let bound):
+            append(.quantityUnusual, sku)
+            append(identifier: location)
+            append(signed: Int64(bound))
         case .barcodeTaken(let code, let sku):
             append(.barcodeTaken, code)
             append(identifier: sku)
@@ -222,6 +227,12 @@ extension ByteCursor {
         case .staleEpoch: return .staleEpoch(try identifier(bytes), current: try narrow(bytes))
         case .conflictNotFound: return .conflictNotFound(try recordKey(bytes))
         case .conflictStands: return .conflictStands(try recordKey(bytes))
+        case .quantityUnusual:
+            return .quantityUnusual(
+                try identifier(bytes),
+                try identifier(bytes),
+                bound: try signed32(bytes)
+            )
         case .barcodeTaken: return .barcodeTaken(try identifier(bytes), by: try identifier(bytes))
         case .factNotFound: return .factNotFound(try mark(bytes))
         }

@@ -13,7 +13,21 @@ extension LedgerRules {
         if let refusal = staleness(command.expectedVersion, current: version) {
             return .refused(refusal)
         }
-        let item = command.edited(current)
+        var item = command.edited(current)
+        if command.addsCodes, let current {
+            item.barcodes =
+                current.barcodes + item.barcodes.filter { !current.barcodes.contains($0) }
+            item.cases = current.cases + item.cases.filter { !current.cases.contains($0) }
+            guard max(item.barcodes.count, item.cases.count) <= ItemCode.perItemMax else {
+                let text = "must be at most \(ItemCode.perItemMax) with those that the item has"
+                return .refused(.malformed(FieldViolation(field: "barcodes", description: text)))
+            }
+        }
+        // One code can't mean a unit and a case.
+        var seen = Set<ItemCode>()
+        if let twice = item.codes.first(where: { !seen.insert(ItemCode($0)).inserted }) {
+            return .refused(.barcodeTaken(Reference(unchecked: twice), by: item.sku))
+        }
         if let known, item.state == .archived, current?.state != .archived,
             try state.holdsStock(item: known)
         {

@@ -75,7 +75,8 @@ extension LedgerRules {
                     hash: submitted.hash,
                     claimedTime: submitted.claimedTime,
                     prices: fact.prices.isEmpty ? [] : known.map { fact.prices[$0.index] },
-                    fate: fate
+                    fate: fate,
+                    payment: fact.payment
                 ),
                 actor: origin.actor,
                 outcome: booked.outcome

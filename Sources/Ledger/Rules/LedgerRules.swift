@@ -139,7 +139,14 @@ public enum LedgerRules {
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         var sheet = LevelSheet()
-        let outcome = try execute(command, origin, &state, &sheet, &changes)
+        let unusual = try command.unusualQuantity { id throws(State.Failure) in
+            guard let key = try state.locationKey(id) else { return 0 }
+            return try state.location(key)?.quantityBound ?? 0
+        }
+        let outcome: Outcome =
+            if let unusual { .refused(unusual) } else {
+                try execute(command, origin, &state, &sheet, &changes)
+            }
         let refused = outcome.isRefusal
         if !refused { try sheet.write(to: &state, &changes) }
         changes.tally.count(command.kind, outcome)

@@ -107,6 +107,7 @@ extension Validation {
                 "must have a currency of three capital letters (ISO 4217)"
             )
         }
+        if let payment = fact.payment { check(payment, of: fact) }
     }
 }
 

@@ -45,7 +45,9 @@ struct Validation {
     mutating func check(_ command: Command) {
         switch command {
         case .upsertItem(let command): check(command)
-        case .upsertLocation(let command): check(name: command.name, "name")
+        case .upsertLocation(let command):
+            check(name: command.name, "name")
+            require(command.quantityBound >= 0, "quantity_bound", "must be 0, for none, or more")
         case .receive(let command): check(some: command.lines)
         case .adjust(let command): check(adjustments: command.lines)
         case .sell(let command): check(some: command.lines)
@@ -96,10 +98,20 @@ struct Validation {
             "must be an address that begins with https:// or http://, of at most 2048 bytes"
         )
         for field in Item.fields {
-            if case .codes(let path) = field.shape {
-                check(codes: command.values[keyPath: path], field.name)
-            }
+            check(codes: field.codes(of: command.values), field.name)
         }
+        for (index, text) in command.values.cases.enumerated() {
+            require(
+                CaseCode(text) != nil,
+                "cases[\(index)]",
+                "must be CODE=UNITS, with 2 to 10000 units"
+            )
+        }
+        require(
+            !command.addsCodes || command.onlyAddsCodes,
+            "add_codes",
+            "must come with a mask of barcodes, cases or both"
+        )
     }
 
     private mutating func check(codes: [String], _ field: String) {

@@ -13,17 +13,21 @@ public struct Fact: Equatable, Sendable {
     public var rights: [Quantity]
     /// What a unit of each line was sold for; empty when nothing was sold.
     public var prices: [Money]
+    /// How a sale was paid, or a return paid back, if the till said so.
+    public var payment: Payment?
 
     public init(
         command: Command,
         rightsEpoch: UInt32 = 0,
         rights: [Quantity] = [],
-        prices: [Money] = []
+        prices: [Money] = [],
+        payment: Payment? = nil
     ) {
         self.command = command
         self.rightsEpoch = rightsEpoch
         self.rights = rights
         self.prices = prices
+        self.payment = payment
     }
 }
 
@@ -98,19 +102,23 @@ public struct FactTrace: Equatable, Sendable {
     public var prices: [Money]
     /// What became of it.
     public var fate: FactFate
+    /// How a sale was paid, or a return paid back, if the till said so.
+    public var payment: Payment?
 
     public init(
         mark: FactMark,
         hash: FactHash,
         claimedTime: LogTime,
         prices: [Money],
-        fate: FactFate
+        fate: FactFate,
+        payment: Payment? = nil
     ) {
         self.mark = mark
         self.hash = hash
         self.claimedTime = claimedTime
         self.prices = prices
         self.fate = fate
+        self.payment = payment
     }
 }
 

@@ -29,6 +29,11 @@ extension Problem {
             )
         case .locationNotFound(let id): say("there is no location \(id)", [Name.location: id])
         case .locationClosed(let id): say("location \(id) is closed", [Name.location: id])
+        case .quantityUnusual(let sku, let id, let bound):
+            say(
+                "the stock of \(sku) would change by more than \(bound), the bound of \(id); if that is meant, send a new request with `really` (--really)",
+                [Name.sku: sku, Name.location: id, Name.limit: bound]
+            )
         case .quantityOverflow(let sku, let id):
             say(
                 "the stock of \(sku) at \(id) would be more than can be counted",
@@ -182,6 +187,10 @@ extension Refusal {
             case .holdQuotaExceeded:
                 metadata.both(metadata.owner, metadata.limit).map {
                     .holdQuotaExceeded($0, limit: $1)
+                }
+            case .quantityUnusual:
+                metadata.both(metadata.sku, metadata.location).flatMap { sku, id in
+                    metadata.limit.map { Self.quantityUnusual(sku, id, bound: Int32(clamping: $0)) }
                 }
             case .quantityOverflow:
                 metadata.both(metadata.sku, metadata.location).map(Self.quantityOverflow)

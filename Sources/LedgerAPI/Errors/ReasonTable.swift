@@ -31,6 +31,7 @@ extension Reason {
     public static let batchRefused = refusal("BATCH_REFUSED", .failedPrecondition, 409, .change, "A command of a batch was refused, and so all of it", of: [])
     public static let reasonRequired = refusal("REASON_REQUIRED", .invalidArgument, 400, .change, "It must be said why", of: [.adjust])
     public static let quantityOverflow = refusal("QUANTITY_OVERFLOW", .failedPrecondition, 409, .change, "More than can be counted", of: anyCommand)
+    public static let quantityUnusual = refusal("QUANTITY_UNUSUAL", .failedPrecondition, 409, .change, "More than the location's bound, and not said to be meant", of: [.receive, .adjust, .count])
     public static let stockRemains = refusal("STOCK_REMAINS", .failedPrecondition, 409, .change, "There is stock left", of: [.upsertItem, .upsertLocation])
     public static let idempotencyKeyReused = refusal("IDEMPOTENCY_KEY_REUSED", .invalidArgument, 422, .change, "The requestId was used for something else", of: anyCommand)
     public static let storeNotRegistered = refusal("STORE_NOT_REGISTERED", .notFound, 404, .change, "No agent was ever registered there", of: [])
@@ -122,7 +123,7 @@ extension Reason {
         .reservationExists, .reservationExpired, .reservationClosed, .maxTTLReached, .holdQuotaExceeded, .exceedsOpenQuantity,
         .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
         .transferNotFound, .transferExists, .transferClosed, .exceedsRequested, .exceedsInTransit, .batchRefused, .reasonRequired,
-        .quantityOverflow, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,
+        .quantityOverflow, .quantityUnusual, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,
         .sequenceGap, .forked, .staleEpoch, .conflictNotFound, .conflictStands, .factNotFound, .changeInProgress,
         .configurationMoved, .termNotOpen, .leadershipMoving, .nodeNotFound, .nodeAlreadySo, .nodeIDRetired, .lastVoter,
         .quorumAtRisk, .badAddress, .tooManyMembers, .memberBehind, .notAnotherVoter, .factUnreadable, .offerNotFound, .storeFailed, .malformed,

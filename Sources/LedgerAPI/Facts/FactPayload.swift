@@ -1,7 +1,7 @@
 public import Ledger
 import SwiftProtobuf
 
-/// The bytes in which an agent keeps and sends a fact: `estoque.v1.FactPayload`, version 1.
+/// The bytes in which an agent keeps and sends a fact: `estoque.v1.FactPayload`.
 ///
 /// Nobody changes them once the agent has written them, since its chain covers them.
 public enum FactPayload {
@@ -9,6 +9,8 @@ public enum FactPayload {
     ///
     /// A new field is a new version.
     public static let version: UInt32 = 1
+    /// Of those with a payment, and of no others.
+    public static let paidVersion: UInt32 = 2
 
     /// Writes a fact.
     ///
@@ -30,7 +32,8 @@ public enum FactPayload {
         proto.rights = fact.rights
         proto.prices = fact.prices.map(ProtoMoney.init)
         proto.what = member
-        return (member.kind, version, proto.wireBytes)
+        if let payment = fact.payment { proto.payment = ProtoPayment(payment) }
+        return (member.kind, proto.version, proto.wireBytes)
     }
 
     /// Reads what a fact of a store says.
@@ -44,8 +47,9 @@ public enum FactPayload {
         at location: LocationID
     ) -> SubmittedFact.Content {
         let unread = UnreadFact(kind: kind, version: version, payload: bytes)
-        guard version == self.version, bytes.count <= LedgerLimits.factBytesMax,
+        guard bytes.count <= LedgerLimits.factBytesMax,
             let proto = try? ProtoFactPayload(serializedBytes: bytes),
+            version == proto.version,
             let member = proto.what, member.kind == kind, proto.isWhole,
             let command = member.command
         else { return .unknown(unread) }
@@ -53,7 +57,8 @@ public enum FactPayload {
             command: command,
             rightsEpoch: proto.rightsEpoch,
             rights: proto.rights,
-            prices: proto.prices.map { Money(amount: $0.amount, currency: $0.currency) }
+            prices: proto.prices.map { Money(amount: $0.amount, currency: $0.currency) },
+            payment: Payment(proto.payment)
         )
         guard fact.violations(at: location).isEmpty else { return .unknown(unread) }
         return .known(fact)
@@ -61,10 +66,13 @@ public enum FactPayload {
 }
 
 extension ProtoFactPayload {
+    fileprivate var version: UInt32 { hasPayment ? FactPayload.paidVersion : FactPayload.version }
+
     /// It has nothing in it that isn't known here: a newer agent's field would be lost.
     fileprivate var isWhole: Bool {
         guard unknownFields.data.isEmpty, prices.allSatisfy({ $0.unknownFields.data.isEmpty })
         else { return false }
+        if hasPayment, Payment(payment).map(ProtoPayment.init) != payment { return false }
         return what?.isWhole ?? false
     }
 }

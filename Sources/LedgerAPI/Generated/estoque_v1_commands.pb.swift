@@ -112,6 +112,12 @@ package nonisolated struct ProtoUpsertItemRequest: Sendable {
   /// Empty: as it was, unless update_mask names it.
   package var image: String = String()
 
+  /// Barcodes that mean several units, each as CODE=UNITS.
+  package var cases: [String] = []
+
+  /// The barcodes and cases that update_mask names are added to those that are there; a store may do that.
+  package var addCodes: Bool = false
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -165,6 +171,9 @@ package nonisolated struct ProtoUpsertLocationRequest: Sendable {
   /// Clears the value of `updateMask`. Subsequent reads from it will return its default value.
   package mutating func clearUpdateMask() {self._updateMask = nil}
 
+  /// See Location. 0 takes the bound away only where update_mask names it.
+  package var quantityBound: Int32 = 0
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -190,6 +199,9 @@ package nonisolated struct ProtoReceiveRequest: Sendable {
   /// A delivery note or the like; may be empty.
   package var document: String = String()
 
+  /// Also beyond the location's quantity_bound.
+  package var really: Bool = false
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -213,6 +225,9 @@ package nonisolated struct ProtoAdjustRequest: Sendable {
   package var reason: String = String()
 
   package var document: String = String()
+
+  /// Also beyond the location's quantity_bound.
+  package var really: Bool = false
 
   package var validateOnly: Bool = false
 
@@ -644,6 +659,9 @@ package nonisolated struct ProtoCountRequest: Sendable {
   package var lines: [ProtoCountLine] = []
 
   package var document: String = String()
+
+  /// Also beyond the location's quantity_bound.
+  package var really: Bool = false
 
   package var validateOnly: Bool = false
 
@@ -1478,7 +1496,7 @@ nonisolated extension ProtoPlacement: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".UpsertItemRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{1}barcodes\0\u{1}image\0\u{4}\u{3}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{1}barcodes\0\u{1}image\0\u{1}cases\0\u{3}add_codes\0\u{3}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1498,6 +1516,8 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
       case 10: try { try decoder.decodeSingularMessageField(value: &self._updateMask) }()
       case 11: try { try decoder.decodeRepeatedStringField(value: &self.barcodes) }()
       case 12: try { try decoder.decodeSingularStringField(value: &self.image) }()
+      case 13: try { try decoder.decodeRepeatedStringField(value: &self.cases) }()
+      case 14: try { try decoder.decodeSingularBoolField(value: &self.addCodes) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -1545,6 +1565,12 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
     if !self.image.isEmpty {
       try visitor.visitSingularStringField(value: self.image, fieldNumber: 12)
     }
+    if !self.cases.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.cases, fieldNumber: 13)
+    }
+    if self.addCodes != false {
+      try visitor.visitSingularBoolField(value: self.addCodes, fieldNumber: 14)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1564,6 +1590,8 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
     if lhs._updateMask != rhs._updateMask {return false}
     if lhs.barcodes != rhs.barcodes {return false}
     if lhs.image != rhs.image {return false}
+    if lhs.cases != rhs.cases {return false}
+    if lhs.addCodes != rhs.addCodes {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -1572,7 +1600,7 @@ nonisolated extension ProtoUpsertItemRequest: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".UpsertLocationRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{4}\u{5}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{3}expected_version\0\u{3}update_mask\0\u{3}quantity_bound\0\u{4}\u{4}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1590,6 +1618,7 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
       case 8: try { try decoder.decodeSingularEnumField(value: &self.state) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self._expectedVersion) }()
       case 10: try { try decoder.decodeSingularMessageField(value: &self._updateMask) }()
+      case 11: try { try decoder.decodeSingularInt32Field(value: &self.quantityBound) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -1631,6 +1660,9 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
     try { if let v = self._updateMask {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 10)
     } }()
+    if self.quantityBound != 0 {
+      try visitor.visitSingularInt32Field(value: self.quantityBound, fieldNumber: 11)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1648,6 +1680,7 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
     if lhs.state != rhs.state {return false}
     if lhs._expectedVersion != rhs._expectedVersion {return false}
     if lhs._updateMask != rhs._updateMask {return false}
+    if lhs.quantityBound != rhs.quantityBound {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -1656,7 +1689,7 @@ nonisolated extension ProtoUpsertLocationRequest: SwiftProtobuf.Message, SwiftPr
 
 nonisolated extension ProtoReceiveRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ReceiveRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}lines\0\u{1}document\0\u{4}\u{b}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}lines\0\u{1}document\0\u{1}really\0\u{4}\u{a}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1668,6 +1701,7 @@ nonisolated extension ProtoReceiveRequest: SwiftProtobuf.Message, SwiftProtobuf.
       case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.document) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.really) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -1687,6 +1721,9 @@ nonisolated extension ProtoReceiveRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.document.isEmpty {
       try visitor.visitSingularStringField(value: self.document, fieldNumber: 4)
     }
+    if self.really != false {
+      try visitor.visitSingularBoolField(value: self.really, fieldNumber: 5)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1698,6 +1735,7 @@ nonisolated extension ProtoReceiveRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.actor != rhs.actor {return false}
     if lhs.lines != rhs.lines {return false}
     if lhs.document != rhs.document {return false}
+    if lhs.really != rhs.really {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -1706,7 +1744,7 @@ nonisolated extension ProtoReceiveRequest: SwiftProtobuf.Message, SwiftProtobuf.
 
 nonisolated extension ProtoAdjustRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".AdjustRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}lines\0\u{1}reason\0\u{1}document\0\u{4}\u{a}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}lines\0\u{1}reason\0\u{1}document\0\u{1}really\0\u{4}\u{9}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1719,6 +1757,7 @@ nonisolated extension ProtoAdjustRequest: SwiftProtobuf.Message, SwiftProtobuf._
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.reason) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.document) }()
+      case 6: try { try decoder.decodeSingularBoolField(value: &self.really) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -1741,6 +1780,9 @@ nonisolated extension ProtoAdjustRequest: SwiftProtobuf.Message, SwiftProtobuf._
     if !self.document.isEmpty {
       try visitor.visitSingularStringField(value: self.document, fieldNumber: 5)
     }
+    if self.really != false {
+      try visitor.visitSingularBoolField(value: self.really, fieldNumber: 6)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -1753,6 +1795,7 @@ nonisolated extension ProtoAdjustRequest: SwiftProtobuf.Message, SwiftProtobuf._
     if lhs.lines != rhs.lines {return false}
     if lhs.reason != rhs.reason {return false}
     if lhs.document != rhs.document {return false}
+    if lhs.really != rhs.really {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2474,7 +2517,7 @@ nonisolated extension ProtoCountLine: SwiftProtobuf.Message, SwiftProtobuf._Mess
 
 nonisolated extension ProtoCountRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".CountRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}lines\0\u{1}document\0\u{4}\u{b}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}lines\0\u{1}document\0\u{1}really\0\u{4}\u{a}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2486,6 +2529,7 @@ nonisolated extension ProtoCountRequest: SwiftProtobuf.Message, SwiftProtobuf._M
       case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
       case 3: try { try decoder.decodeRepeatedMessageField(value: &self.lines) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.document) }()
+      case 5: try { try decoder.decodeSingularBoolField(value: &self.really) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2505,6 +2549,9 @@ nonisolated extension ProtoCountRequest: SwiftProtobuf.Message, SwiftProtobuf._M
     if !self.document.isEmpty {
       try visitor.visitSingularStringField(value: self.document, fieldNumber: 4)
     }
+    if self.really != false {
+      try visitor.visitSingularBoolField(value: self.really, fieldNumber: 5)
+    }
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2516,6 +2563,7 @@ nonisolated extension ProtoCountRequest: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.actor != rhs.actor {return false}
     if lhs.lines != rhs.lines {return false}
     if lhs.document != rhs.document {return false}
+    if lhs.really != rhs.really {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true

@@ -511,12 +511,62 @@ package nonisolated struct ProtoFactTrace: Sendable {
   /// Clears the value of `fate`. Subsequent reads from it will return its default value.
   package mutating func clearFate() {self._fate = nil}
 
+  package var payment: ProtoPayment {
+    get {_payment ?? ProtoPayment()}
+    set {_payment = newValue}
+  }
+  /// Returns true if `payment` has been explicitly set.
+  package var hasPayment: Bool {self._payment != nil}
+  /// Clears the value of `payment`. Subsequent reads from it will return its default value.
+  package mutating func clearPayment() {self._payment = nil}
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
 
   fileprivate var _mark: ProtoFactMark? = nil
   fileprivate var _fate: ProtoFactFate? = nil
+  fileprivate var _payment: ProtoPayment? = nil
+}
+
+/// How a sale at a store was paid, or a return paid back, in minor units. Where a sale has prices, tenders
+/// less change are the prices less the discounts.
+package nonisolated struct ProtoPayment: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The short number for people: shop, day, counter.
+  package var receipt: String = String()
+
+  package var currency: String = String()
+
+  /// By way of payment, such as CASH or CARD; at most 8.
+  package var tenders: [ProtoPayment.Part] = []
+
+  /// Given back of what was tendered as CASH.
+  package var change: Int64 = 0
+
+  /// By reason; at most 8.
+  package var discounts: [ProtoPayment.Part] = []
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package nonisolated struct Part: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    package var label: String = String()
+
+    package var amount: Int64 = 0
+
+    package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    package init() {}
+  }
+
+  package init() {}
 }
 
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
@@ -1034,7 +1084,7 @@ nonisolated extension ProtoQuarantinedFact: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FactTrace"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}mark\0\u{1}hash\0\u{3}claimed_time_us\0\u{1}prices\0\u{1}fate\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}mark\0\u{1}hash\0\u{3}claimed_time_us\0\u{1}prices\0\u{1}fate\0\u{1}payment\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1047,6 +1097,7 @@ nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 3: try { try decoder.decodeSingularUInt64Field(value: &self.claimedTimeUs) }()
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.prices) }()
       case 5: try { try decoder.decodeSingularMessageField(value: &self._fate) }()
+      case 6: try { try decoder.decodeSingularMessageField(value: &self._payment) }()
       default: break
       }
     }
@@ -1072,6 +1123,9 @@ nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._Mess
     try { if let v = self._fate {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
     } }()
+    try { if let v = self._payment {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 6)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1081,6 +1135,92 @@ nonisolated extension ProtoFactTrace: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.claimedTimeUs != rhs.claimedTimeUs {return false}
     if lhs.prices != rhs.prices {return false}
     if lhs._fate != rhs._fate {return false}
+    if lhs._payment != rhs._payment {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoPayment: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Payment"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}receipt\0\u{1}currency\0\u{1}tenders\0\u{1}change\0\u{1}discounts\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.receipt) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.currency) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.tenders) }()
+      case 4: try { try decoder.decodeSingularInt64Field(value: &self.change) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.discounts) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.receipt.isEmpty {
+      try visitor.visitSingularStringField(value: self.receipt, fieldNumber: 1)
+    }
+    if !self.currency.isEmpty {
+      try visitor.visitSingularStringField(value: self.currency, fieldNumber: 2)
+    }
+    if !self.tenders.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.tenders, fieldNumber: 3)
+    }
+    if self.change != 0 {
+      try visitor.visitSingularInt64Field(value: self.change, fieldNumber: 4)
+    }
+    if !self.discounts.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.discounts, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoPayment, rhs: ProtoPayment) -> Bool {
+    if lhs.receipt != rhs.receipt {return false}
+    if lhs.currency != rhs.currency {return false}
+    if lhs.tenders != rhs.tenders {return false}
+    if lhs.change != rhs.change {return false}
+    if lhs.discounts != rhs.discounts {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoPayment.Part: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = ProtoPayment.protoMessageName + ".Part"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}label\0\u{1}amount\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.label) }()
+      case 2: try { try decoder.decodeSingularInt64Field(value: &self.amount) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.label.isEmpty {
+      try visitor.visitSingularStringField(value: self.label, fieldNumber: 1)
+    }
+    if self.amount != 0 {
+      try visitor.visitSingularInt64Field(value: self.amount, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoPayment.Part, rhs: ProtoPayment.Part) -> Bool {
+    if lhs.label != rhs.label {return false}
+    if lhs.amount != rhs.amount {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -138,115 +138,140 @@ package nonisolated struct ProtoSubmitFactsRequest: Sendable {
 ///
 /// A payload with fields that are not here is not of this version, and put aside: what a node can't read it
 /// doesn't pass over.
-package nonisolated struct ProtoFactPayload: Sendable {
+package nonisolated struct ProtoFactPayload: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
   /// When it happened, by the agent's clock. The chain covers it, so that two that are else the same are
   /// told apart.
-  package var occurredAtUs: UInt64 = 0
+  package var occurredAtUs: UInt64 {
+    get {_storage._occurredAtUs}
+    set {_uniqueStorage()._occurredAtUs = newValue}
+  }
 
   /// The epoch in which the agent held the rights that it used.
-  package var rightsEpoch: UInt32 = 0
+  package var rightsEpoch: UInt32 {
+    get {_storage._rightsEpoch}
+    set {_uniqueStorage()._rightsEpoch = newValue}
+  }
 
   /// For each line how many units of the allotment it used up; below zero: how many were added to it.
   /// Empty: none.
-  package var rights: [Int64] = []
+  package var rights: [Int64] {
+    get {_storage._rights}
+    set {_uniqueStorage()._rights = newValue}
+  }
 
   /// What a unit of each line was sold for; empty when nothing was sold.
-  package var prices: [ProtoMoney] = []
+  package var prices: [ProtoMoney] {
+    get {_storage._prices}
+    set {_uniqueStorage()._prices = newValue}
+  }
+
+  /// Of a sale or a return. A payload with it has version 2, all others have version 1.
+  package var payment: ProtoPayment {
+    get {_storage._payment ?? ProtoPayment()}
+    set {_uniqueStorage()._payment = newValue}
+  }
+  /// Returns true if `payment` has been explicitly set.
+  package var hasPayment: Bool {_storage._payment != nil}
+  /// Clears the value of `payment`. Subsequent reads from it will return its default value.
+  package mutating func clearPayment() {_uniqueStorage()._payment = nil}
 
   /// As the requests, without request_id, actor and validate_only. 1 to 200 lines, each item once, all of
   /// the store's own location. Sell names its sale; Count has no book_version.
-  package var what: ProtoFactPayload.OneOf_What? = nil
+  package var what: OneOf_What? {
+    get {return _storage._what}
+    set {_uniqueStorage()._what = newValue}
+  }
 
   package var receive: ProtoReceiveRequest {
     get {
-      if case .receive(let v)? = what {return v}
+      if case .receive(let v)? = _storage._what {return v}
       return ProtoReceiveRequest()
     }
-    set {what = .receive(newValue)}
+    set {_uniqueStorage()._what = .receive(newValue)}
   }
 
   package var adjust: ProtoAdjustRequest {
     get {
-      if case .adjust(let v)? = what {return v}
+      if case .adjust(let v)? = _storage._what {return v}
       return ProtoAdjustRequest()
     }
-    set {what = .adjust(newValue)}
+    set {_uniqueStorage()._what = .adjust(newValue)}
   }
 
   package var sell: ProtoSellRequest {
     get {
-      if case .sell(let v)? = what {return v}
+      if case .sell(let v)? = _storage._what {return v}
       return ProtoSellRequest()
     }
-    set {what = .sell(newValue)}
+    set {_uniqueStorage()._what = .sell(newValue)}
   }
 
   package var fulfill: ProtoFulfillRequest {
     get {
-      if case .fulfill(let v)? = what {return v}
+      if case .fulfill(let v)? = _storage._what {return v}
       return ProtoFulfillRequest()
     }
-    set {what = .fulfill(newValue)}
+    set {_uniqueStorage()._what = .fulfill(newValue)}
   }
 
   package var markUnavailable: ProtoMarkUnavailableRequest {
     get {
-      if case .markUnavailable(let v)? = what {return v}
+      if case .markUnavailable(let v)? = _storage._what {return v}
       return ProtoMarkUnavailableRequest()
     }
-    set {what = .markUnavailable(newValue)}
+    set {_uniqueStorage()._what = .markUnavailable(newValue)}
   }
 
   package var writeOff: ProtoWriteOffRequest {
     get {
-      if case .writeOff(let v)? = what {return v}
+      if case .writeOff(let v)? = _storage._what {return v}
       return ProtoWriteOffRequest()
     }
-    set {what = .writeOff(newValue)}
+    set {_uniqueStorage()._what = .writeOff(newValue)}
   }
 
   package var `return`: ProtoReturnRequest {
     get {
-      if case .return(let v)? = what {return v}
+      if case .return(let v)? = _storage._what {return v}
       return ProtoReturnRequest()
     }
-    set {what = .return(newValue)}
+    set {_uniqueStorage()._what = .return(newValue)}
   }
 
   package var count: ProtoCountRequest {
     get {
-      if case .count(let v)? = what {return v}
+      if case .count(let v)? = _storage._what {return v}
       return ProtoCountRequest()
     }
-    set {what = .count(newValue)}
+    set {_uniqueStorage()._what = .count(newValue)}
   }
 
   package var shipTransfer: ProtoShipTransferRequest {
     get {
-      if case .shipTransfer(let v)? = what {return v}
+      if case .shipTransfer(let v)? = _storage._what {return v}
       return ProtoShipTransferRequest()
     }
-    set {what = .shipTransfer(newValue)}
+    set {_uniqueStorage()._what = .shipTransfer(newValue)}
   }
 
   package var receiveTransfer: ProtoReceiveTransferRequest {
     get {
-      if case .receiveTransfer(let v)? = what {return v}
+      if case .receiveTransfer(let v)? = _storage._what {return v}
       return ProtoReceiveTransferRequest()
     }
-    set {what = .receiveTransfer(newValue)}
+    set {_uniqueStorage()._what = .receiveTransfer(newValue)}
   }
 
   package var returnAllotment: ProtoReturnAllotment {
     get {
-      if case .returnAllotment(let v)? = what {return v}
+      if case .returnAllotment(let v)? = _storage._what {return v}
       return ProtoReturnAllotment()
     }
-    set {what = .returnAllotment(newValue)}
+    set {_uniqueStorage()._what = .returnAllotment(newValue)}
   }
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -269,6 +294,8 @@ package nonisolated struct ProtoFactPayload: Sendable {
   }
 
   package init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
 }
 
 /// Units of its allotment that an agent gives back.
@@ -967,242 +994,293 @@ nonisolated extension ProtoSubmitFactsRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoFactPayload: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".FactPayload"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{2}\u{2}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}occurred_at_us\0\u{3}rights_epoch\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}rights\0\u{1}prices\0\u{1}payment\0\u{1}fulfill\0\u{4}\u{3}mark_unavailable\0\u{3}write_off\0\u{2}\u{2}return\0\u{1}count\0\u{4}\u{2}ship_transfer\0\u{3}receive_transfer\0\u{4}\u{b}return_allotment\0")
+
+  fileprivate class _StorageClass {
+    var _occurredAtUs: UInt64 = 0
+    var _rightsEpoch: UInt32 = 0
+    var _rights: [Int64] = []
+    var _prices: [ProtoMoney] = []
+    var _payment: ProtoPayment? = nil
+    var _what: ProtoFactPayload.OneOf_What?
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _occurredAtUs = source._occurredAtUs
+      _rightsEpoch = source._rightsEpoch
+      _rights = source._rights
+      _prices = source._prices
+      _payment = source._payment
+      _what = source._what
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
-    while let fieldNumber = try decoder.nextFieldNumber() {
-      // The use of inline closures is to circumvent an issue where the compiler
-      // allocates stack space for every case branch when no optimizations are
-      // enabled. https://github.com/apple/swift-protobuf/issues/1034
-      switch fieldNumber {
-      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.occurredAtUs) }()
-      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.rightsEpoch) }()
-      case 3: try {
-        var v: ProtoReceiveRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .receive(let m) = current {v = m}
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularUInt64Field(value: &_storage._occurredAtUs) }()
+        case 2: try { try decoder.decodeSingularUInt32Field(value: &_storage._rightsEpoch) }()
+        case 3: try {
+          var v: ProtoReceiveRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .receive(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .receive(v)
+          }
+        }()
+        case 4: try {
+          var v: ProtoAdjustRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .adjust(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .adjust(v)
+          }
+        }()
+        case 5: try {
+          var v: ProtoSellRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .sell(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .sell(v)
+          }
+        }()
+        case 6: try { try decoder.decodeRepeatedSInt64Field(value: &_storage._rights) }()
+        case 7: try { try decoder.decodeRepeatedMessageField(value: &_storage._prices) }()
+        case 8: try { try decoder.decodeSingularMessageField(value: &_storage._payment) }()
+        case 9: try {
+          var v: ProtoFulfillRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .fulfill(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .fulfill(v)
+          }
+        }()
+        case 12: try {
+          var v: ProtoMarkUnavailableRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .markUnavailable(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .markUnavailable(v)
+          }
+        }()
+        case 13: try {
+          var v: ProtoWriteOffRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .writeOff(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .writeOff(v)
+          }
+        }()
+        case 15: try {
+          var v: ProtoReturnRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .return(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .return(v)
+          }
+        }()
+        case 16: try {
+          var v: ProtoCountRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .count(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .count(v)
+          }
+        }()
+        case 18: try {
+          var v: ProtoShipTransferRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .shipTransfer(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .shipTransfer(v)
+          }
+        }()
+        case 19: try {
+          var v: ProtoReceiveTransferRequest?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .receiveTransfer(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .receiveTransfer(v)
+          }
+        }()
+        case 30: try {
+          var v: ProtoReturnAllotment?
+          var hadOneofValue = false
+          if let current = _storage._what {
+            hadOneofValue = true
+            if case .returnAllotment(let m) = current {v = m}
+          }
+          try decoder.decodeSingularMessageField(value: &v)
+          if let v = v {
+            if hadOneofValue {try decoder.handleConflictingOneOf()}
+            _storage._what = .returnAllotment(v)
+          }
+        }()
+        default: break
         }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .receive(v)
-        }
-      }()
-      case 4: try {
-        var v: ProtoAdjustRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .adjust(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .adjust(v)
-        }
-      }()
-      case 5: try {
-        var v: ProtoSellRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .sell(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .sell(v)
-        }
-      }()
-      case 6: try { try decoder.decodeRepeatedSInt64Field(value: &self.rights) }()
-      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.prices) }()
-      case 9: try {
-        var v: ProtoFulfillRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .fulfill(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .fulfill(v)
-        }
-      }()
-      case 12: try {
-        var v: ProtoMarkUnavailableRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .markUnavailable(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .markUnavailable(v)
-        }
-      }()
-      case 13: try {
-        var v: ProtoWriteOffRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .writeOff(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .writeOff(v)
-        }
-      }()
-      case 15: try {
-        var v: ProtoReturnRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .return(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .return(v)
-        }
-      }()
-      case 16: try {
-        var v: ProtoCountRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .count(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .count(v)
-        }
-      }()
-      case 18: try {
-        var v: ProtoShipTransferRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .shipTransfer(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .shipTransfer(v)
-        }
-      }()
-      case 19: try {
-        var v: ProtoReceiveTransferRequest?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .receiveTransfer(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .receiveTransfer(v)
-        }
-      }()
-      case 30: try {
-        var v: ProtoReturnAllotment?
-        var hadOneofValue = false
-        if let current = self.what {
-          hadOneofValue = true
-          if case .returnAllotment(let m) = current {v = m}
-        }
-        try decoder.decodeSingularMessageField(value: &v)
-        if let v = v {
-          if hadOneofValue {try decoder.handleConflictingOneOf()}
-          self.what = .returnAllotment(v)
-        }
-      }()
-      default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
-    // The use of inline closures is to circumvent an issue where the compiler
-    // allocates stack space for every if/case branch local when no optimizations
-    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
-    // https://github.com/apple/swift-protobuf/issues/1182
-    if self.occurredAtUs != 0 {
-      try visitor.visitSingularUInt64Field(value: self.occurredAtUs, fieldNumber: 1)
-    }
-    if self.rightsEpoch != 0 {
-      try visitor.visitSingularUInt32Field(value: self.rightsEpoch, fieldNumber: 2)
-    }
-    switch self.what {
-    case .receive?: try {
-      guard case .receive(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
-    }()
-    case .adjust?: try {
-      guard case .adjust(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
-    }()
-    case .sell?: try {
-      guard case .sell(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
-    }()
-    default: break
-    }
-    if !self.rights.isEmpty {
-      try visitor.visitPackedSInt64Field(value: self.rights, fieldNumber: 6)
-    }
-    if !self.prices.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.prices, fieldNumber: 7)
-    }
-    switch self.what {
-    case .fulfill?: try {
-      guard case .fulfill(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
-    }()
-    case .markUnavailable?: try {
-      guard case .markUnavailable(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
-    }()
-    case .writeOff?: try {
-      guard case .writeOff(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 13)
-    }()
-    case .return?: try {
-      guard case .return(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 15)
-    }()
-    case .count?: try {
-      guard case .count(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 16)
-    }()
-    case .shipTransfer?: try {
-      guard case .shipTransfer(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 18)
-    }()
-    case .receiveTransfer?: try {
-      guard case .receiveTransfer(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 19)
-    }()
-    case .returnAllotment?: try {
-      guard case .returnAllotment(let v)? = self.what else { preconditionFailure() }
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 30)
-    }()
-    default: break
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if _storage._occurredAtUs != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._occurredAtUs, fieldNumber: 1)
+      }
+      if _storage._rightsEpoch != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._rightsEpoch, fieldNumber: 2)
+      }
+      switch _storage._what {
+      case .receive?: try {
+        guard case .receive(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 3)
+      }()
+      case .adjust?: try {
+        guard case .adjust(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 4)
+      }()
+      case .sell?: try {
+        guard case .sell(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+      }()
+      default: break
+      }
+      if !_storage._rights.isEmpty {
+        try visitor.visitPackedSInt64Field(value: _storage._rights, fieldNumber: 6)
+      }
+      if !_storage._prices.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._prices, fieldNumber: 7)
+      }
+      try { if let v = _storage._payment {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
+      } }()
+      switch _storage._what {
+      case .fulfill?: try {
+        guard case .fulfill(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+      }()
+      case .markUnavailable?: try {
+        guard case .markUnavailable(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 12)
+      }()
+      case .writeOff?: try {
+        guard case .writeOff(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 13)
+      }()
+      case .return?: try {
+        guard case .return(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 15)
+      }()
+      case .count?: try {
+        guard case .count(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 16)
+      }()
+      case .shipTransfer?: try {
+        guard case .shipTransfer(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 18)
+      }()
+      case .receiveTransfer?: try {
+        guard case .receiveTransfer(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 19)
+      }()
+      case .returnAllotment?: try {
+        guard case .returnAllotment(let v)? = _storage._what else { preconditionFailure() }
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 30)
+      }()
+      default: break
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   package static func ==(lhs: ProtoFactPayload, rhs: ProtoFactPayload) -> Bool {
-    if lhs.occurredAtUs != rhs.occurredAtUs {return false}
-    if lhs.rightsEpoch != rhs.rightsEpoch {return false}
-    if lhs.rights != rhs.rights {return false}
-    if lhs.prices != rhs.prices {return false}
-    if lhs.what != rhs.what {return false}
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._occurredAtUs != rhs_storage._occurredAtUs {return false}
+        if _storage._rightsEpoch != rhs_storage._rightsEpoch {return false}
+        if _storage._rights != rhs_storage._rights {return false}
+        if _storage._prices != rhs_storage._prices {return false}
+        if _storage._payment != rhs_storage._payment {return false}
+        if _storage._what != rhs_storage._what {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

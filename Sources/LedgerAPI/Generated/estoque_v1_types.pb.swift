@@ -49,6 +49,9 @@ package nonisolated struct ProtoItem: Sendable {
   /// The address of its picture; empty when there is none.
   package var image: String = String()
 
+  /// Barcodes that mean several units, each as CODE=UNITS.
+  package var cases: [String] = []
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -112,6 +115,9 @@ package nonisolated struct ProtoLocation: Sendable {
   package var state: ProtoLocation.State = .unspecified
 
   package var version: UInt64 = 0
+
+  /// A line that changes stock by more must say `really`; 0: no bound.
+  package var quantityBound: Int32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -623,7 +629,7 @@ fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Item"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0\u{1}barcodes\0\u{1}image\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}title\0\u{1}attributes\0\u{1}price\0\u{1}currency\0\u{1}state\0\u{1}version\0\u{1}barcodes\0\u{1}image\0\u{1}cases\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -640,6 +646,7 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
       case 8: try { try decoder.decodeRepeatedStringField(value: &self.barcodes) }()
       case 9: try { try decoder.decodeSingularStringField(value: &self.image) }()
+      case 10: try { try decoder.decodeRepeatedStringField(value: &self.cases) }()
       default: break
       }
     }
@@ -673,6 +680,9 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if !self.image.isEmpty {
       try visitor.visitSingularStringField(value: self.image, fieldNumber: 9)
     }
+    if !self.cases.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.cases, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -686,6 +696,7 @@ nonisolated extension ProtoItem: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     if lhs.version != rhs.version {return false}
     if lhs.barcodes != rhs.barcodes {return false}
     if lhs.image != rhs.image {return false}
+    if lhs.cases != rhs.cases {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -697,7 +708,7 @@ nonisolated extension ProtoItem.State: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Location"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{1}version\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}location_id\0\u{1}name\0\u{1}kind\0\u{1}priority\0\u{3}sells_online\0\u{1}state\0\u{1}version\0\u{3}quantity_bound\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -712,6 +723,7 @@ nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 5: try { try decoder.decodeSingularBoolField(value: &self.sellsOnline) }()
       case 6: try { try decoder.decodeSingularEnumField(value: &self.state) }()
       case 7: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 8: try { try decoder.decodeSingularInt32Field(value: &self.quantityBound) }()
       default: break
       }
     }
@@ -739,6 +751,9 @@ nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.version != 0 {
       try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 7)
     }
+    if self.quantityBound != 0 {
+      try visitor.visitSingularInt32Field(value: self.quantityBound, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -750,6 +765,7 @@ nonisolated extension ProtoLocation: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.sellsOnline != rhs.sellsOnline {return false}
     if lhs.state != rhs.state {return false}
     if lhs.version != rhs.version {return false}
+    if lhs.quantityBound != rhs.quantityBound {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

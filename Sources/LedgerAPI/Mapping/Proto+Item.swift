@@ -10,6 +10,7 @@ private protocol ItemMessage {
     var currency: String { get set }
     var barcodes: [String] { get set }
     var image: String { get set }
+    var cases: [String] { get set }
     var state: ProtoItem.State { get set }
 }
 
@@ -22,6 +23,7 @@ extension ItemMessage {
         currency = item.currency
         barcodes = item.barcodes
         image = item.image
+        cases = item.cases
         state = ProtoItem.State(item.state)
     }
 
@@ -37,6 +39,7 @@ extension ItemMessage {
         item.currency = currency
         item.barcodes = barcodes
         item.image = image
+        item.cases = cases
         if fields.contains(.state) {
             item.state = reader.choice(state.rawValue, "state", else: .active)
         }
@@ -66,6 +69,7 @@ extension ProtoUpsertItemRequest: ItemMessage, CommandMessage {
         let fields: UpsertItem.Fields = reader.mask(hasUpdateMask ? updateMask : nil)
         var edit = UpsertItem(values: item(&reader, needing: fields.isEmpty ? .all : fields))
         edit.fields = fields
+        edit.addsCodes = addCodes
         edit.expectedVersion = hasExpectedVersion ? expectedVersion : nil
         return edit.command
     }
@@ -73,6 +77,7 @@ extension ProtoUpsertItemRequest: ItemMessage, CommandMessage {
     init(_ command: UpsertItem) {
         self.init()
         take(command.values)
+        addCodes = command.addsCodes
         if let version = command.expectedVersion { expectedVersion = version }
         if let mask = Google_Protobuf_FieldMask(command.fields) { updateMask = mask }
     }

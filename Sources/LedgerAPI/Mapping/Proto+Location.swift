@@ -8,6 +8,7 @@ private protocol LocationMessage {
     var kind: ProtoLocation.Kind { get set }
     var priority: Int32 { get set }
     var sellsOnline: Bool { get set }
+    var quantityBound: Int32 { get set }
     var state: ProtoLocation.State { get set }
 }
 
@@ -18,6 +19,7 @@ extension LocationMessage {
         kind = ProtoLocation.Kind(location.kind)
         priority = location.priority
         sellsOnline = location.sellsOnline
+        quantityBound = location.quantityBound
         state = ProtoLocation.State(location.state)
     }
 
@@ -30,6 +32,7 @@ extension LocationMessage {
         location.name = name
         location.priority = priority
         location.sellsOnline = sellsOnline
+        location.quantityBound = quantityBound
         if fields.contains(.kind) {
             location.kind = reader.choice(kind.rawValue, "kind", else: .store)
         }

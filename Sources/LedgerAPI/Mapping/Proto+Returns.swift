@@ -85,12 +85,17 @@ extension ProtoCountRequest: CommandMessage {
             )
         }
         return .count(
-            Count(lines: lines, document: reader.optionalIdentifier(document, "document"))
+            Count(
+                lines: lines,
+                document: reader.optionalIdentifier(document, "document"),
+                really: really
+            )
         )
     }
 
     init(_ command: Count) {
         self.init()
+        really = command.really
         lines = command.lines.map { line in
             var proto = ProtoCountLine()
             proto.sku = line.sku.text

@@ -6,13 +6,15 @@ extension ProtoReceiveRequest: CommandMessage {
         .receive(
             Receive(
                 lines: reader.lines(lines),
-                document: reader.optionalIdentifier(document, "document")
+                document: reader.optionalIdentifier(document, "document"),
+                really: really
             )
         )
     }
 
     init(_ command: Receive) {
         self.init()
+        really = command.really
         lines = command.lines.map(ProtoStockLine.init)
         document = command.document?.text ?? ""
     }
@@ -24,13 +26,15 @@ extension ProtoAdjustRequest: CommandMessage {
             Adjust(
                 lines: reader.lines(lines),
                 reason: reader.optionalIdentifier(reason, "reason"),
-                document: reader.optionalIdentifier(document, "document")
+                document: reader.optionalIdentifier(document, "document"),
+                really: really
             )
         )
     }
 
     init(_ command: Adjust) {
         self.init()
+        really = command.really
         lines = command.lines.map(ProtoStockLine.init)
         reason = command.reason?.text ?? ""
         document = command.document?.text ?? ""

@@ -118,6 +118,7 @@ extension ProtoFactTrace {
         hash = Data(trace.hash.bytes)
         claimedTimeUs = trace.claimedTime.microseconds
         prices = trace.prices.map(ProtoMoney.init)
+        if let paid = trace.payment { payment = ProtoPayment(paid) }
         fate = ProtoFactFate(trace.fate)
     }
 }

@@ -91,7 +91,8 @@ extension FactTrace {
             hash: hash,
             claimedTime: LogTime(microseconds: proto.claimedTimeUs),
             prices: proto.prices.map { Money(amount: $0.amount, currency: $0.currency) },
-            fate: FactFate(proto.fate)
+            fate: FactFate(proto.fate),
+            payment: Payment(proto.payment)
         )
     }
 }

@@ -4,7 +4,7 @@ import Ledger
 extension OpenAPI {
     static let shops: [JSONValue.Member] = [
         .init(name: "SaleRequest", value: stock(also: ["sale", "document"])),
-        .init(name: "ReceiptRequest", value: stock(also: ["document"])),
+        .init(name: "ReceiptRequest", value: stock(also: ["document", "really"])),
         .init(name: "StockRequest", value: stock(also: ["reason", "document"])),
         .init(name: "AdjustmentRequest", value: adjustment),
         .init(name: "ReturnRequest", value: goodsBack),
@@ -23,6 +23,9 @@ extension OpenAPI {
     private static let noneOrMore: JSONValue = [
         "type": "integer", "format": "int64", "minimum": 0,
     ]
+    private static let really: JSONValue = [
+        "type": "boolean", "description": "Also beyond the location's `quantityBound`.",
+    ]
     private static let line = closed(["sku": ref("SKU"), "quantity": units])
 
     private static func lines(of line: JSONValue) -> JSONValue {
@@ -33,7 +36,9 @@ extension OpenAPI {
     private static func body(_ line: JSONValue, also names: [String]) -> JSONValue {
         let place: JSONValue = ["location": ref("Identifier"), "lines": lines(of: line)]
         return closed(
-            place.adding(names.map { .init(name: $0, value: ref("Identifier")) }),
+            place.adding(
+                names.map { .init(name: $0, value: $0 == "really" ? really : ref("Identifier")) }
+            ),
             optional: names
         )
     }
@@ -48,7 +53,7 @@ extension OpenAPI {
                 "description": "The difference; below 0 for what is missing.",
             ],
         ]),
-        also: ["reason", "document"]
+        also: ["reason", "document", "really"]
     )
 
     private static let goodsBack: JSONValue = {
@@ -68,7 +73,7 @@ extension OpenAPI {
 
     private static let count = body(
         closed(["sku": ref("SKU"), "counted": noneOrMore, "book": noneOrMore]),
-        also: ["document"]
+        also: ["document", "really"]
     )
 
     private static let price: JSONValue = closed([

@@ -86,6 +86,21 @@ extension OpenAPI {
             .init(name: "claimedTime", value: ref("Time")),
             .init(name: "prices", value: list(of: "Price")),
             .init(name: "notes", value: ["type": "array", "items": oneOf(notes)]),
-        ])
+            .init(name: "payment", value: payment),
+        ]),
+        optional: ["payment"]
     )
+
+    private static let payment: JSONValue = {
+        let amount: JSONValue = [
+            "type": "integer", "format": "int64", "description": "Minor units.",
+        ]
+        let parts: JSONValue = [
+            "type": "array", "items": closed(["label": ref("Identifier"), "amount": amount]),
+        ]
+        return closed([
+            "receipt": ref("Identifier"), "currency": ["type": "string"], "tenders": parts,
+            "change": amount, "discounts": parts,
+        ])
+    }()
 }

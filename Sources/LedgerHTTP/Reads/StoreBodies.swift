@@ -75,6 +75,24 @@ extension ByteBuffer {
         writeText(",\"claimedTime\":", trace.claimedTime.rfc3339)
         writeList(",\"prices\":", trace.prices) { $0.writePrice($1) }
         writeList(",\"notes\":", trace.fate.words) { $0.writeJSONString($1) }
+        writePayment(ifAny: trace.payment)
+        writeStaticString("}")
+    }
+
+    /// A further member of an object.
+    mutating func writePayment(ifAny payment: Payment?) {
+        guard let payment else { return }
+        writeText(",\"payment\":{\"receipt\":", payment.receipt.text)
+        writeText(",\"currency\":", payment.currency)
+        writeList(",\"tenders\":", payment.tenders) { $0.writePart($1) }
+        writeNumber("change", payment.change)
+        writeList(",\"discounts\":", payment.discounts) { $0.writePart($1) }
+        writeStaticString("}")
+    }
+
+    private mutating func writePart(_ part: Payment.Part) {
+        writeText("{\"label\":", part.label.text)
+        writeNumber("amount", part.amount)
         writeStaticString("}")
     }
 

@@ -153,6 +153,14 @@ struct BodyMembers {
         return number
     }
 
+    /// False where nothing is said.
+    func flag(_ name: String) throws(Problem) -> Bool {
+        guard case .bool(let flag) = value(name) ?? .bool(false) else {
+            throw wrong(name, "must be true or false")
+        }
+        return flag
+    }
+
     /// The objects of a list; nil when there is none.
     func objects(
         ifAny name: String,

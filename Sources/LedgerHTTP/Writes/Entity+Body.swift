@@ -44,11 +44,7 @@ extension Entity {
                 throw members.wrong(name, "must be a number of 32 bits")
             }
             self[keyPath: path] = number
-        case .flag(let path):
-            guard case .bool(let flag) = members.value(name) else {
-                throw members.wrong(name, "must be true or false")
-            }
-            self[keyPath: path] = flag
+        case .flag(let path): self[keyPath: path] = try members.flag(name)
         case .choice(let path, let words):
             guard let place = words.firstIndex(of: try members.text(name)) else {
                 throw members.wrong(name, "must be " + words.sorted().joined(separator: " or "))

@@ -34,9 +34,23 @@ struct ShopBody {
                     sale: try members.identifier(ifAny: "sale")
                 )
             )
-        case .receipt: .receive(Receive(lines: try stockLines(), document: try document()))
+        case .receipt:
+            .receive(
+                Receive(
+                    lines: try stockLines(),
+                    document: try document(),
+                    really: try members.flag("really")
+                )
+            )
         case .goodsBack: .returnGoods(try returnGoods())
-        case .count: .count(Count(lines: try countLines(), document: try document()))
+        case .count:
+            .count(
+                Count(
+                    lines: try countLines(),
+                    document: try document(),
+                    really: try members.flag("really")
+                )
+            )
         case .damage:
             .markUnavailable(
                 MarkUnavailable(
@@ -58,7 +72,8 @@ struct ShopBody {
                 Adjust(
                     lines: try stockLines(),
                     reason: try members.identifier(ifAny: "reason"),
-                    document: try document()
+                    document: try document(),
+                    really: try members.flag("really")
                 )
             )
         case .pickUp(let id):

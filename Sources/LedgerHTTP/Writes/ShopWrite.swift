@@ -20,9 +20,10 @@ enum ShopWrite: Equatable {
     var members: Set<String> {
         switch self {
         case .sale: ["lines", "document", "sale"]
-        case .receipt, .count: ["lines", "document"]
+        case .receipt, .count: ["lines", "document", "really"]
         case .goodsBack: ["sale", "reservation", "lines", "disposition", "reason", "document"]
-        case .damage, .writeOff, .adjustment: ["lines", "reason", "document"]
+        case .damage, .writeOff: ["lines", "reason", "document"]
+        case .adjustment: ["lines", "reason", "document", "really"]
         case .pickUp: ["lines"]
         case .transfer: ["transfer", "from", "to", "lines", "document"]
         case .ship, .arrive: ["lines", "document"]

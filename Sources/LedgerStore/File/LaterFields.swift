@@ -62,7 +62,8 @@ final class LaterFields {
             let rows: [(value: String, code: ItemCode?)] =
                 switch field.shape {
                 case .text(let path): [(item[keyPath: path], nil)]
-                case .codes(let path): item[keyPath: path].map { ($0, ItemCode($0)) }
+                case .codes(let path):
+                    item[keyPath: path].map { ($0, ItemCode(field.code(of: $0))) }
                 default:
                     preconditionFailure(
                         "later fields are texts or codes, and \(field.name) is neither"

@@ -21,6 +21,7 @@ import Ledger
 ///                   packed and sorted, a range of hashes a row; requests' are dropped after a while
 /// identity_pending  the same, not yet merged into `identity`, a generation a row
 /// item_field        barcodes and other fields that came after the first release
+/// location_field    the same of locations
 /// item_search       the words of titles, kept by triggers (SQLite's FTS5)
 /// trace             the index of the journal: which rows concern a level, a location or a name. Packed
 ///                   and sorted within a segment, a leaf a row
@@ -185,6 +186,7 @@ enum Schema {
     /// Of an offer's key the lower half is the item. The rows that make transfers are few among all.
     static let additions = """
         \(LaterFields.schema)
+        \(LocationFields.schema)
         CREATE INDEX IF NOT EXISTS offer_item ON offer (key & 4294967295);
         CREATE INDEX IF NOT EXISTS journal_transfer ON journal (sequence)
             WHERE kind = \(transferKind);

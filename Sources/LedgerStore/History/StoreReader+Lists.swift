@@ -113,7 +113,7 @@ extension StoreReader {
         var rows: [Location] = []
         while try statement.step() {
             guard rows.count < limit else { return (rows, statement.unsigned(7)) }
-            rows.append(try LocationColumns.location(statement))
+            rows.append(try LocationColumns.location(statement, self.rows.locationFields))
         }
         return (rows, nil)
     }

@@ -46,6 +46,7 @@ enum LocationColumns {
 
     static func location(
         _ row: Statement,
+        _ later: LocationFields?,
         from first: Int32 = 0
     ) throws(StoreError) -> Location {
         let id = row.text(first)
@@ -58,7 +59,7 @@ enum LocationColumns {
                 rawValue: UInt8(truncatingIfNeeded: row.integer(first + 5))
             )
         else { throw StoreError(.corrupt, "the kind, priority or state of location \(id)") }
-        return Location(
+        var location = Location(
             id: LocationID(unchecked: id),
             name: row.text(first + 1),
             kind: kind,
@@ -67,6 +68,8 @@ enum LocationColumns {
             state: state,
             version: row.unsigned(first + 6)
         )
+        try later?.read(into: &location)
+        return location
     }
 
     /// Binds parameters from 2 on; the key is 1.

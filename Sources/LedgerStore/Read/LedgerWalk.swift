@@ -69,9 +69,10 @@ struct LedgerWalk {
         let statement = try connection.prepare(
             "SELECT \(LocationColumns.names), key FROM location ORDER BY key"
         )
+        let later = try LocationFields(connection)
         while try statement.step() {
             let key = LocationKey(UInt32(truncatingIfNeeded: statement.integer(7)))
-            visitor.visit(try LocationColumns.location(statement), key: key)
+            visitor.visit(try LocationColumns.location(statement, later), key: key)
         }
     }
 

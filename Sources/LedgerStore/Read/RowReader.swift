@@ -7,6 +7,7 @@ import Ledger
 final class RowReader {
     let connection: Connection
     let laterFields: LaterFields?
+    let locationFields: LocationFields?
     private let begin: Statement
     private let end: Statement
     private let itemKeyBySKU: Statement
@@ -31,6 +32,7 @@ final class RowReader {
     init(_ connection: Connection) throws(StoreError) {
         self.connection = connection
         laterFields = try LaterFields(connection)
+        locationFields = try LocationFields(connection)
         begin = try connection.prepare("BEGIN")
         end = try connection.prepare("ROLLBACK")
         itemKeyBySKU = try connection.prepare("SELECT key, state FROM item WHERE sku = ?1")
@@ -186,7 +188,7 @@ final class RowReader {
         locationByKey.bind(1, key.rawValue)
         defer { locationByKey.reset() }
         guard try locationByKey.step() else { return nil }
-        return try LocationColumns.location(locationByKey)
+        return try LocationColumns.location(locationByKey, locationFields)
     }
 
     // MARK: Levels

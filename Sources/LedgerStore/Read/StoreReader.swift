@@ -198,7 +198,7 @@ package final class StoreReader {
             locations.append(
                 (
                     LocationKey(UInt32(truncatingIfNeeded: statement.integer(7))),
-                    try LocationColumns.location(statement)
+                    try LocationColumns.location(statement, rows.locationFields)
                 )
             )
         }

@@ -56,7 +56,8 @@ struct LoadedStore {
         var online: [OnlineLocation] = []
         while try rows.step() {
             let key = LocationKey(UInt32(truncatingIfNeeded: rows.integer(7)))
-            let location = try LocationColumns.location(rows)
+            // Placing orders needs none of the later fields.
+            let location = try LocationColumns.location(rows, nil)
             if let found = OnlineLocation(location, key: key) { online.append(found) }
         }
         return online.sorted(by: OnlineLocation.isTriedBefore)

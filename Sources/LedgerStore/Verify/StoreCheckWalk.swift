@@ -125,11 +125,12 @@ final class StoreCheckWalk {
         let statement = try connection.prepare(
             "SELECT \(LocationColumns.names), key FROM location ORDER BY key"
         )
+        let later = try LocationFields(connection)
         while try statement.step() {
             let key = LocationKey(UInt32(truncatingIfNeeded: statement.integer(7)))
             fill(&locationHashes, up: key.rawValue, "location", &visitor)
             do throws(StoreError) {
-                let location = try LocationColumns.location(statement)
+                let location = try LocationColumns.location(statement, later)
                 locationHashes.append(SlotHash.of(location.id.text))
                 visitor.visit(location, key: key)
             } catch {

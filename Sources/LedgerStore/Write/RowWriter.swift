@@ -7,6 +7,7 @@ final class RowWriter {
     private let attributesDelete: Statement
     private let attributeInsert: Statement
     private let laterFields: LaterFields?
+    private let locationFields: LocationFields?
     private let locationUpsert: Statement
     private let levelUpsert: BulkInsert
     private let levelAppend: BulkInsert
@@ -33,6 +34,7 @@ final class RowWriter {
             "INSERT INTO item_attribute VALUES (?1, ?2, ?3)"
         )
         laterFields = try LaterFields(connection)
+        locationFields = try LocationFields(connection)
         locationUpsert = try connection.prepare(
             """
             INSERT INTO location VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)
@@ -132,6 +134,7 @@ final class RowWriter {
         locationUpsert.bind(1, row.key.rawValue)
         LocationColumns.bind(row.location, locationUpsert)
         try locationUpsert.run()
+        try locationFields?.write(row.location)
     }
 
     func write(_ row: Generation.ReservationRow) throws(StoreError) {

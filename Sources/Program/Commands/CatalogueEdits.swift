@@ -112,6 +112,9 @@ struct LocationEdit: AsyncParsableCommand {
     @Option(name: .long, help: "active, draining or closed.")
     var state: LocationWords.State?
 
+    @Option(name: .long, help: "A line that changes stock by more needs --really; 0: no bound.")
+    var quantityBound: Int32?
+
     @Option(name: .long, help: "Refuse unless this is its version.")
     var expectedVersion: UInt64?
 
@@ -123,6 +126,7 @@ struct LocationEdit: AsyncParsableCommand {
         if kind != nil { fields.insert(.kind) }
         if priority != nil { fields.insert(.priority) }
         if online != nil { fields.insert(.sellsOnline) }
+        if quantityBound != nil { fields.insert(.quantityBound) }
         if state != nil { fields.insert(.state) }
         return fields
     }
@@ -132,20 +136,18 @@ struct LocationEdit: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await write.run(
-            .upsertLocation(
-                UpsertLocation(
-                    id: id,
-                    name: name ?? "",
-                    kind: kind?.value ?? .store,
-                    priority: priority ?? 0,
-                    sellsOnline: online ?? false,
-                    state: state?.value ?? .active,
-                    expectedVersion: expectedVersion,
-                    fields: fields
-                )
-            )
+        var edit = UpsertLocation(
+            id: id,
+            name: name ?? "",
+            kind: kind?.value ?? .store,
+            priority: priority ?? 0,
+            sellsOnline: online ?? false,
+            state: state?.value ?? .active,
+            expectedVersion: expectedVersion,
+            fields: fields
         )
+        edit.quantityBound = quantityBound ?? 0
+        try await write.run(edit.command)
     }
 }
 

@@ -123,10 +123,12 @@ struct StockReceive: AsyncParsableCommand {
     var lines: [StockLine]
 
     @OptionGroup var document: DocumentOption
+    @OptionGroup var meant: ReallyOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(.receive(Receive(lines: lines, document: document.document)))
+        let receive = Receive(lines: lines, document: document.document, really: meant.really)
+        try await write.run(meant.confirm(.receive(receive)))
     }
 }
 
@@ -153,12 +155,17 @@ struct StockAdjust: AsyncParsableCommand {
     var reason: Reference
 
     @OptionGroup var document: DocumentOption
+    @OptionGroup var meant: ReallyOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(
-            .adjust(Adjust(lines: lines, reason: reason, document: document.document))
+        let adjust = Adjust(
+            lines: lines,
+            reason: reason,
+            document: document.document,
+            really: meant.really
         )
+        try await write.run(meant.confirm(.adjust(adjust)))
     }
 }
 

@@ -23,12 +23,15 @@ struct StockCount: AsyncParsableCommand {
     var belowZero = false
 
     @OptionGroup var document: DocumentOption
+    @OptionGroup var meant: ReallyOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let count = Command.count(Count(lines: lines, document: document.document))
+        let count = Command.count(
+            Count(lines: lines, document: document.document, really: meant.really)
+        )
         if !belowZero, lines.contains(where: { $0.counted < $0.book }) { try await check(count) }
-        try await write.run(count)
+        try await write.run(meant.confirm(count))
     }
 
     /// Asks where the books can't have had what the lines say.

@@ -5,7 +5,7 @@ import LedgerClient
 /// The records of exports: those of items, locations, offers and stock can be imported again.
 enum ExportRows {
     static let items = header(Item.briefFields)
-    static let locations = header(Location.fields)
+    static let locations = header(Location.briefFields)
     static let offers = ["sku", "location", "price", "currency"]
     /// `counted` is left empty for whoever counts; `book` and `book_version` are what was shown then.
     static let stock = [
@@ -29,7 +29,7 @@ enum ExportRows {
         "price", "priority", "counted", "book", "book_version", "reserved", "allotted",
         "unavailable", "incoming", "safety_stock", "backorder_limit", "available", "requested",
         "fulfilled", "released", "returned", "sequence", "position", "on_hand", "on_hand_after",
-        "reserved_after", "batch_index",
+        "reserved_after", "batch_index", "quantity_bound",
     ]
 
     private static func header<Thing>(_ fields: [Field<Thing>]) -> [String] {
@@ -43,7 +43,7 @@ enum ExportRows {
     }
 
     static func fields(_ location: Location) -> [String] {
-        [location.id.text] + Location.fields.flatMap(location.cells)
+        [location.id.text] + Location.briefFields.flatMap(location.cells)
     }
 
     static func fields(_ offer: Offer, attributes: [String]) -> [String] {

@@ -78,12 +78,29 @@ extension FactFate {
 
 extension FactTrace {
     var json: JSONValue {
-        [
+        let trace: JSONValue = [
             "mark": mark.json,
             "hash": .string(hash.hex),
             "claimedTime": .string(claimedTime.text),
             "prices": .array(prices.map(\.json)),
             "fate": fate.json,
+        ]
+        guard let payment else { return trace }
+        return trace + ["payment": payment.json]
+    }
+}
+
+extension Payment {
+    fileprivate var json: JSONValue {
+        func part(_ part: Part) -> JSONValue {
+            ["label": .string(part.label.text), "amount": .integer(part.amount)]
+        }
+        return [
+            "receipt": .string(receipt.text),
+            "currency": .string(currency),
+            "tenders": .array(tenders.map(part)),
+            "change": .integer(change),
+            "discounts": .array(discounts.map(part)),
         ]
     }
 }

@@ -19,12 +19,22 @@ struct ItemDetails: ParsableArguments {
     @Option(name: .long, help: "The address of its picture. In an edit, '' takes it away.")
     var image: String?
 
+    @Option(
+        name: .customLong("case"),
+        help: ArgumentHelp(
+            "A barcode that means several units; otherwise as --barcode.",
+            valueName: "code=units"
+        )
+    )
+    var cases: [String] = []
+
     /// Those that were said.
     var fields: UpsertItem.Fields {
         var fields: UpsertItem.Fields = []
         if !attribute.isEmpty { fields.insert(.attributes) }
         if !barcode.isEmpty { fields.insert(.barcodes) }
         if image != nil { fields.insert(.image) }
+        if !cases.isEmpty { fields.insert(.cases) }
         return fields
     }
 
@@ -33,6 +43,7 @@ struct ItemDetails: ParsableArguments {
         edit.attributes = attribute
         edit.barcodes = barcode.filter { !$0.isEmpty }
         edit.image = image ?? ""
+        edit.cases = cases.filter { !$0.isEmpty }
         return edit.command
     }
 }

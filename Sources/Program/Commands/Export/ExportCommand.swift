@@ -180,11 +180,23 @@ struct ExportLocations: AsyncParsableCommand {
     @OptionGroup var options: ExportOptions
 
     func run() async throws {
-        try await options.run(ExportRows.locations) { client, page in
-            try await client.locations(page)
-        } records: {
-            [ExportRows.fields($0)]
+        var used = Set<String>()
+        try await options.withClient { client in
+            try await options.read(client, Self.page) {
+                used.formUnion($0.flatMap(\.presentFields).map(\.name))
+            }
         }
+        let later = Location.fields.filter { $0.isLater && used.contains($0.name) }
+        try await options.run(ExportRows.locations + later.flatMap(\.columns), Self.page) {
+            [ExportRows.fields($0) + later.flatMap($0.cells)]
+        }
+    }
+
+    private static func page(
+        _ client: EstoqueClient,
+        _ page: PageRequest
+    ) async throws -> ReadResult<Page<Location>> {
+        try await client.locations(page)
     }
 }
 

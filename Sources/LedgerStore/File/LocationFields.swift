@@ -1,0 +1,51 @@
+import Ledger
+
+/// The numbers that locations have got since the first release, kept as ``LaterFields`` keeps those of items.
+final class LocationFields {
+    static let schema = """
+        CREATE TABLE IF NOT EXISTS location_field (
+            location TEXT NOT NULL,
+            name TEXT NOT NULL,
+            value INTEGER NOT NULL,
+            PRIMARY KEY (location, name)
+        ) STRICT, WITHOUT ROWID;
+        """
+
+    private let select: Statement
+    private let replace: Statement
+
+    /// Nil in an earlier program's file that is only looked at.
+    init?(_ connection: Connection) throws(StoreError) {
+        let tables = "SELECT count(*) FROM sqlite_schema WHERE name = 'location_field'"
+        guard try connection.integer(tables) == 1 else { return nil }
+        select = try connection.prepare(
+            "SELECT name, value FROM location_field WHERE location = ?1 AND value <> 0"
+        )
+        replace = try connection.prepare("REPLACE INTO location_field VALUES (?1, ?2, ?3)")
+    }
+
+    func read(into location: inout Location) throws(StoreError) {
+        select.bind(1, location.id.text)
+        defer { select.reset() }
+        while try select.step() {
+            let name = select.text(0)
+            guard case .number(let path)? = Location.fields.first(where: { $0.name == name })?.shape
+            else { throw StoreError(.unknownSchema, "location \(location.id) has a field \(name)") }
+            location[keyPath: path] = Int32(clamping: select.integer(1))
+        }
+    }
+
+    func write(_ location: Location) throws(StoreError) {
+        for field in Location.fields where field.isLater {
+            guard case .number(let path) = field.shape else {
+                preconditionFailure(
+                    "later fields of locations are numbers, and \(field.name) is none"
+                )
+            }
+            replace.bind(1, location.id.text)
+            replace.bind(2, field.name)
+            replace.bind(3, Int64(location[keyPath: path]))
+            try replace.run()
+        }
+    }
+}
