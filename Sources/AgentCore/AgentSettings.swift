@@ -53,6 +53,8 @@ package struct AgentSettings: Equatable, Sendable {
     package var factsKept = LedgerLimits.factsKept
     /// By the ledger's time: acknowledged facts are kept for so long.
     package var factsKeptFor = Milliseconds(604_800_000)
+    /// Those with a payment are kept for so long, since goods come back with their receipts.
+    package var receiptsKeptFor = Milliseconds(100 * 86_400_000)
 
     /// The usual ones.
     package init() {}

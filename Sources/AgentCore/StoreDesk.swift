@@ -28,6 +28,12 @@ package protocol StoreDesk: Sendable {
     func transfer(_ id: TransferID) async throws(DeskClosed) -> Transfer?
     /// What is different about an item at the store; nil when nothing is.
     func offer(_ sku: SKU) async throws(DeskClosed) -> Offer?
+    /// A receipt by its number, or by the name of its sale.
+    func receipt(named name: SaleID) async throws(DeskClosed) -> TillReceipt?
+    /// What the receipts of a day, YYMMDD, add up to.
+    func takings(of day: String) async throws(DeskClosed) -> Takings
+    /// What has been counted and isn't booked yet, by SKU after one.
+    func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine]
     /// How it stands with the agent.
     func status() async throws(DeskClosed) -> AgentStatus
     /// Units that may be sold without asking, of all items; looks at every one of them.

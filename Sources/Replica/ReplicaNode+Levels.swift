@@ -26,7 +26,7 @@ extension ReplicaNode {
                     }
                 }
             case .refused(let refusal) where refusal.reason == .memberBehind:
-                refuse(.answered(self.answer(refusal)))
+                refuse(.answered(self.answer(refusal, level)))
             case .refused, .transferring, .noLeader, .unknown:
                 // Nothing of the requests has been written, and the next try may find a leader in peace.
                 refuse(.noLeader)
@@ -34,12 +34,16 @@ extension ReplicaNode {
         }
     }
 
-    private func answer(_ refusal: AdminRefusal) -> Answer {
+    private func answer(_ refusal: AdminRefusal, _ level: UInt8) -> Answer {
         let status = status
+        let (field, what) =
+            level == EntryLevel.articleNames.rawValue
+            ? ("sku", "has spaces or letters beyond ASCII")
+            : ("command", "has something of a newer version")
         let violation = FieldViolation(
-            field: "sku",
+            field: field,
             description: """
-                has spaces or letters beyond ASCII, which all nodes must understand first: \(refusal.detail)
+                \(what), which all nodes must understand first: \(refusal.detail)
                 """
         )
         return Answer(

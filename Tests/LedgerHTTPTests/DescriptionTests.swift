@@ -90,6 +90,20 @@ import Testing
         var detailed = ByteBuffer()
         detailed.writeEntry(WriteSample.details.edited(nil))
         check.check(try parse(String(buffer: detailed)), by: "Item")
+        detailed.clear()
+        detailed.writeEntry(WriteSample.bounded.edited(nil))
+        check.check(try parse(String(buffer: detailed)), by: "Location")
+        var paid = FakeNode.trace
+        let parts = [Payment.Part(label: "CASH", amount: 5)]
+        paid.payment = Payment(
+            receipt: "s1-261225-1",
+            currency: "EUR",
+            tenders: parts,
+            discounts: parts
+        )
+        detailed.clear()
+        detailed.writeTrace(paid)
+        check.check(try parse(String(buffer: detailed)), by: "Fact")
         #expect(check.faults == [])
         // A member that no answer ever has would be described for nothing.
         for schema in OpenAPI.schemas.members {

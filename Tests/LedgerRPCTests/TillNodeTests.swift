@@ -42,6 +42,11 @@ import Testing
         func pickUp(_ id: ReservationID) async throws(DeskClosed) -> Reservation? { nil }
         func transfer(_ id: TransferID) async throws(DeskClosed) -> Transfer? { nil }
         func offer(_ sku: SKU) async throws(DeskClosed) -> Offer? { nil }
+        func receipt(named name: SaleID) async throws(DeskClosed) -> TillReceipt? { nil }
+        func takings(of day: String) async throws(DeskClosed) -> Takings { Takings() }
+        func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine] {
+            []
+        }
         func openUnits() async throws(DeskClosed) -> Quantity { 0 }
 
         func status() async throws(DeskClosed) -> AgentStatus {

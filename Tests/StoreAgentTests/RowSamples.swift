@@ -64,6 +64,11 @@ struct RowSamples {
         case .allotment:
             .allotment(allotment())
         case .answer: .answer(till(RequestID(unchecked: name)))
+        case .location: .location(Location(blank: LocationID(unchecked: "shop")))
+        case .counted:
+            .counted(
+                CountLine(sku: sku(), location: LocationID(unchecked: "shop"), counted: 4, book: -2)
+            )
         case .answerOrder: .name("till-\(next(100))")
         case .edit:
             .edit(
@@ -74,7 +79,7 @@ struct RowSamples {
                     base: money()
                 )
             )
-        case .returned, .stale: .number(Int64(next(1_000)) - 500)
+        case .returned, .stale, .receipt: .number(Int64(next(1_000)) - 500)
         }
     }
 

@@ -2,6 +2,11 @@ import Ledger
 
 /// What there is at the store, as the agent sees it.
 extension AgentCore {
+    mutating func shop() throws(Rows.Failure) -> Location? {
+        guard case .location(let location)? = try staged.record(.location) else { return nil }
+        return location
+    }
+
     mutating func item(_ sku: SKU) throws(Rows.Failure) -> Item? {
         guard case .item(let item)? = try staged.record(AgentKey(.item, sku.text)) else {
             return nil

@@ -115,11 +115,23 @@ extension AgentCore {
         let through = min(oldest.sequence, head.sequence - settings.factsKept)
         guard through >= head.firstKept else { return }
         // A bounded number at a time; the rest with the next ones.
-        let end = min(through, head.firstKept + UInt64(LedgerLimits.factsMax) * 2)
+        var end = min(through, head.firstKept + UInt64(LedgerLimits.factsMax) * 2)
         for sequence in head.firstKept...end {
             guard let row = try staged.fact(sequence),
-                case .done(let receipt)? = row.till?.answer, let sale = receipt.sale
+                case .done(let receipt)? = row.till?.answer
             else { continue }
+            if let payment = receipt.payment {
+                // What a wrong clock has put into the future mustn't hold up all others.
+                if (head.heard.earlier(by: settings.receiptsKeptFor)...head.heard).contains(
+                    receipt.time
+                ) {
+                    guard sequence > head.firstKept else { return }
+                    end = sequence - 1
+                    break
+                }
+                staged.set(nil, AgentKey(.receipt, payment.receipt.text))
+            }
+            guard let sale = receipt.sale else { continue }
             for line in receipt.lines { staged.set(nil, .returned(sale, line.sku)) }
         }
         staged.forgetFacts(through: end)

@@ -14,6 +14,7 @@ extension AgentCore {
         if let fault = asked.validate().first ?? misplaced(request.command) {
             return .refuse(.malformed(fault))
         }
+        if let refusal = try objection(to: request) { return .refuse(refusal) }
         switch request.command {
         case .sell(let command): return try plan(command, request)
         case .receive(let command): return try plan(command)
@@ -35,6 +36,18 @@ extension AgentCore {
                     )
                 )
             )
+        }
+    }
+
+    private mutating func objection(to request: TillRequest) throws(Rows.Failure) -> Refusal? {
+        switch request.countStep {
+        case .part: return nil
+        case .discard: return try outdatedCount(request)
+        case .book: if let refusal = try outdatedCount(request) { return refusal }
+        case nil: break
+        }
+        return try request.command.unusualQuantity { _ throws(Rows.Failure) in
+            try shop()?.quantityBound ?? 0
         }
     }
 
@@ -133,6 +146,8 @@ extension AgentCore {
         fillsBook: Bool
     ) throws(Rows.Failure) -> Planned {
         var told = command
+        // No bound holds for facts.
+        told.really = false
         var lines: [FactPlan.Line] = []
         for (index, line) in command.lines.enumerated() {
             told.lines[index].bookVersion = nil

@@ -75,6 +75,9 @@ extension AgentCore {
         case .refuse(let refusal): return try refuse(sale, refusal)
         case .book(let made): plan = made
         }
+        if sale.request.countStep == .part || sale.request.countStep == .discard {
+            return try noteCount(sale)
+        }
         guard plan.isSale, !plan.shortages.isEmpty else { return try book(plan, for: sale) }
         switch stage {
         case .first:
@@ -86,6 +89,7 @@ extension AgentCore {
             }
             waiting.append(sale)
         case .cutOff where settings.policy == .overdraw: try book(plan, for: sale)
+        case _ where sale.request.isInHand: try book(plan, for: sale)
         case .granted, .cutOff: try refuse(sale, .insufficientStock(plan.shortages))
         }
     }
@@ -139,7 +143,8 @@ extension AgentCore {
             command: plan.command,
             rightsEpoch: head.epoch,
             rights: rights.allSatisfy { $0 == 0 } || plan.isReturnOfRights ? [] : rights,
-            prices: plan.prices
+            prices: plan.prices,
+            payment: try numbered(sale?.request.payment)
         )
         let encoded = codec.encode(fact, occurredAt: clock.wall)
         if let fault = fact.fault(at: head.location, encoded) {
@@ -161,7 +166,9 @@ extension AgentCore {
         }
         for line in plan.lines { review.add(line.sku) }
         if let sale = plan.returnedSale { try noteReturn(plan, of: sale) }
-        let receipt = try receipt(plan)
+        if let day = sale?.request.payment?.receipt { try takeReceiptNumber(of: day.text) }
+        if let request = sale?.request, request.countStep == .book { dropCounted(request) }
+        let receipt = try receipt(plan, fact.payment)
         let till = sale.map { sale in
             AnsweredTill(
                 request: sale.request.id,
@@ -198,7 +205,10 @@ extension AgentCore {
         staged.append(row)
     }
 
-    private mutating func receipt(_ plan: FactPlan) throws(Rows.Failure) -> TillReceipt {
+    private mutating func receipt(
+        _ plan: FactPlan,
+        _ payment: Payment?
+    ) throws(Rows.Failure) -> TillReceipt {
         var lines: [TillReceipt.Line] = []
         for (index, line) in plan.lines.enumerated() {
             lines.append(
@@ -216,7 +226,8 @@ extension AgentCore {
             sequence: head.sequence + 1,
             sale: plan.sale,
             time: clock.wall,
-            lines: lines
+            lines: lines,
+            payment: payment
         )
     }
 

@@ -83,7 +83,8 @@ extension AgentCore {
             isCopying: session != nil,
             trouble: trouble,
             registrationRefusal: registrationRefusal,
-            counts: counts
+            counts: counts,
+            shop: try shop()
         )
     }
 
@@ -142,4 +143,6 @@ package struct AgentStatus: Equatable, Sendable {
     package var registrationRefusal: Refusal?
     /// What it has done since it was started.
     package var counts: AgentCounts
+    /// With the store's name and bound; nil: the cluster hasn't told of it yet.
+    package var shop: Location?
 }

@@ -152,6 +152,10 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         case .changes(let rows, let after, let through):
             try take(rows, after: after, through: through)
         case .feedLost(let loss): lose(loss)
+        case .described(let location):
+            if fullDisk == nil, try shop() != location {
+                staged.set(.location(location), .location)
+            }
         case .tick: break
         }
     }

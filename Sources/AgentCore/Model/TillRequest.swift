@@ -11,6 +11,12 @@ package struct TillRequest: Equatable, Sendable {
     /// Of a count: whether the agent's book is what it has when it takes the request, and not what the
     /// lines say.
     package var countsAgainstBook: Bool
+    /// Of a sale or a return; its `receipt` is only the day, as YYMMDD, until the agent has numbered it.
+    package var payment: Payment?
+    /// Of a sale: the customer has the goods in hand, so they are sold beyond the rights, and marked.
+    package var isInHand = false
+    /// Of a count that several people make.
+    package var countStep: CountStep?
 
     package init(
         id: RequestID,
@@ -33,6 +39,10 @@ package struct TillRequest: Equatable, Sendable {
             }
             digest = (digest ^ UInt64(bitPattern: price.price.amount)) &* 0x100_0000_01B3
         }
+        var rest: [UInt8] = isInHand ? [0] : []
+        if let countStep { rest.append(countStep.rawValue) }
+        payment?.encode(into: &rest)
+        for byte in rest { digest = (digest ^ UInt64(byte)) &* 0x100_0000_01B3 }
         return digest
     }
 }
@@ -104,26 +114,29 @@ package struct TillReceipt: Equatable, Sendable {
 
     /// The epoch in which it happened.
     package var epoch: UInt32
-    /// The fact's; 0: an edit of a price, which is no fact.
+    /// The fact's; 0: an edit of a price or a part of a count, which are no facts.
     package var sequence: UInt64
-    /// Of a sale: its name, and the number on the receipt.
+    /// Of a sale: its name.
     package var sale: SaleID?
     /// What the agent's clock said.
     package var time: LogTime
     /// One an item.
     package var lines: [Line]
+    package var payment: Payment?
 
     package init(
         epoch: UInt32,
         sequence: UInt64,
         sale: SaleID?,
         time: LogTime,
-        lines: [Line]
+        lines: [Line],
+        payment: Payment? = nil
     ) {
         self.epoch = epoch
         self.sequence = sequence
         self.sale = sale
         self.time = time
         self.lines = lines
+        self.payment = payment
     }
 }

@@ -19,6 +19,12 @@ extension AgentRecord {
             writer.add(edit.sku)
             writer.add(ifAny: edit.price) { $0.add($1) }
             writer.add(ifAny: edit.base) { $0.add($1) }
+        case .location(let location): writer.add(location)
+        case .counted(let line):
+            writer.add(line.sku)
+            writer.add(line.location)
+            writer.add(line.counted)
+            writer.add(line.book)
         case .number(let number): writer.add(number)
         case .name(let name): writer.add(name)
         }
@@ -55,7 +61,17 @@ extension AgentRecord {
                     }
                 )
             )
-        case .returned, .stale: self = .number(try reader.signed())
+        case .location: self = .location(try reader.record())
+        case .counted:
+            self = .counted(
+                CountLine(
+                    sku: try reader.identifier(),
+                    location: try reader.identifier(),
+                    counted: try reader.signed(),
+                    book: try reader.signed()
+                )
+            )
+        case .returned, .stale, .receipt: self = .number(try reader.signed())
         }
         try reader.end()
     }
@@ -82,6 +98,7 @@ extension AnsweredTill {
         switch answer {
         case .done(let receipt):
             writer.add(ifAny: receipt) { $1.write(to: &$0) }
+            if let payment = receipt.payment { writer.add(payment) }
         case .refused(let refusal):
             writer.add(ifAny: TillReceipt?.none) { _, _ in }
             writer.add(Outcome.refused(refusal))
@@ -95,7 +112,8 @@ extension AnsweredTill {
         let receipt = try reader.ifAny { reader throws(AgentCodecError) in
             try TillReceipt(from: &reader)
         }
-        if let receipt {
+        if var receipt {
+            if !reader.isAtEnd { receipt.payment = try reader.record() as Payment }
             self.init(request: request, digest: digest, answer: .done(receipt))
             return
         }

@@ -11,6 +11,8 @@ package enum AgentRecord: Equatable, Sendable {
     case allotment(Allotment)
     indirect case answer(AnsweredTill)
     case edit(PriceEdit)
+    indirect case location(Location)
+    case counted(CountLine)
     /// Units of a sale that came back; the position at which an item was edited; and the like.
     case number(Int64)
     /// The name of another row.
@@ -37,6 +39,12 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case returned = 11
         /// Items that were edited, and whose new text isn't here yet: where in the log.
         case stale = 12
+        /// The store's own entry of the catalogue.
+        case location = 13
+        /// By item: what the parts of the open count add up to.
+        case counted = 14
+        /// By a receipt's number: the sequence of its fact. By a day: how many receipts it has.
+        case receipt = 15
         // A copy that isn't complete yet.
         case nextItem = 18
         case nextOffer = 19
@@ -67,6 +75,7 @@ package struct AgentKey: Hashable, Comparable, Sendable {
 
     /// The only one of its kind.
     package static let head = AgentKey(.head, "head")
+    static let location = AgentKey(.location, "own")
 
     /// Of a row that has a number: in the order of numbers.
     package init(_ kind: Kind, number: UInt64) {

@@ -68,6 +68,8 @@ struct RecordReader {
         return Array(bytes)
     }
 
+    var isAtEnd: Bool { reader.isAtEnd }
+
     func end() throws(AgentCodecError) {
         guard reader.isAtEnd else { throw AgentCodecError(what: "a row that is too long") }
     }

@@ -15,6 +15,8 @@ package enum AgentInput: Equatable, Sendable {
     case changes([FeedRow], after: Position, through: Position)
     /// The feed has ended.
     case feedLost(FeedLoss)
+    /// The store's own entry of the catalogue, as it is now.
+    indirect case described(Location)
     /// Time has passed.
     case tick
 }

@@ -5,8 +5,8 @@ import NIOCore
 
 /// What a store's server tells, as JSON.
 extension ByteBuffer {
-    /// What was done; the sale's name is the number on the receipt.
-    mutating func writeTillReceipt(_ receipt: TillReceipt) {
+    /// What was done; with its sale, what has come back of each line.
+    mutating func writeTillReceipt(_ receipt: TillReceipt, of sale: Sale? = nil) {
         writeStaticString("{\"epoch\":")
         writeDecimal(UInt64(receipt.epoch))
         writeStaticString(",\"sequence\":")
@@ -20,13 +20,42 @@ extension ByteBuffer {
             body.writePrice(line.price)
             body.writeNumber("overdrawn", line.overdrawn)
             body.writeNumber("onHand", line.onHand)
+            if let sold = sale?.lines.first(where: { $0.sku == line.sku }) {
+                body.writeNumber("returned", sold.returned)
+            }
             body.writeStaticString("}")
         }
+        writePayment(ifAny: receipt.payment)
         writeStaticString("}\n")
     }
 
+    mutating func writeTakings(_ takings: Takings) {
+        func write(_ body: inout ByteBuffer, _ sum: Takings.Sum) {
+            body.writeText("{\"label\":", sum.label.text)
+            body.writeText(",\"currency\":", sum.currency)
+            body.writeNumber("amount", sum.amount)
+            body.writeStaticString("}")
+        }
+        writeList("{\"taken\":", takings.taken) { write(&$0, $1) }
+        writeList(",\"refunded\":", takings.refunded) { write(&$0, $1) }
+        writeList(",\"discounts\":", takings.discounts) { write(&$0, $1) }
+        writeNumber("sales", takings.sales)
+        writeNumber("returns", takings.returns)
+        writeNumber("overdrawnUnits", takings.overdrawnUnits)
+        writeStaticString("}\n")
+    }
+
+    mutating func writeCounted(_ line: CountLine, _ stock: AgentStock?) {
+        writeText("{\"sku\":", line.sku.text)
+        writeText(",\"title\":", stock?.item.title)
+        writeNumber("counted", line.counted)
+        writeNumber("book", line.book)
+        writeNumber("onHand", stock?.onHand ?? 0)
+        writeStaticString("}")
+    }
+
     /// What there is of an item: on the shelf, promised, and what may be sold without asking.
-    mutating func writeTillStock(_ stock: AgentStock) {
+    mutating func writeTillStock(_ stock: AgentStock, units: Quantity = 1) {
         writeText("{\"sku\":", stock.item.sku.text)
         writeText(",\"title\":", stock.item.title)
         writeStaticString(",\"state\":")
@@ -39,6 +68,8 @@ extension ByteBuffer {
         writeNumber("reserved", stock.reserved)
         writeNumber("incoming", stock.incoming)
         writeNumber("allotted", stock.rights)
+        // It was asked for by the code of a case.
+        if units > 1 { writeNumber("units", units) }
         writeStaticString("}")
     }
 
@@ -51,6 +82,10 @@ extension ByteBuffer {
     ) {
         let head = status.head
         writeText("{\"location\":", head.location.text)
+        if let shop = status.shop {
+            writeText(",\"name\":", shop.name)
+            writeNumber("quantityBound", Int64(shop.quantityBound))
+        }
         writeText(",\"state\":", status.word)
         writeText(",\"reason\":", status.trouble?.reason)
         writeText(",\"detail\":", status.trouble?.problem.detail)

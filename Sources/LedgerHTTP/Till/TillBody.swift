@@ -14,8 +14,47 @@ enum TillBody {
         var request = TillRequest(id: id, command: try body.command(write))
         if write == .sale { request.prices = try body.prices() }
         if write == .count { request.countsAgainstBook = try body.countsAgainstBook() }
+        request.payment = try payment(body.members)
+        request.isInHand = try body.members.flag("inHand")
+        if let word = try body.members.text(ifAny: "step") {
+            request.countStep = ["PART": .part, "BOOK": .book, "DISCARD": .discard][word]
+            guard request.countStep != nil, !request.countsAgainstBook else {
+                throw .invalid("step", "must be PART, BOOK or DISCARD, with a book in each line")
+            }
+        }
         try Request(id: id, actor: Actor(unchecked: location.text), command: request.command)
             .check()
         return request
+    }
+
+    /// `2026-12-25` as receipts have it: `261225`.
+    static func day(_ text: String, _ field: String) throws(Problem) -> String {
+        let parts = text.split(separator: "-", omittingEmptySubsequences: false)
+        guard parts.map(\.utf8.count) == [4, 2, 2], !text.contains("+"),
+            zip(parts, [1970...9999, 1...12, 1...31]).allSatisfy({ $1.contains(Int($0) ?? 0) })
+        else { throw .invalid(field, "must be a date, as YYYY-MM-DD") }
+        return String(parts.joined().dropFirst(2))
+    }
+
+    private static func payment(_ body: BodyMembers) throws(Problem) -> Payment? {
+        guard
+            let members = try body.object(
+                ifAny: "payment",
+                knows: ["day", "currency", "tenders", "change", "discounts"]
+            )
+        else { return nil }
+        func parts(_ name: String) throws(Problem) -> [Payment.Part] {
+            try (members.objects(ifAny: name, knows: ["label", "amount"]) ?? []).map {
+                part throws(Problem) in
+                Payment.Part(label: try part.identifier("label"), amount: try part.whole("amount"))
+            }
+        }
+        return Payment(
+            receipt: Reference(unchecked: try day(members.text("day"), "payment.day")),
+            currency: try members.text("currency"),
+            tenders: try parts("tenders"),
+            change: try members.whole(ifAny: "change") ?? 0,
+            discounts: try parts("discounts")
+        )
     }
 }

@@ -26,8 +26,22 @@ extension TillResponder {
             guard let stock = found else {
                 throw Problem(.itemNotFound, detail: "the store's copy has no item \(sku)")
             }
-            body.writeTillStock(stock)
+            body.writeTillStock(stock, units: stock.item.units(of: ItemCode(sku.text)))
             body.writeStaticString("\n")
+        case .sale(let name):
+            guard let receipt = try await desk.receipt(named: name), let id = receipt.sale else {
+                throw Problem(.saleNotFound, detail: "this store keeps no sale \(name)")
+            }
+            body.writeTillReceipt(receipt, of: try await desk.sale(id))
+        case .day(let text):
+            body.writeTakings(try await desk.takings(of: TillBody.day(text, "day")))
+        case .openCount:
+            let lines = try await desk.openCount(after: asked.after, limit: asked.limit)
+            var stocks: [SKU: AgentStock] = [:]
+            for line in lines { stocks[line.sku] = try await desk.stock(line.sku) }
+            body.writeList("{\"lines\":", lines) { $0.writeCounted($1, stocks[$1.sku]) }
+            body.writeText(",\"nextAfter\":", asked.next(lines.last?.sku.text, lines.count))
+            body.writeStaticString("}\n")
         case .pickUps:
             let found = try await desk.pickUps(after: asked.after, limit: asked.limit)
             body.writeList("{\"pickups\":", found) { $0.writeReservation($1) }
@@ -58,7 +72,7 @@ extension TillResponder {
                 )
             )
         case .live: body.writeStaticString("{\"live\":true}\n")
-        case .write, .session, .file, .changes, .other: throw Problem.notFound
+        case .write, .codes, .session, .file, .changes, .other: throw Problem.notFound
         }
         return Reply(status: 200, contentType: Self.json, body: body)
     }
@@ -116,7 +130,8 @@ struct ListQuery {
                 }
                 text = value
             case "after":
-                guard Ledger.RequestID(value) != nil else { throw .invalid(name, "must be a name") }
+                guard route == .openCount ? SKU(value) != nil : Ledger.RequestID(value) != nil
+                else { throw .invalid(name, "must be a name") }
                 after = value
             default:
                 guard let size = Int(value), (1...limits.pageSizeMax).contains(size) else {
@@ -135,7 +150,7 @@ struct ListQuery {
     private static func names(_ route: TillRoute) -> Set<String> {
         switch route {
         case .items: ["q", "limit"]
-        case .pickUps, .transfers: ["after", "limit"]
+        case .pickUps, .transfers, .openCount: ["after", "limit"]
         default: []
         }
     }

@@ -27,6 +27,7 @@ final class TillResponder: HTTPResponder {
     private let isLocal: Bool
     /// Nil where everybody may do everything.
     let doorkeeper: Doorkeeper?
+    let forward: TillServer.Forward
     private let session: SessionResponder
     private let pages = PageResponder()
     private let writes = Atomic<Int>(0)
@@ -37,8 +38,10 @@ final class TillResponder: HTTPResponder {
         limits: TillLimits,
         isLocal: Bool,
         isSecure: Bool,
-        doorkeeper: Doorkeeper?
+        doorkeeper: Doorkeeper?,
+        forward: @escaping TillServer.Forward
     ) {
+        self.forward = forward
         self.desk = desk
         self.limits = limits
         self.isLocal = isLocal
@@ -74,11 +77,11 @@ final class TillResponder: HTTPResponder {
             throw problem
         }
         switch route {
-        case .write(let write):
+        case .write, .codes:
             guard query.isEmpty else {
                 throw Problem.invalidQuery("no parameters are known here")
             }
-            return try await answer(write, request).response(omitsBody: false, isShared: false)
+            return try await write(to: route, request).response(omitsBody: false, isShared: false)
         case .file(let name): return pages.respond(to: request, file: name)
         case .session:
             return await session.respond(to: request).response(omitsBody: false, isShared: false)
@@ -98,7 +101,7 @@ final class TillResponder: HTTPResponder {
 
     // MARK: Writes
 
-    private func answer(_ write: ShopWrite, _ request: Request) async throws -> Reply {
+    private func write(to route: TillRoute, _ request: Request) async throws -> Reply {
         try request.checkSendsJSON()
         let id = try request.idempotencyKey()
         let held = writes.add(1, ordering: .relaxed).newValue
@@ -107,6 +110,7 @@ final class TillResponder: HTTPResponder {
             throw Problem(.overloaded, detail: "too many requests are under way")
         }
         let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
+        guard case .write(let write) = route else { return try await attachCode(value, id: id) }
         let asked = try TillBody.request(write, value, id: id, at: desk.location)
         switch try await answer(asked) {
         case .done(let receipt):

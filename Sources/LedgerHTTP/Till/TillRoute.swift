@@ -3,6 +3,12 @@ import Ledger
 /// What a path means at a store.
 enum TillRoute: Equatable {
     case write(ShopWrite)
+    /// Attaches a code to an item.
+    case codes
+    case sale(SaleID)
+    /// The takings of a day.
+    case day(String)
+    case openCount
     case items
     case item(SKU)
     case pickUps
@@ -36,6 +42,10 @@ enum TillRoute: Equatable {
         case 2 where parts[0] == "v1": collection(parts[1])
         case 3 where parts[0] == "v1" && parts[1] == "items":
             SKU(parts[2]).map(TillRoute.item) ?? .other
+        case 3 where parts[0] == "v1" && parts[1] == "sales":
+            SaleID(parts[2]).map(TillRoute.sale) ?? .other
+        case 3 where parts[0] == "v1" && parts[1] == "days": .day(parts[2])
+        case 3 where parts == ["v1", "counts", "open"]: .openCount
         case 4 where parts[0] == "v1": action(parts[1], parts[2], parts[3])
         default: .other
         }
@@ -51,6 +61,7 @@ enum TillRoute: Equatable {
         case "write-offs": .write(.writeOff)
         case "adjustments": .write(.adjustment)
         case "prices": .write(.price)
+        case "codes": .codes
         case "items": .items
         case "pickups": .pickUps
         case "transfers": .transfers
@@ -74,7 +85,7 @@ enum TillRoute: Equatable {
     /// The methods that it knows.
     var allow: String {
         switch self {
-        case .write, .session: "POST"
+        case .write, .codes, .session: "POST"
         default: "GET, HEAD"
         }
     }
@@ -82,9 +93,9 @@ enum TillRoute: Equatable {
     /// What it is for; who may ask follows from that.
     var need: AccessNeed {
         switch self {
-        case .write: .shop
+        case .write, .codes: .shop
         case .items, .item: .goods
-        case .pickUps, .transfers, .status, .changes: .books
+        case .pickUps, .transfers, .status, .changes, .sale, .day, .openCount: .books
         case .metrics: .operations
         // The page has nothing in it but what it asks for; probes come from machines.
         case .live, .session, .file, .other: .nothing

@@ -1,4 +1,5 @@
 package import AgentCore
+package import Ledger
 package import Logging
 package import NIOCore
 package import Replica
@@ -38,6 +39,9 @@ package struct TillLimits: Sendable {
 
 /// Serves the tills of one store over HTTP/1.1, with the page that they show, until it is told to stop.
 package struct TillServer: Service {
+    package typealias Forward =
+        @Sendable (Ledger.Request, _ timeout: Duration) async -> SubmitResult
+
     private let server: SmallServer<TillResponder>
 
     /// Prepares a server; nothing listens before `run`.
@@ -49,6 +53,7 @@ package struct TillServer: Service {
     ///   - limits: What tills may do.
     ///   - doorkeeper: Lets tills in; nil where everybody may do everything.
     ///   - prepareChannel: Adds what each connection needs below HTTP, such as TLS.
+    ///   - forward: Asks the cluster for what only it can do.
     ///   - eventLoopGroup: Whose loops serve.
     ///   - logger: For what goes wrong.
     ///   - onServerRunning: Called once it listens, with the address that it got.
@@ -59,6 +64,7 @@ package struct TillServer: Service {
         limits: TillLimits = TillLimits(),
         doorkeeper: Doorkeeper? = nil,
         prepareChannel: ChannelPreparation? = nil,
+        forward: @escaping Forward = { _, _ in .noLeader },
         eventLoopGroup: any EventLoopGroup,
         logger: Logger,
         onServerRunning: @escaping @Sendable (SocketAddress) async -> Void = { _ in }
@@ -69,7 +75,8 @@ package struct TillServer: Service {
                 limits: limits,
                 isLocal: HostName.isLocal(host),
                 isSecure: prepareChannel != nil,
-                doorkeeper: doorkeeper
+                doorkeeper: doorkeeper,
+                forward: forward
             ),
             host: host,
             port: port,

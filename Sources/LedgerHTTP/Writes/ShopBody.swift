@@ -7,14 +7,14 @@ import LedgerAPI
 /// A store's agent knows where it is, how much the store has and what things are sold for; a node is told the place and what
 /// was on the books, and keeps no prices of sales.
 struct ShopBody {
-    private let members: BodyMembers
+    let members: BodyMembers
     /// The store whose agent is asked; nil at a node.
     private let store: LocationID?
 
     /// A body with the members that the write knows there.
     init(_ write: ShopWrite, _ value: BodyValue, at store: LocationID? = nil) throws(Problem) {
-        let isTold = store == nil && write.hasPlace
-        members = try BodyMembers(value, knows: write.members.union(isTold ? ["location"] : []))
+        let more = store != nil ? write.tillMembers : write.hasPlace ? ["location"] : []
+        members = try BodyMembers(value, knows: write.members.union(more))
         self.store = store
     }
 

@@ -16,7 +16,7 @@ enum ShopWrite: Equatable {
     case arrive(TransferID)
     case price
 
-    /// The members that its body may have at a store's agent.
+    /// The members that its body may have everywhere.
     var members: Set<String> {
         switch self {
         case .sale: ["lines", "document", "sale"]
@@ -28,6 +28,16 @@ enum ShopWrite: Equatable {
         case .transfer: ["transfer", "from", "to", "lines", "document"]
         case .ship, .arrive: ["lines", "document"]
         case .price: ["sku", "price"]
+        }
+    }
+
+    /// Those that only a store's agent knows.
+    var tillMembers: Set<String> {
+        switch self {
+        case .sale: ["payment", "inHand"]
+        case .goodsBack: ["payment"]
+        case .count: ["step"]
+        default: []
         }
     }
 

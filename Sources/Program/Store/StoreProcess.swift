@@ -61,9 +61,8 @@ struct StoreProcess {
         )
         let agent = try makeAgent(centre, directory)
         let desk = AgentDesk(of: agent, settings: configuration.settings)
-        let till = TillNode(desk: desk, on: loops.next()) { request, timeout in
-            await Self.forward(request, timeout, through: centre)
-        }
+        let forward: TillServer.Forward = { await Self.forward($0, $1, through: centre) }
+        let till = TillNode(desk: desk, on: loops.next(), forward: forward)
         let health = ServiceHealth(of: till, needsLeader: false)
         let access =
             try configuration.hasRoles
@@ -83,6 +82,7 @@ struct StoreProcess {
             port: configuration.http.port,
             doorkeeper: doorkeeper,
             prepareChannel: try preparation(of: configuration.http, for: .http),
+            forward: forward,
             eventLoopGroup: loops,
             logger: logger
         ) { [logger] address in
@@ -98,6 +98,7 @@ struct StoreProcess {
         // Stopped in reverse order: no new work, then the calls in flight, then the agent.
         var running: [any Service] = [
             agent, till, TillRPCService(server: rpc, health: health), http,
+            ShopWatch(centre: centre, agent: agent),
         ]
         if let access { running.append(access) }
         if let wire = configuration.wire {

@@ -48,6 +48,11 @@ package final class LedgerClientCentre: StoreCentre {
         try await client.storeAccess(at: location, timeout: timeout)
     }
 
+    /// What the catalogue says of the store.
+    package func shop() async throws(EstoqueError) -> Location {
+        try await client.location(location, timeout: timeout).value
+    }
+
     /// Asks the leader which cluster it leads.
     package func find() async throws -> Reference? {
         let status = try await client.leaderStatus(timeout: timeout)

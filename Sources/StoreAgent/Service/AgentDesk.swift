@@ -95,6 +95,19 @@ package struct AgentDesk<Codec: FactCodec>: StoreDesk {
         try await look { core throws(StoreError) in try core.ownOffer(sku) }
     }
 
+    package func receipt(named name: SaleID) async throws(DeskClosed) -> TillReceipt? {
+        try await look { core throws(StoreError) in try core.receipt(named: name) }
+    }
+
+    package func takings(of day: String) async throws(DeskClosed) -> Takings {
+        try await look { core throws(StoreError) in try core.takings(of: day) }
+    }
+
+    package func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine]
+    {
+        try await look { core throws(StoreError) in try core.openCount(after: name, limit: limit) }
+    }
+
     private func look<Value: Sendable>(
         _ body: @escaping @Sendable (inout AgentService<Codec>.Core) throws(StoreError) -> Value
     ) async throws(DeskClosed) -> Value {

@@ -157,6 +157,9 @@ package final class AgentService<Codec: FactCodec>: Sendable {
         return try result.get()
     }
 
+    /// Tells the agent what the catalogue says of its store.
+    package func describe(_ location: Location) { loop.post(.described(location)) }
+
     /// Looks at the core, between two commits.
     func look<Value: Sendable>(
         _ body: @escaping @Sendable (inout Core) throws(StoreError) -> Value

@@ -207,6 +207,17 @@ struct Shop {
         return answers[ticket]
     }
 
+    /// The same, with whatever else a till may say.
+    @discardableResult
+    mutating func ask(_ command: Command, saying more: (inout TillRequest) -> Void) -> TillAnswer? {
+        var request = TillRequest(id: mint(), command: command)
+        more(&request)
+        tickets += 1
+        handle([.till(ticket: tickets, request)])
+        settle()
+        return answers[tickets]
+    }
+
     /// Asks, and lets nothing through yet.
     mutating func begin(
         _ command: Command,

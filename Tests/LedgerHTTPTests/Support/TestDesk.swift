@@ -133,6 +133,18 @@ final class TestDesk: StoreDesk {
         try look { $0.core.ownOffer(sku) }
     }
 
+    func receipt(named name: SaleID) async throws(DeskClosed) -> TillReceipt? {
+        try look { $0.core.receipt(named: name) }
+    }
+
+    func takings(of day: String) async throws(DeskClosed) -> Takings {
+        try look { $0.core.takings(of: day) }
+    }
+
+    func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine] {
+        try look { $0.core.openCount(after: name, limit: limit) }
+    }
+
     func status() async throws(DeskClosed) -> AgentStatus { try look { $0.core.status() } }
     func openUnits() async throws(DeskClosed) -> Quantity { try look { $0.core.openUnits() } }
 

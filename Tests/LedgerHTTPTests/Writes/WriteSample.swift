@@ -66,8 +66,15 @@ struct WriteSample: Sendable {
             route: .itemUpsert,
             path: "/v1/items:upsert",
             body:
-                #"{"sku":"tea","barcodes":["96385074"],"image":"https://a.example/b","only":["barcodes","image"]}"#,
+                #"{"sku":"tea","barcodes":["96385074"],"image":"https://a.example/b","cases":["196385074=6"],"only":["barcodes","image","cases"]}"#,
             command: details.command,
+            outcome: .version(4)
+        ),
+        WriteSample(
+            route: .locationUpsert,
+            path: "/v1/locations:upsert",
+            body: #"{"location":"s1","quantityBound":500,"only":["quantityBound"]}"#,
+            command: bounded.command,
             outcome: .version(4)
         ),
         WriteSample(
@@ -79,9 +86,16 @@ struct WriteSample: Sendable {
         ),
     ]
 
+    static var bounded: UpsertLocation {
+        var edit = UpsertLocation(id: "s1", name: "", fields: .quantityBound)
+        edit.quantityBound = 500
+        return edit
+    }
+
     static var details: UpsertItem {
-        var edit = UpsertItem(sku: "tea", title: "", fields: [.barcodes, .image])
+        var edit = UpsertItem(sku: "tea", title: "", fields: [.barcodes, .image, .cases])
         edit.barcodes = ["96385074"]
+        edit.cases = ["196385074=6"]
         edit.image = "https://a.example/b"
         return edit
     }
@@ -97,6 +111,33 @@ struct WriteSample: Sendable {
                 path: "/v1/sales",
                 body: "{\(written),\"sale\":\"r-1\",\"document\":\"d\"}",
                 command: .sell(Sell(lines: lines, document: "d", sale: "r-1")),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .receipts,
+                path: "/v1/receipts",
+                body: "{\(written),\"really\":true}",
+                command: .receive(Receive(lines: lines, really: true)),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .adjustments,
+                path: "/v1/adjustments",
+                body: "{\(written)\(why),\"really\":true}",
+                command: .adjust(Adjust(lines: lines, reason: "torn", document: "d", really: true)),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .counts,
+                path: "/v1/counts",
+                body:
+                    #"{"location":"s1","lines":[{"sku":"tea","counted":9,"book":1}],"really":true}"#,
+                command: .count(
+                    Count(
+                        lines: [CountLine(sku: "tea", location: "s1", counted: 9, book: 1)],
+                        really: true
+                    )
+                ),
                 outcome: stock
             ),
             WriteSample(

@@ -1,0 +1,85 @@
+package import Ledger
+
+/// What a till does with the store's open count.
+package enum CountStep: UInt8, Sendable {
+    /// The lines are added to it, and no stock changes.
+    case part = 1
+    /// The lines, which must be as it has them, are booked and leave it.
+    case book = 2
+    /// They leave it without being booked.
+    case discard = 3
+}
+
+/// The count that several people make, each of a part of the store.
+extension AgentCore {
+    /// What has been counted and isn't booked yet, by SKU after one.
+    package mutating func openCount(
+        after name: String?,
+        limit: Int
+    ) throws(Rows.Failure) -> [CountLine] {
+        try flush()
+        return try staged.records(.counted, after: name, limit: limit).compactMap {
+            if case .counted(let line) = $0.record { line } else { nil }
+        }
+    }
+
+    private mutating func counted(_ sku: SKU) throws(Rows.Failure) -> CountLine? {
+        guard case .counted(let line)? = try staged.record(AgentKey(.counted, sku.text)) else {
+            return nil
+        }
+        return line
+    }
+
+    /// Refuses lines that somebody else has added to or booked since they were shown.
+    mutating func outdatedCount(_ request: TillRequest) throws(Rows.Failure) -> Refusal? {
+        var moved: [LevelView] = []
+        for line in request.countLines where try counted(line.sku) != line {
+            moved.append(
+                LevelView(sku: line.sku, location: head.location, level: try level(line.sku))
+            )
+        }
+        return moved.isEmpty ? nil : .countOutdated(moved)
+    }
+
+    mutating func dropCounted(_ request: TillRequest) {
+        for line in request.countLines { staged.set(nil, AgentKey(.counted, line.sku.text)) }
+    }
+
+    /// Takes a step that is no fact.
+    mutating func noteCount(_ asked: WaitingSale) throws(Rows.Failure) {
+        if asked.request.countStep == .discard {
+            dropCounted(asked.request)
+        } else if let refusal = try add(part: asked.request.countLines) {
+            return try refuse(asked, refusal)
+        }
+        let answer = TillAnswer.done(
+            TillReceipt(epoch: head.epoch, sequence: 0, sale: nil, time: clock.wall, lines: [])
+        )
+        try remember(AnsweredTill(request: asked.request.id, digest: asked.digest, answer: answer))
+        for ticket in asked.tickets { effects.append(.answer(ticket: ticket, answer)) }
+    }
+
+    /// An item keeps the book of its first part, so that what is sold afterwards stays sold.
+    private mutating func add(part lines: [CountLine]) throws(Rows.Failure) -> Refusal? {
+        var sums: [CountLine] = []
+        for var line in lines {
+            guard try item(line.sku) != nil else { return .itemNotFound(line.sku) }
+            if let before = try counted(line.sku) {
+                line.counted += before.counted
+                line.book = before.book
+            }
+            guard line.counted <= LedgerLimits.bucketMax else {
+                return .quantityOverflow(line.sku, head.location)
+            }
+            sums.append(line)
+        }
+        for sum in sums { staged.set(.counted(sum), AgentKey(.counted, sum.sku.text)) }
+        return nil
+    }
+}
+
+extension TillRequest {
+    fileprivate var countLines: [CountLine] {
+        if case .count(let count) = command { count.lines } else { [] }
+    }
+}

@@ -1,0 +1,51 @@
+package import Ledger
+
+/// What receipts add up to: the close of a day.
+package struct Takings: Equatable, Sendable {
+    /// Minor units under one label, in one currency.
+    package struct Sum: Equatable, Sendable {
+        package let label: Reference
+        package let currency: String
+        package var amount: Int64
+    }
+
+    package private(set) var sales: Int64 = 0
+    package private(set) var returns: Int64 = 0
+    /// Units that were sold beyond the agent's rights.
+    package private(set) var overdrawnUnits: Quantity = 0
+    /// By way of payment, less the change.
+    package private(set) var taken: [Sum] = []
+    package private(set) var refunded: [Sum] = []
+    /// By reason.
+    package private(set) var discounts: [Sum] = []
+
+    package init() {}
+
+    mutating func add(_ receipt: TillReceipt) {
+        guard let payment = receipt.payment else { return }
+        let kept = payment.tenders + [Payment.Part(label: Payment.cash, amount: -payment.change)]
+        guard receipt.sale != nil else {
+            returns += 1
+            return refunded.add(kept, payment.currency)
+        }
+        sales += 1
+        for line in receipt.lines { overdrawnUnits += line.overdrawn }
+        taken.add(kept, payment.currency)
+        discounts.add(payment.discounts, payment.currency)
+    }
+}
+
+extension [Takings.Sum] {
+    fileprivate mutating func add(_ parts: [Payment.Part], _ currency: String) {
+        for part in parts where part.amount != 0 {
+            if let index = firstIndex(where: { $0.label == part.label && $0.currency == currency })
+            {
+                self[index].amount = Int64(
+                    clamping: Int128(self[index].amount) + Int128(part.amount)
+                )
+            } else {
+                append(Takings.Sum(label: part.label, currency: currency, amount: part.amount))
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+import AgentCore
+import AgentTesting
+import Doubles
+import Ledger
+import Testing
+
+@Suite struct `At the counter` {
+    private let two = Command.sell(Sell(lines: [Shop.line(2)]))
+
+    private func cash(_ amount: Int64, change: Int64 = 0, day: String = "261225") -> Payment {
+        Payment(
+            receipt: Reference(unchecked: day),
+            currency: "EUR",
+            tenders: [Payment.Part(label: Payment.cash, amount: amount)],
+            change: change
+        )
+    }
+
+    private func count(_ counted: Quantity, book: Quantity) -> Command {
+        .count(
+            Count(lines: [
+                CountLine(sku: Shop.tea, location: Shop.location, counted: counted, book: book)
+            ])
+        )
+    }
+
+    @Test func `receipts are numbered by day without a gap, and add up`() {
+        var shop = Shop()
+        shop.cut()
+        var numbers: [String?] = []
+        for payment in [
+            cash(1_000, change: 500), cash(499), cash(.max), cash(400, change: -100), cash(500),
+            cash(500, day: "261226"),
+        ] {
+            numbers.append(shop.ask(two) { $0.payment = payment }.receipt?.payment?.receipt.text)
+            shop.restart()
+        }
+        #expect(numbers == ["shop-261225-1", nil, nil, nil, "shop-261225-2", "shop-261226-1"])
+        let takings = shop.core.takings(of: "261225")
+        #expect(takings.sales == 2 && takings.taken.map(\.amount) == [1_000])
+        shop.mend()
+        #expect(shop.level().onHand == 94)
+        shop.expectAgreement()
+    }
+
+    @Test func `a receipt is found for a hundred days`() {
+        var settings = AgentSettings()
+        settings.factsKept = 2
+        var shop = Shop(settings: settings)
+        shop.clock.wall = shop.core.head.heard
+        let receipt = shop.ask(two) { $0.payment = cash(500) }.receipt
+        #expect(receipt != nil)
+        for kept in [receipt, nil] {
+            for _ in 0..<9 {
+                shop.centre.pass(10 * 86_400_000)
+                shop.sell(1)
+            }
+            #expect(shop.core.receipt(named: SaleID(unchecked: "261225-1")) == kept)
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `what is in hand is sold beyond the book, and marked`(isCutOff: Bool) {
+        var shop = Shop()
+        if isCutOff { shop.cut() }
+        let all = Command.sell(Sell(lines: [Shop.line(101)]))
+        #expect(shop.ask(all).refusal?.reason == .insufficientStock)
+        let receipt = shop.ask(all) { $0.isInHand = true }.receipt
+        #expect(receipt?.lines.map(\.overdrawn) == [isCutOff ? 93 : 1])
+        shop.mend()
+        #expect(shop.level().onHand == -1)
+    }
+
+    @Test func `parts of a count add up, and are booked once and as they were shown`() {
+        var shop = Shop()
+        let id = shop.mint()
+        for _ in 1...2 { shop.ask(count(60, book: 100)) { ($0.id, $0.countStep) = (id, .part) } }
+        shop.sell(1)
+        shop.restart()
+        shop.ask(count(35, book: 99)) { $0.countStep = .part }
+        #expect(shop.stock().onHand == 99)
+        let refusals = [60, 95, 95].map { counted in
+            shop.ask(count(counted, book: 100)) { $0.countStep = .book }.refusal?.reason
+        }
+        #expect(refusals == [.countOutdated, nil, .countOutdated])
+        for step in [CountStep.part, .discard] {
+            shop.ask(count(3, book: 94)) { $0.countStep = step }
+        }
+        #expect(shop.core.openCount(after: nil, limit: 1).isEmpty)
+        #expect(shop.level().onHand == 94)
+    }
+
+    @Test func `the bound holds while cut off, and never for what has happened`() {
+        var shop = Shop()
+        var edit = UpsertLocation(id: Shop.location, name: "Porto")
+        edit.quantityBound = 50
+        shop.centre.apply(edit.command)
+        shop.handle([.described(edit.edited(nil))])
+        shop.cut()
+        shop.restart()
+        let much = Command.receive(Receive(lines: [Shop.line(51)]))
+        let refusal = Refusal.quantityUnusual(Shop.tea, Shop.location, bound: 50)
+        #expect(shop.centre.apply(much) == .refused(refusal))
+        #expect(shop.ask(much).refusal == refusal)
+        shop.ask(.receive(Receive(lines: [Shop.line(50)])))
+        shop.ask(.receive(Receive(lines: [Shop.line(51)], really: true)))
+        shop.mend()
+        #expect(shop.level().onHand == 201)
+    }
+}
