@@ -39,6 +39,10 @@ def token_for(shop, name, place):
     return json.loads(made.stdout)["token"]
 
 
+def rights(page, sku):
+    return page.request.get(f"{page.url}v1/items/{sku}").json().get("allotted", 0)
+
+
 @contextlib.contextmanager
 def till(shop, stock=20, seller=None, **options):
     """A visitor at the till of a new store that has some tea; its agent ends with the block.
@@ -70,7 +74,9 @@ def till(shop, stock=20, seller=None, **options):
         page = visitor.go("/")
         if seller:
             sign_in(page, token)
+            expect(page.get_by_role("button", name="Sign out")).to_be_visible()
         # It has rights before anything is sold. Of many items the page lists the first: this one is looked for.
+        eventually(lambda: rights(page, sku) > 3, 120, "the agent has rights")
         page.locator("#query").fill(sku)
         expect(page.locator(f'.item[data-sku="{sku}"] [data-level="enough"]')).to_be_visible()
         yield page, sku, place
@@ -100,9 +106,9 @@ class Scanner:
     def __init__(self, page):
         self.browser = page.context.new_cdp_session(page)
 
-    def read(self, code):
+    def read(self, *codes):
         start = time.time()
-        for number, key in enumerate([*code, "Enter"]):
+        for number, key in enumerate(key for code in codes for key in (*code, "Enter")):
             event = {"key": key, "text": "\r" if key == "Enter" else key, "timestamp": start + number * 0.005}
             for kind in ("keyDown", "keyUp"):
                 self.browser.send("Input.dispatchKeyEvent", {"type": kind, **event})
@@ -134,6 +140,9 @@ def a_till_sells_takes_back_counts_and_receives(shop):
         page.get_by_role("spinbutton").fill("17")
         page.get_by_role("spinbutton").press("Tab")
         page.locator(".do").click()
+        expect(page.locator(".differences")).to_contain_text("counted 17, expected 19")
+        page.locator(".do").click()
+        page.get_by_role("dialog").get_by_role("button", name="Adjust stock").click()
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("17 on the shelf now")
         page.get_by_role("radio", name="Receive").click()
         scan(page, sku)
@@ -159,7 +168,7 @@ def what_a_scanner_reads_is_goods_wherever_the_focus_is(shop):
             expect(quantity).to_have_value(str(count))
         expect(page.locator("#query")).to_have_value("green")
         scanner.read("4006381333931")
-        expect(page.locator('.told[data-kind="refused"]')).to_have_text("No product has the code 4006381333931.")
+        expect(page.locator('.told[data-kind="refused"] h3')).to_have_text("No product has the code 4006381333931.")
         page.locator(".do").click()
         scanner.read(sku)
         expect(quantity).to_have_value("1")
@@ -247,7 +256,7 @@ def a_till_that_is_cut_off_says_so_and_what_it_may_still_sell(shop):
         try:
             expect(page.locator("#standing")).to_have_attribute("data-state", "cut-off", timeout=NOTICED_MS)
             expect(page.locator("#standing-text")).to_have_text(re.compile(r"^Offline since .*set aside for this shop\.$"))
-            left = int(page.locator(f'.item[data-sku="{sku}"] [data-level] b').inner_text())
+            left = rights(page, sku)
             scan(page, sku)
             page.get_by_role("spinbutton").fill(str(left + 1))
             page.get_by_role("spinbutton").press("Tab")

@@ -3326,11 +3326,14 @@ export function tile(sku, cells = 2) {
 name: "till.css",
 text: ##"""
 /* The till: big enough for fingers, and readable at an arm's length. */
-.store-name { font: 600 1.05rem/1.2 var(--serif); color: var(--muted); margin-right: auto; overflow-wrap: anywhere; }
-.standing { position: sticky; top: 0; z-index: 5; background: var(--paper); border-bottom: 1px solid var(--line); font-size: .95rem; }
-.standing-inner { max-width: 76rem; margin: 0 auto; padding: .55rem clamp(1rem, 4vw, 2.5rem); display: flex; flex-wrap: wrap; align-items: baseline; gap: .15rem .7rem; min-height: 2.6rem; }
+body { height: 100dvh; min-height: 0; }
+.bar-inner, .standing-inner, .till { max-width: 90rem; padding-inline: clamp(.5rem, 2vw, 1.5rem); }
+.bar-inner { padding-block: .15rem; flex-wrap: nowrap; }
+.store-name { flex: 1; font: 600 1.05rem/1.2 var(--serif); overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.standing { background: var(--paper); border-bottom: 1px solid var(--line); font-size: .9rem; line-height: 1.3; }
+.standing-inner { margin: 0 auto; padding-block: .35rem; display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 .7rem; min-height: 1.9rem; }
 .standing-dot { width: .7rem; height: .7rem; border-radius: 50%; border: 2px solid var(--muted); align-self: center; flex: none; }
-#standing-text { flex: 1 1 14rem; }
+#standing-text { flex: 1 1 8rem; }
 #standing-outbox { color: var(--muted); }
 .standing[data-state="connected"] .standing-dot { background: var(--good); border-color: var(--good); }
 .standing[data-state="cut-off"] { background: var(--warn-soft); border-color: var(--warn); }
@@ -3340,25 +3343,32 @@ text: ##"""
 .standing:is([data-state="cut-off"], [data-state="stopped"]) #standing-text { font-weight: 600; }
 .standing:is([data-state="cut-off"], [data-state="stopped"]) #standing-outbox { color: var(--ink); }
 
-.till { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1.25rem; align-items: start; padding-top: 1.25rem; }
-.find input { width: 100%; min-height: 56px; padding: .5rem 1.2rem; font-size: 1.15rem; border: 2px solid var(--field); border-radius: 14px; background: var(--surface); }
+/* The page itself doesn't scroll: the total and its button have one place. */
+.till { min-height: 0; display: flex; flex-direction: column; gap: .5rem; padding-block: .5rem; }
+.shelf { position: relative; overflow-y: auto; }
+.slip { flex: 1; min-height: 0; display: flex; flex-direction: column; background: var(--surface); border: 1px solid var(--line); border-radius: 14px; --side: clamp(.6rem, 2vw, 1.25rem); }
+#slip { flex: 1 1 0; overflow-y: auto; padding: .4rem var(--side); }
+#answer { min-height: 0; display: flex; flex-direction: column; padding: 0 var(--side); }
+fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
+.find input { width: 100%; min-height: 48px; padding: .4rem .8rem; border: 2px solid var(--field); border-radius: 12px; background: var(--surface); }
 .find input::placeholder { color: var(--muted); opacity: 1; }
-.items { list-style: none; margin: 1rem 0 0; padding: 0; display: grid; gap: .6rem; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); }
-.item { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .1rem .75rem; width: 100%; height: 100%; text-align: left; padding: .8rem 1rem; border: 1px solid var(--line); border-radius: 12px; background: var(--surface); cursor: pointer; align-content: start; }
+.items { list-style: none; margin: 0; padding: 0; display: grid; gap: .4rem; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); }
+.item { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .1rem .75rem; width: 100%; height: 100%; text-align: left; padding: .5rem .8rem; border: 1px solid var(--line); border-radius: 12px; background: var(--surface); cursor: pointer; align-content: start; }
 .item:hover { border-color: var(--accent); }
 .item-title { font: 600 1.05rem/1.25 var(--serif); overflow-wrap: anywhere; }
 .item-price { font-weight: 600; font-variant-numeric: tabular-nums lining-nums; text-align: right; }
 .item-sku { color: var(--muted); font: .8rem/1.5 var(--mono); overflow-wrap: anywhere; }
-.item-facts { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 0 .9rem; margin-top: .35rem; font-size: .88rem; color: var(--muted); }
-.item-facts b { color: var(--ink); font-variant-numeric: tabular-nums lining-nums; }
-.item-facts [data-level="none"] b { color: var(--bad); }
-.item-facts [data-level="low"] b { color: var(--warn); }
-.note { margin-top: 1rem; }
+.item-stock { font-size: .88rem; color: var(--muted); text-align: right; }
+.item-stock[data-level="none"] { color: var(--bad); }
+.item-stock[data-level="low"] { color: var(--warn); }
+.item:focus-visible { outline-offset: -3px; }
+.note:not(:empty) { margin: .5rem; }
 
-.modes { display: flex; flex-wrap: wrap; gap: 2px; border: 1px solid var(--line); border-radius: 12px; padding: 3px; background: var(--paper); margin-bottom: 1rem; }
-.mode { flex: 1 1 auto; white-space: nowrap; border: 0; background: none; border-radius: 9px; min-height: 46px; padding: 0 .7rem; font-weight: 600; color: var(--muted); cursor: pointer; }
+.modes { display: grid; grid-template-columns: repeat(4, 1fr); gap: 2px; border: 1px solid var(--line); border-radius: 12px; padding: 3px; }
+.mode { position: relative; white-space: nowrap; border: 0; background: none; border-radius: 9px; min-height: 36px; padding: 0 .1rem; font-size: clamp(.75rem, 1.7vw, 1rem); font-weight: 600; color: var(--muted); cursor: pointer; }
+.mode .badge:empty { display: none; }
 .mode[aria-checked="true"] { background: var(--ink); color: var(--paper); }
-.mode .badge { display: inline-block; min-width: 1.5em; margin-left: .35em; padding: 0 .4em; border-radius: 1em; background: var(--accent); color: var(--paper); font-size: .85em; font-variant-numeric: tabular-nums lining-nums; }
+.mode .badge { position: absolute; top: -.45em; right: 0; min-width: 1.5em; outline: 1px solid var(--line); padding: 0 .4em; border-radius: 1em; background: var(--accent); color: var(--paper); font-size: .85em; font-variant-numeric: tabular-nums lining-nums; }
 .mode[aria-checked="true"] .badge { background: var(--paper); color: var(--ink); }
 .waitings { list-style: none; margin: 0; padding: 0; display: grid; gap: .8rem; }
 .waiting { border: 1px solid var(--line); border-radius: 12px; padding: .9rem 1rem; background: var(--surface); }
@@ -3368,16 +3378,15 @@ text: ##"""
 .waiting .button { width: 100%; min-height: 50px; }
 .slip-hint { color: var(--muted); padding: 1.25rem 0; text-align: center; }
 .field { display: grid; gap: .3rem; margin-bottom: 1rem; font-weight: 600; }
-.field select { min-height: 46px; padding: .4rem .8rem; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); color: inherit; font: inherit; font-weight: 400; width: 100%; }
+.field select { min-height: 46px; padding: .4rem; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); color: inherit; font: inherit; font-weight: 400; width: 100%; }
 .field input { min-height: 46px; padding: .4rem .8rem; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); font: 1rem/1.4 var(--mono); width: 100%; }
-.field .muted { font-weight: 400; font-size: .88rem; }
 .lines { list-style: none; margin: 0; padding: 0; }
-.line { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .4rem .75rem; padding: .8rem 0; border-bottom: 1px solid var(--line); align-items: center; }
-.line-title { font-weight: 600; overflow-wrap: anywhere; }
-.line-sum { text-align: right; font-variant-numeric: tabular-nums lining-nums; font-weight: 600; }
-.line-left { color: var(--muted); font-size: .88rem; }
+.line { display: grid; grid-template: "title title sum" "left tools tools" / minmax(0, 1fr) 5.5rem auto; gap: 0 .4rem; padding: .35rem 0 .35rem .7rem; border-bottom: 1px solid var(--line); align-items: center; }
+.line-title { grid-area: title; font-weight: 600; overflow-wrap: anywhere; }
+.line-sum { grid-area: sum; text-align: right; font-variant-numeric: tabular-nums lining-nums; font-weight: 600; }
+.line-left { grid-area: left; line-height: 1.25; color: var(--muted); font-size: .88rem; }
 .line[data-over] .line-left { color: var(--warn); font-weight: 600; }
-.line-tools { display: flex; gap: .4rem; justify-content: flex-end; }
+.line-tools { grid-area: tools; display: flex; gap: .4rem; justify-content: flex-end; }
 .stepper { display: inline-flex; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); overflow: hidden; }
 .stepper:focus-within { outline: 3px solid var(--accent); outline-offset: 2px; }
 .stepper button { width: 44px; min-height: 44px; border: 0; background: none; font-size: 1.2rem; cursor: pointer; }
@@ -3387,16 +3396,34 @@ text: ##"""
 .stepper input::-webkit-inner-spin-button { appearance: none; }
 .remove { width: 44px; min-height: 44px; border: 0; background: none; border-radius: 10px; color: var(--muted); font-size: 1.2rem; cursor: pointer; }
 .remove:hover { background: var(--bad-soft); color: var(--bad); }
-.total { display: flex; justify-content: space-between; align-items: baseline; gap: 1rem; padding: 1rem 0; font-size: 1.1rem; }
-.total strong { font: 600 1.9rem/1 var(--serif); font-variant-numeric: tabular-nums lining-nums; }
-/* The total and the button stay in view, however long the slip is. */
-.slip-end { position: sticky; bottom: 0; display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 0 .5rem; padding-bottom: .8rem; background: var(--surface); }
-.slip-end .total { grid-column: 1 / -1; }
-.do { min-height: 58px; font-size: 1.15rem; }
-.do::after { content: "Ctrl ⏎" / ""; margin-left: .8rem; font: 600 .75rem/1 var(--mono); }
-.undo { min-height: 58px; }
+.line[data-last] { box-shadow: inset 4px 0 var(--accent); }
+.slip-end { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .3rem .5rem; padding: .4rem var(--side) .6rem; border-top: 1px solid var(--line); }
+.pay, .total { grid-column: 1 / -1; }
+.pay { display: grid; grid-template-columns: 1.2fr 1fr auto; gap: .5rem; align-items: end; }
+.pay .field { margin: 0; gap: 0; font-size: .85rem; }
+.pay .button { padding-inline: .6rem; font-size: .85rem; }
+.pay :focus-visible { outline-offset: -2px; }
+.pay input:disabled { background: var(--raised); border-color: var(--line); }
+.total { display: flex; align-items: center; gap: .6rem; font-size: 1.1rem; }
+#total-note { white-space: pre-line; font-size: clamp(.75rem, 2vw, 1.05rem); line-height: 1.2; font-weight: 600; }
+.total strong { flex: 1; text-align: right; font: 600 clamp(1.6rem, 5vw, 2.6rem)/1.2 var(--serif); font-variant-numeric: tabular-nums lining-nums; }
+.do { min-height: 54px; font-size: 1.2rem; line-height: 1.1; }
+.row { display: flex; justify-content: space-between; align-items: center; gap: .75em; font-variant-numeric: tabular-nums lining-nums; }
+.row > :first-child { overflow-wrap: anywhere; }
+.row > :last-child:not(:first-child) { flex: none; }
+.large { font-size: 1.35em; line-height: 1.3; font-weight: 700; }
+.paid, .takings { margin-top: .75rem; }
+.paid { font-size: .88rem; }
+.differences li { padding: .5rem 0; border-top: 1px solid var(--line); }
+.pair { display: grid; grid-template-columns: 3fr 2fr; gap: .5rem; }
+.buttons { display: flex; flex-wrap: wrap; gap: .5rem; }
+hr { border: 0; border-top: 1px dashed; }
+.question { width: min(28rem, 100vw - 1rem); padding: 1.25rem; border: 1px solid var(--field); border-radius: 14px; background: var(--paper); color: var(--ink); }
+.question::backdrop { background: rgb(0 0 0 / .4); }
+.question h2 { font-size: 1.25rem; margin-bottom: 1rem; }
+.question .button { flex: auto; }
 
-.told { margin-top: 1.25rem; border-radius: 12px; padding: 1rem 1.1rem; border: 1px solid; }
+.told { margin-bottom: .5rem; border-radius: 12px; padding: .6rem .9rem; border: 1px solid; overflow-y: auto; }
 .told h3 { font-size: 1.15rem; }
 .told ul { margin: .5rem 0 0; padding-left: 1.1rem; }
 .told .receipt { font: 600 .95rem/1.5 var(--mono); overflow-wrap: anywhere; user-select: all; }
@@ -3404,20 +3431,57 @@ text: ##"""
 .told[data-kind="done"] h3 { color: var(--good); }
 .told[data-kind="refused"] { border-color: var(--bad); background: var(--bad-soft); }
 .told[data-kind="unknown"] { border-color: var(--warn); background: var(--warn-soft); }
-.told .button { margin-top: .8rem; }
-@media (max-width: 26rem) {
-  .find input { font-size: 1rem; }
-  .do::after { display: none; }
+.told > .button { margin-top: .5rem; line-height: 1.2; }
+@media (max-width: 30rem) {
+  .brand span { position: absolute; clip-path: inset(50%); pointer-events: none; }
+  .find input::placeholder, .told { font-size: .88rem; }
+  .told h3 { font-size: 1rem; }
+}
+@media (min-width: 40rem) {
+  .modes { grid-template-columns: repeat(8, 1fr); }
+  .mode { min-height: 42px; }
+  .line { grid-template: "title tools sum" "left tools sum" / minmax(0, 1fr) auto minmax(6.5rem, auto); font-size: 1.1rem; }
+  .button[aria-keyshortcuts]::after, [data-shortcut]::after { content: attr(aria-keyshortcuts) attr(data-shortcut) / ""; margin-left: .4rem; padding: .1rem .25rem; border: 1px solid; border-radius: 4px; font: 400 .7rem/1 var(--mono); }
 }
 @media (max-width: 59.99rem) {
-  /* What is sold comes before the list that it is chosen from. */
-  .shelf { display: contents; }
-  .slip { order: 1; }
-  .items, .note { order: 2; margin-top: 0; }
+  .shelf { flex: none; max-height: 22dvh; }
+  .shelf:not([data-searching]) { display: none; }
 }
 @media (min-width: 60rem) {
-  .till { grid-template-columns: minmax(0, 1fr) minmax(24rem, 28rem); gap: 2rem; }
-  .slip { position: sticky; top: 4.2rem; max-height: calc(100dvh - 9rem); overflow-y: auto; }
+  .till { display: grid; grid-template: auto auto minmax(0, 1fr) / minmax(18rem, 1fr) minmax(0, 2fr); column-gap: 1rem; }
+  .modes { grid-column: 1 / -1; }
+  .slip { grid-area: 2 / 2 / 4; }
+}
+/* Too low for that, as when it is zoomed: the page scrolls under the total. */
+@media (max-height: 38rem) {
+  html { scroll-padding-bottom: 8.5rem; }
+  body { height: auto; min-height: 100dvh; }
+  .shelf { max-height: 50dvh; }
+  #slip { flex: auto; overflow: visible; }
+  .slip-end { position: sticky; bottom: 0; background: var(--surface); border-radius: 0 0 14px 14px; }
+}
+@media (max-height: 38rem) and (min-width: 40rem) {
+  .slip-end { grid-template-columns: minmax(0, 1fr) 14rem auto; }
+  .total { grid-column: 1; }
+  .total strong { font-size: 1.6rem; }
+  .do { grid-column: 2; min-height: 46px; }
+  .pay .field { grid-template-columns: auto 1fr; gap: .4rem; align-items: center; }
+}
+@media (max-height: 38rem) and (max-width: 39.99rem) {
+  html { scroll-padding-bottom: 12rem; }
+}
+
+/* Laid out unseen, so that its length is known before it is printed. */
+#paper { position: fixed; top: 0; visibility: hidden; width: 80mm; padding: 4mm 5mm; font: 9pt/1.35 var(--sans); color: #000; }
+#paper[data-width="58"] { width: 58mm; font-size: 8pt; }
+#paper h2, .centred { text-align: center; }
+#paper svg { margin: 3mm auto 1mm; shape-rendering: crispEdges; }
+.paying { padding: 8mm 0; }
+@media print {
+  :root { color-scheme: light; }
+  body { height: auto; min-height: 0; background: #fff; }
+  body > :not(#paper) { display: none; }
+  #paper { position: static; visibility: visible; }
 }
 @media (prefers-reduced-motion: no-preference) {
   .item, .mode, .standing { transition: background-color .15s, border-color .15s, color .15s; }
@@ -3426,7 +3490,6 @@ text: ##"""
   .mode[aria-checked="true"] { outline: 2px solid Highlight; }
   .standing-dot { forced-color-adjust: none; }
 }
-.slip-fields { border: 0; margin: 0; padding: 0; min-width: 0; }
 
 """##
         ),
@@ -3456,6 +3519,18 @@ text: ##"""
 <link rel="modulepreload" href="/assets/tillslip.js">
 <link rel="modulepreload" href="/assets/tillwaiting.js">
 <link rel="modulepreload" href="/assets/tillanswer.js">
+<link rel="modulepreload" href="/assets/tillask.js">
+<link rel="modulepreload" href="/assets/tillbars.js">
+<link rel="modulepreload" href="/assets/tillcodes.js">
+<link rel="modulepreload" href="/assets/tillcount.js">
+<link rel="modulepreload" href="/assets/tillday.js">
+<link rel="modulepreload" href="/assets/tillkeys.js">
+<link rel="modulepreload" href="/assets/tilllines.js">
+<link rel="modulepreload" href="/assets/tillmoney.js">
+<link rel="modulepreload" href="/assets/tillpaper.js">
+<link rel="modulepreload" href="/assets/tillsend.js">
+<link rel="modulepreload" href="/assets/tillstate.js">
+<link rel="modulepreload" href="/assets/tillview.js">
 <script type="module" src="/assets/till.js"></script>
 </head>
 <body>
@@ -3479,23 +3554,64 @@ text: ##"""
 </aside>
 <main id="main" tabindex="-1" class="till">
   <h1 class="hidden" data-text="tillTitle">Till</h1>
+  <div id="modes" class="modes" role="radiogroup" aria-label="Sales and stock" data-label="tillSlip">
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="sell"><span data-text="tillSell">Sell</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="return"><span data-text="tillReturn">Return</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="count"><span data-text="tillCount">Count</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="receive"><span data-text="tillReceive">Receive</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="damage"><span data-text="tillDamage">Damaged</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="pickups"><span data-text="tillPickups">Pick-ups</span> <span class="badge"></span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="deliveries"><span data-text="tillDeliveries">Deliveries</span> <span class="badge"></span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="day"><span data-text="tillDay">Takings</span></button>
+  </div>
+  <form id="find" class="find" role="search">
+    <label class="hidden" for="query" data-text="tillFind">Scan or search a product</label>
+    <input id="query" name="q" type="search" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="120" enterkeyhint="go" placeholder="Scan or search a product" data-placeholder="tillFind">
+  </form>
   <section class="shelf" aria-labelledby="h-shelf">
     <h2 id="h-shelf" class="hidden" data-text="tillShelf">Products</h2>
-    <form id="find" class="find" role="search">
-      <label class="hidden" for="query" data-text="tillFind">Scan or search a product</label>
-      <input id="query" name="q" type="search" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="120" enterkeyhint="go" placeholder="Scan or search a product" data-placeholder="tillFind">
-    </form>
     <ul id="items" class="items"></ul>
     <p id="items-note" class="muted note"></p>
   </section>
-  <section class="slip panel" aria-labelledby="h-slip">
+  <section class="slip" aria-labelledby="h-slip">
     <h2 id="h-slip" class="hidden" data-text="tillSlip">Sales and stock</h2>
-    <div id="modes" class="modes" role="radiogroup" aria-label="Sales and stock" data-label="tillSlip"></div>
-    <div id="slip"></div>
+    <div id="slip">
+      <fieldset id="fields">
+        <label class="field" hidden><span data-text="tillReceipt">Number on the receipt</span>
+          <input id="receipt" type="text" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="64"></label>
+        <label class="field" hidden><span data-text="tillReason">Why</span>
+          <select id="reason">
+            <option value="broken" data-text="tillBroken">Broken</option>
+            <option value="spoiled" data-text="tillSpoiled">Spoiled</option>
+            <option value="faulty" data-text="tillFaulty">Faulty</option>
+          </select></label>
+        <ul id="lines" class="lines"></ul>
+        <div id="view"></div>
+      </fieldset>
+    </div>
     <div id="answer"></div>
+    <fieldset id="end" class="slip-end">
+      <div id="pay" class="pay">
+        <label class="field"><span data-text="tillPaidBy" data-shortcut="F4">Paid by</span>
+          <select id="method" aria-keyshortcuts="F4">
+            <option value="CASH" data-text="tillCash">Cash</option>
+            <option value="CARD" data-text="tillCard">Card</option>
+            <option value="PIX" data-text="tillPix">Pix</option>
+            <option value="VOUCHER" data-text="tillVoucher">Voucher</option>
+            <option value="OTHER" data-text="tillOther">Other</option>
+          </select></label>
+        <label class="field"><span data-text="tillCashGiven" data-shortcut="F6">Cash given</span>
+          <input id="cash" type="text" inputmode="decimal" autocomplete="off" aria-keyshortcuts="F6"></label>
+        <button id="discount" type="button" class="button" aria-keyshortcuts="F8" data-text="tillDiscount">Discount</button>
+      </div>
+      <p id="total" class="total"><span id="total-name">Total</span><span id="total-note"></span><strong id="due">–</strong></p>
+      <button id="do" type="button" class="button primary do" aria-keyshortcuts="F2" disabled>Sell</button>
+      <button id="undo" type="button" class="button quiet undo" data-text="tillClear">Clear</button>
+    </fieldset>
   </section>
   <noscript><p class="empty">This till is drawn by a script from this server. Programs sell over /v1/sales.</p></noscript>
 </main>
+<div id="paper" data-width="80"></div>
 <div id="announcer" class="hidden" aria-live="polite" role="status"></div>
 </body>
 </html>
@@ -3509,29 +3625,43 @@ text: ##"""
 import "./tillwords.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
-import { beep, startScanner } from "./tillscanner.js";
+import { dismiss, home } from "./tillask.js";
+import { take, takeUnknown } from "./tillcodes.js";
+import { askCount } from "./tillcount.js";
+import { inTurn, startKeys } from "./tillkeys.js";
+import { drawLines } from "./tilllines.js";
+import { startScanner } from "./tillscanner.js";
+import { settled, unknownView } from "./tillsend.js";
 import { look, startShelf } from "./tillshelf.js";
-import { choose, draw, refresh, refuse, settled, startSlip, take } from "./tillslip.js";
+import { choose } from "./tillslip.js";
+import { onChange, slip, tell } from "./tillstate.js";
 import { drawStatus, onStatus, startStatus } from "./tillstatus.js";
+import { draw } from "./tillview.js";
+import { askWaiting, startWaiting } from "./tillwaiting.js";
 
 function title() { document.title = `${t("tillTitle")} · Estoque`; }
 
 startLanguage();
-const shelf = startShelf(choose);
-startSlip();
+const shelf = startShelf((item) => {
+  home();
+  inTurn(async () => { await settled(); await choose(item); });
+}, (text) => inTurn(async () => {
+  if (await take(text)) return;
+  const found = await shelf.find(text);
+  if (found.length === 1) await choose(found[0]);
+  else if (found.length === 0) await takeUnknown(text);
+}));
+onChange(draw);
+startWaiting(draw);
+startKeys();
+tell(slip.request ? unknownView : null);
+if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
-startScanner(async (code) => {
-  try {
-    const item = await look(code);
-    // A sale on its way takes no more items; they are the next one's.
-    await settled();
-    if (take(code, item)) return;
-    refuse(() => t("tillNoCode", { code }));
-  } catch (failure) {
-    refuse(() => failure.message);
-  }
-  beep();
+startScanner((code) => {
+  dismiss();
+  home();
+  inTurn(async () => await take(code) || takeUnknown(code));
 });
 // Whatever has happened at the store, here or at another till, changes what may be sold.
 let due = null;
@@ -3539,12 +3669,15 @@ onStatus(() => {
   due ??= setTimeout(async () => {
     due = null;
     await shelf.ask();
-    await refresh();
+    await askWaiting();
+    // One after another, so that a scan never waits behind them.
+    if (slip.mode === "sell") for (const line of slip.lines.slice(-10)) await look(line.sku).catch(() => null);
+    draw();
   }, 120);
 });
-onLanguage(() => { title(); shelf.draw(); draw(); drawStatus(); });
+onLanguage(() => { title(); shelf.draw(); drawLines([]); draw(); drawStatus(); });
 title();
-document.getElementById("query").focus();
+home();
 
 """##
         ),
@@ -3552,47 +3685,651 @@ document.getElementById("query").focus();
 name: "tillanswer.js",
 text: ##"""
 // What came of it, in words that a customer may read too.
+import { Failure } from "./api.js";
 import { h } from "./dom.js";
 import { named, t } from "./text.js";
-import { known } from "./tillshelf.js";
+import { home } from "./tillask.js";
+import { paidRows, printReceipt } from "./tillpaper.js";
+import { beep } from "./tillscanner.js";
+import { titleOf } from "./tillshelf.js";
+import { isLocked, tell } from "./tillstate.js";
 
 /** Whether nobody knows what became of a request: the agent says of these that it did nothing. */
 export const isUnknown = (failure) => failure.isUncertain
   && !["STORE_FROZEN", "NOT_READY", "OUTBOX_FULL", "DISK_FULL", "OVERLOADED"].includes(failure.reason);
 
-const title = (sku) => known.get(sku)?.title || sku;
+/** The one thing that an answer offers to do. */
+export const offer = (name, act) => h("button", {
+  type: "button", class: "button offer", "aria-keyshortcuts": "F9", onclick: () => { home(); act(); },
+}, t(name));
 
-/** Done, under a heading: the receipt's number, and what is on the shelf now. */
+/** Says and sounds why nothing came of it. */
+export function refuse(key, values, more) {
+  beep();
+  // That nobody knows what became of a sale is more important.
+  if (!isLocked()) tell(() => h("div", { class: "told", "data-kind": "refused", role: "alert" }, h("h3", {}, t(key, values)), more?.()));
+}
+
+export function complain(failure) {
+  if (!(failure instanceof Failure)) console.error(failure);
+  refuse(failure.status === 0 ? "tillGone" : "tillRefused", {}, () => failure.status !== 0 && h("p", {}, failure.message));
+}
+
+/** Done, under a heading: what was paid, the receipt's number, and what is on the shelf now. */
 export function done(said, receipt) {
-  const overdrawn = receipt.lines.filter((line) => line.overdrawn > 0);
-  return h("div", { class: "told", "data-kind": "done" },
-    h("h3", {}, t(said)),
-    receipt.sale ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, receipt.sale)) : null,
+  const { payment, lines } = receipt;
+  const name = payment?.receipt ?? receipt.sale;
+  const item = (key, line, count) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }));
+  return h("div", { class: "told", "data-kind": "done", tabindex: 0 },
+    h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
+    payment && paidRows(receipt),
+    name ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, name)) : null,
     h("ul", {},
-      receipt.lines.map((line) => h("li", {}, t("tillNowOnShelf", { title: title(line.sku), count: line.onHand }))),
-      overdrawn.map((line) => h("li", {}, t("tillOverdrawn", { title: title(line.sku), count: line.overdrawn })))));
+      lines.filter((line) => line.overdrawn > 0).map((line) => item("tillOverdrawn", line, line.overdrawn)),
+      lines.map((line) => item("tillNowOnShelf", line, line.onHand))));
 }
 
 function shortLine(failure, line) {
-  const values = { title: title(line.sku), count: line.available, asked: line.requested };
+  const values = { title: titleOf(line.sku), count: line.available, asked: line.requested };
   if (failure.reason !== "INSUFFICIENT_STOCK") return t("tillExceeds", values);
   return t(failure.problem.cutOffSince ? "tillShortCutOff" : "tillShortLine", values);
 }
 
 /** Refused, or not known: `again` sends the very same request. */
-export function failed(failure, again) {
+export function failed(failure, again, more) {
   if (isUnknown(failure)) {
     return h("div", { class: "told", "data-kind": "unknown", role: "alert" },
       h("h3", {}, t("tillUnknown")), h("p", {}, t("tillUnknownHint")),
-      h("button", { type: "button", class: "button primary", onclick: again }, t("tillAskAgain")));
+      offer("tillAskAgain", again));
   }
   const lines = failure.problem.lines ?? [];
   const isShort = failure.reason === "INSUFFICIENT_STOCK";
   return h("div", { class: "told", "data-kind": "refused", "data-reason": failure.reason, role: "alert" },
     h("h3", {}, t(isShort ? "tillShort" : "tillRefused")),
-    lines.length
+    failure.reason === "COUNT_OUTDATED" ? h("p", {}, t("tillCountMoved")) : lines.length
       ? h("ul", {}, lines.map((line) => h("li", {}, shortLine(failure, line))))
-      : h("p", {}, failure.problem.state ? t("tillFrozen", { reason: named(failure.problem.state) }) : failure.message));
+      : h("p", {}, failure.problem.state ? t("tillFrozen", { reason: named(failure.problem.state) }) : failure.message),
+    more);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillask.js",
+text: ##"""
+// Questions to the person at the till, and the place to which the keyboard goes back.
+import { h } from "./dom.js";
+import { t } from "./text.js";
+import { agent } from "./tillstatus.js";
+
+/** On a touch screen the search field would bring up a keyboard over the slip. */
+export function home() {
+  document.getElementById(matchMedia("(pointer: coarse)").matches ? "main" : "query").focus({ preventScroll: true });
+}
+
+let end = null;
+/** Answers the open question with no. */
+export const dismiss = () => end?.(null);
+
+export const field = (label, control) => h("label", { class: "field" }, t(label), control);
+
+/** What the named fields say once the person agrees, else null. Without fields, Enter is no. */
+export function question(title, yes, ...parts) {
+  dismiss();
+  return new Promise((resolve) => {
+    const onsubmit = (event) => { event.preventDefault(); end(Object.fromEntries(new FormData(event.target))); };
+    const dialog = h("dialog", { class: "question", "aria-label": title, oncancel: dismiss },
+      h("form", { onsubmit, autocomplete: "off" }, h("h2", {}, title), parts,
+        h("div", { class: "buttons" },
+          h("button", { type: "button", class: "button", onclick: dismiss }, t("tillCancel")),
+          h("button", { class: "button primary" }, t(yes)))));
+    end = (answer) => { end = null; dialog.remove(); home(); resolve(answer); };
+    document.body.append(dialog);
+    dialog.showModal();
+  });
+}
+
+/** Beyond it a quantity is asked about, also in a shop that has set no bound. */
+export const bound = () => agent.status?.quantityBound || 999;
+
+/** Whether the quantities of these lines are meant. */
+export async function areMeant(lines) {
+  const unusual = lines.filter((line) => Math.abs(line.quantity) > bound());
+  return unusual.length === 0 || Boolean(await question(t("tillReally"), "tillYesReally",
+    h("ul", {}, unusual.map(({ title, quantity }) => h("li", {}, t("tillTimes", { title, count: quantity }))))));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillbars.js",
+text: ##"""
+// The till's own barcodes: digits alone, which every layout of a keyboard types alike and which fit on 58 mm.
+import { s } from "./dom.js";
+import { agent } from "./tillstatus.js";
+
+/** Code 128: the widths of bars and gaps of the symbols 0 to 102. */
+const SYMBOLS = `212222 222122 222221 121223 121322 131222 122213 122312 132212 221213 221312 231212 112232 122132 122231 113222 123122 123221 223211 221132
+221231 213212 223112 312131 311222 321122 321221 312212 322112 322211 212123 212321 232121 111323 131123 131321 112313 132113 132311 211313
+231113 231311 112133 112331 132131 113123 113321 133121 313121 211331 231131 213113 213311 213131 311123 311321 331121 312113 312311 332111
+314111 221411 431111 111224 111422 121124 121421 141122 141221 112214 112412 122114 122411 142112 142211 241211 221114 413111 241112 134111
+111242 121142 121241 114212 124112 124211 411212 421112 421211 212141 214121 412121 111143 111341 131141 114113 114311 411113 411311 113141
+114131 311141 411131`.split(/\s/);
+const [START_C, STOP, QUIET] = ["211232", "2331112", 10];
+
+/** Of an even number of digits; the thinnest bar is two dots of a receipt printer. */
+export function barcode(digits) {
+  const pairs = digits.match(/../g).map(Number);
+  const check = pairs.reduce((all, pair, index) => all + pair * (index + 1), 105) % 103;
+  let [x, d] = [QUIET, ""];
+  [...START_C + [...pairs, check].map((pair) => SYMBOLS[pair]).join("") + STOP].forEach((width, index) => {
+    if (index % 2 === 0) d += `M${x} 0h${width}v48h-${width}z`;
+    x += Number(width);
+  });
+  x += QUIET;
+  return s("svg", { role: "img", "aria-label": digits, viewBox: `0 0 ${x} 48`, width: `${x / 4}mm`, height: "12mm" }, s("path", { d }));
+}
+
+/** Scanned, they end a sale by a way of payment. */
+export const PAYING = new Map([["9900000000000001", "CASH"], ["9900000000000002", "CARD"]]);
+/** The end of a receipt's number: day, counter, and which of the shop's databases counted. */
+export const NUMBER = /(?:^|-)(\d{6})-(\d+)(?:\.(\d+))?$/;
+export const RECEIPT_CODE = /^98(\d{4})(\d{6})(\d{5})(\d{3})$/;
+
+const shopDigits = () => String([...agent.status.location].reduce((all, letter) => (all * 131 + letter.charCodeAt(0)) % 9973, 0)).padStart(4, "0");
+
+export function codeOf(number) {
+  const [, day, counter, epoch = ""] = NUMBER.exec(number);
+  return `98${shopDigits()}${day}${counter.padStart(5, "0")}${epoch.padStart(3, "0")}`;
+}
+
+/** Null for another shop's. */
+export function numberOf(code) {
+  const [, shop, day, counter, epoch] = RECEIPT_CODE.exec(code);
+  return shop === shopDigits() ? `${day}-${Number(counter)}${Number(epoch) ? `.${Number(epoch)}` : ""}` : null;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillcodes.js",
+text: ##"""
+// What a code means: goods, a receipt, or the end of a sale; and what becomes of one that nobody knows.
+import { get, post, segment, uuid } from "./api.js";
+import { h } from "./dom.js";
+import { t } from "./text.js";
+import { complain, offer, refuse } from "./tillanswer.js";
+import { field, question } from "./tillask.js";
+import { NUMBER, numberOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
+import { send, settled } from "./tillsend.js";
+import { look } from "./tillshelf.js";
+import { choose, openSale } from "./tillslip.js";
+import { change, isLocked, slip } from "./tillstate.js";
+
+/** What goods that anybody can buy have on them: EAN and UPC codes. */
+const BARCODE = /^(\d{8}|\d{12,14})$/;
+
+async function attach(code) {
+  const found = h("select", { name: "sku", size: 4, required: true });
+  async function oninput({ target }) {
+    const text = target.value;
+    found.replaceChildren();
+    const answer = await get(`/v1/items?q=${segment(text.trim())}`).catch(complain);
+    if (!answer || text !== target.value) return;
+    const { items } = answer.data;
+    found.replaceChildren(...items.map((item) => h("option", { value: item.sku, selected: items.length === 1 }, `${item.title} · ${item.sku}`)));
+  }
+  const said = await question(t("tillAttachCode", { code }), "tillAttach",
+    field("tillSearch", h("input", { type: "text", maxlength: 60, oninput })), field("tillShelf", found),
+    field("tillUnits", h("input", { name: "units", type: "number", min: 1, max: 10000, value: 1, required: true })));
+  if (!said) return;
+  try {
+    await post("/v1/codes", { sku: said.sku, code, units: Number(said.units) }, 10000, { "idempotency-key": uuid() });
+    choose(await look(said.sku), Number(said.units));
+  } catch (failure) {
+    if (failure.isUncertain) refuse("tillAttachOffline");
+    else if (failure.reason === "BARCODE_TAKEN") refuse("tillCodeTaken", { code });
+    else complain(failure);
+  }
+}
+
+/** Takes a code; false when it means nothing. */
+export async function take(code) {
+  // A sale on its way takes no more items; they are the next one's.
+  await settled();
+  const item = await look(code);
+  if (isLocked()) refuse("tillUnknown");
+  else if (item) await choose(item, item.units);
+  else if (PAYING.has(code)) {
+    if (slip.mode !== "sell" || slip.lines.length === 0) refuse("tillSellHint");
+    else {
+      change(() => { slip.method = PAYING.get(code); });
+      send();
+    }
+  } else if (RECEIPT_CODE.test(code) || NUMBER.test(code)) {
+    const number = NUMBER.test(code) ? code : numberOf(code);
+    if (slip.mode !== "return" && slip.lines.length > 0) refuse("tillFinishFirst");
+    else if (!number || !await openSale(number)) refuse("tillNoReceipt");
+  } else return false;
+  return true;
+}
+
+/** What is neither goods nor one of this till's receipts may be another till's. */
+export async function takeUnknown(code) {
+  if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(code)) {
+    refuse("tillNoCode", { code }, () => /^[!-~]{6,64}$/.test(code) && offer("tillAttach", () => attach(code)));
+  } else if (!await openSale(code)) change(() => { slip.receipt = code; });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillcount.js",
+text: ##"""
+// The shop's open count: what everybody has handed in, shown as differences before it is booked.
+import { get, post, segment, uuid } from "./api.js";
+import { h } from "./dom.js";
+import { number, t } from "./text.js";
+import { complain, done, failed } from "./tillanswer.js";
+import { areMeant, question } from "./tillask.js";
+import { now, tell } from "./tillstate.js";
+
+export const LINES_MAX = 200;
+/** Never renewed behind the reader's back: what is shown is what is booked. */
+export let counted = [];
+
+export async function askCount() {
+  const lines = [];
+  try {
+    for (let after = ""; after !== null;) {
+      const { data } = await get(`/v1/counts/open?limit=${LINES_MAX}${after && `&after=${segment(after)}`}`);
+      lines.push(...data.lines.map((line) => ({ ...line, title: line.title || line.sku, quantity: line.counted - line.book })));
+      after = data.nextAfter;
+    }
+    counted = lines;
+    tell(now.told);
+  } catch (failure) {
+    complain(failure);
+  }
+}
+
+export function countView() {
+  const differing = counted.filter((line) => line.quantity !== 0);
+  return h("div", { class: "differences" },
+    h("div", { class: "row" }, h("p", {}, t("tillCountSoFar", { count: counted.length, differing: differing.length })),
+      h("button", { type: "button", class: "button quiet", onclick: askCount }, t("tillRefresh"))),
+    h("ul", { class: "lines" }, differing.map((line) => h("li", {},
+      h("p", { class: "row" }, h("b", {}, line.title), " ", h("b", {}, number(line.quantity, { signDisplay: "always" }))),
+      h("p", { class: "muted" }, t("tillCountLine", { ...line, after: line.onHand + line.quantity }))))));
+}
+
+/** Lines leave the open count with the request that books them, so that none is booked twice, whoever asks. */
+async function end(step) {
+  const [shown, booked] = [counted, []];
+  now.isSending = true;
+  tell(null);
+  try {
+    for (let first = 0; first < shown.length; first += LINES_MAX) {
+      const lines = shown.slice(first, first + LINES_MAX).map((line) => ({ sku: line.sku, counted: line.counted, book: line.book }));
+      booked.push(...(await post("/v1/counts", { step, lines, really: true }, 10000, { "idempotency-key": uuid() })).data.lines);
+    }
+    const lines = booked.map((line, index) => ({ ...line, title: shown[index].title })).filter((_, index) => shown[index].quantity !== 0);
+    if (step === "BOOK") now.told = () => done("tillCounted", { lines });
+  } catch (failure) {
+    now.told = () => failed(failure, () => { tell(null); askCount(); });
+  }
+  await askCount();
+  now.isSending = false;
+  tell(now.told);
+}
+
+/** It asks, since the same key has just handed in a part. */
+export async function bookCount() {
+  if (await question(t("tillAllCounted"), "tillDoCount") && await areMeant(counted)) await end("BOOK");
+}
+
+export async function discardCount() { if (await question(t("tillDiscardCount"), "tillYesReally")) await end("DISCARD"); }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillday.js",
+text: ##"""
+// The close of a day: what all tills of the shop took, by way of payment.
+import { get } from "./api.js";
+import { h } from "./dom.js";
+import { money, number, t } from "./text.js";
+import { field } from "./tillask.js";
+import { barcode, PAYING } from "./tillbars.js";
+import { labelled, sum, today } from "./tillmoney.js";
+import { paperField, printOut, row } from "./tillpaper.js";
+
+const distinct = (list, name) => [...new Set(list.map((one) => one[name]))];
+
+function rows(day) {
+  const net = [...day.taken, ...day.refunded.map((part) => ({ ...part, amount: -part.amount }))];
+  return [
+    distinct(net, "currency").map((currency) => {
+      const parts = net.filter((part) => part.currency === currency);
+      const shown = (some) => money({ amount: sum(some), currency });
+      return [
+        distinct(parts, "label").map((label) => row(labelled(label), shown(parts.filter((part) => part.label === label)))),
+        row(t("tillTotal"), shown(parts), "large"), h("hr")];
+    }),
+    row(t("tillSales"), number(day.sales)), row(t("tillReturns"), number(day.returns)),
+    day.refunded.map((part) => row(`${t("tillRefund")}: ${labelled(part.label)}`, money(part))),
+    day.discounts.map((part) => row(`${t("tillDiscount")}: ${labelled(part.label)}`, money(part))),
+    row(t("tillMarked"), number(day.overdrawnUnits)),
+  ];
+}
+
+export function dayView() {
+  const sums = h("div", { class: "takings" });
+  const date = h("input", { type: "date", value: today(), onchange: ask });
+  async function ask() {
+    const day = date.value;
+    const parts = await get(`/v1/days/${day || today()}`).then(({ data }) => rows(data), (failure) => (failure.status ? failure.message : t("tillGone")));
+    if (day === date.value) sums.replaceChildren(h("div", {}, parts));
+  }
+  async function printDay() {
+    await ask();
+    printOut(h("p", { class: "centred" }, `${t("tillDay")} ${date.value || today()}`), h("hr"), sums.firstChild.cloneNode(true));
+  }
+  const printCodes = () => printOut([...PAYING].map(([code, method]) => (
+    h("div", { class: "paying" }, barcode(code), h("p", { class: "centred" }, `${t("tillDoSell")}: ${labelled(method)}`)))));
+  ask();
+  return h("div", {}, h("div", { class: "pair" }, field("tillDate", date), paperField()),
+    h("div", { class: "buttons" },
+      h("button", { type: "button", class: "button primary", onclick: printDay }, t("tillPrint")),
+      h("button", { type: "button", class: "button", onclick: printCodes }, t("tillPrintCodes"))), sums);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillkeys.js",
+text: ##"""
+// What the slip's buttons and fields do, and the keys for them.
+import { complain } from "./tillanswer.js";
+import { home } from "./tillask.js";
+import { discardCount } from "./tillcount.js";
+import { askDiscount, methods } from "./tillmoney.js";
+import { isReviewing, send } from "./tillsend.js";
+import { nameReceipt, openSale, pick } from "./tillslip.js";
+import { change, empty, MODES, slip } from "./tillstate.js";
+import { part } from "./tillview.js";
+
+let turn = Promise.resolve();
+/** In the order in which it was asked for: Sell mustn't overtake the last scan. */
+export function inTurn(work) { turn = turn.then(work).catch(complain); }
+
+const beside = (list, one, step) => list.at((list.indexOf(one) + step) % list.length);
+
+function finish() {
+  // A quantity that is refused as its field is left must be looked at first.
+  const isRight = document.activeElement.validity?.valid ?? true;
+  home();
+  if (isRight) inTurn(send);
+}
+
+const KEYS = {
+  F2: finish,
+  F4: () => change(() => { slip.method = beside(methods, slip.method, 1); }),
+  F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
+  F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
+  F8: () => inTurn(() => { if (slip.mode === "sell") part("discount").click(); }),
+  F9: () => document.querySelector(".offer")?.click(),
+  Escape: home,
+};
+
+export function startKeys() {
+  const on = (id, kind, listener) => part(id).addEventListener(kind, listener);
+  const onEnter = (id, act) => on(id, "keydown", (event) => { if (event.key === "Enter" && !event.ctrlKey) { event.preventDefault(); act(); } });
+  on("do", "click", finish);
+  on("undo", "click", () => { home(); if (isReviewing()) discardCount(); else change(empty); });
+  on("discount", "click", askDiscount);
+  for (const id of ["reason", "method", "cash"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  onEnter("cash", finish);
+  onEnter("receipt", home);
+  on("receipt", "input", () => change(() => nameReceipt(part("receipt").value)));
+  on("receipt", "blur", () => inTurn(() => !slip.sale && slip.receipt.trim() && openSale(slip.receipt.trim())));
+  on("modes", "click", ({ target }) => {
+    const mode = target.closest(".mode")?.dataset.mode;
+    home();
+    if (mode) inTurn(() => pick(mode));
+  });
+  on("modes", "keydown", (event) => {
+    const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
+    if (!step) return;
+    event.preventDefault();
+    pick(beside(Object.keys(MODES), event.target.dataset.mode, step));
+    part("modes").querySelector('[aria-checked="true"]').focus();
+  });
+  document.addEventListener("keydown", (event) => {
+    const act = event.ctrlKey ? event.key === "Enter" && finish : KEYS[event.key];
+    if (!act || event.altKey || event.metaKey || document.querySelector("dialog[open]")) return;
+    if (event.key !== "Escape") event.preventDefault();
+    if (!event.repeat) act();
+  });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilllines.js",
+text: ##"""
+// The lines of the slip. They are changed in place: a field that was replaced would lose what is being typed or scanned.
+import { h, say } from "./dom.js";
+import { money, t } from "./text.js";
+import { bound, home } from "./tillask.js";
+import { priceOf } from "./tillmoney.js";
+import { inStock, known } from "./tillshelf.js";
+import { least, most, remove, set } from "./tillslip.js";
+import { slip, soldLine } from "./tillstate.js";
+
+const list = document.getElementById("lines");
+const rows = new Map();
+
+function note(line) {
+  const item = known.get(line.sku);
+  if (line.quantity > bound()) return [t("tillReally"), true];
+  if (slip.sale) return [t("tillSoldLine", soldLine(line.sku)), false];
+  // Who counts isn't told what to find.
+  if (!item || slip.mode === "count") return ["", false];
+  return [t("tillLeft", { count: inStock(item) }), slip.mode === "sell" && line.quantity > inStock(item)];
+}
+
+function makeRow(line) {
+  const button = (label, sign, act, kind) => h("button", {
+    type: "button", class: kind, "aria-label": t(label, line), onclick: () => { act(); home(); },
+  }, sign);
+  const input = h("input", {
+    type: "number", inputmode: "numeric", "aria-label": t("tillQuantity", line),
+    onfocus: () => input.select(),
+    onblur: () => { if (rows.has(line)) set(line, input.valueAsNumber); input.value = line.quantity; },
+    onkeydown: (event) => { if (event.key === "Enter") { event.preventDefault(); home(); } },
+  });
+  const [sum, left] = [h("span", { class: "line-sum" }), h("span", { class: "line-left" })];
+  const node = h("li", { class: "line", "data-sku": line.sku }, h("span", { class: "line-title" }, line.title), sum, left,
+    h("div", { class: "line-tools" },
+      h("div", { class: "stepper" },
+        button("tillLess", "−", () => set(line, line.quantity - 1)), input, button("tillMoreOf", "+", () => set(line, line.quantity + 1))),
+      button("tillRemove", "×", () => remove(line), "remove")));
+  let shown = null;
+  let drawnOf = [];
+  /** Whether its quantity is new. */
+  function draw() {
+    // A scan changes one line of up to 200.
+    const of = [line.quantity, line.price, slip.last === line.sku, slip.mode, slip.sale, known.get(line.sku), bound()];
+    if (of.every((one, index) => one === drawnOf[index])) return false;
+    drawnOf = of;
+    const [text, isOver] = note(line);
+    say(left, text);
+    say(sum, slip.mode === "sell" && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity));
+    node.toggleAttribute("data-over", isOver);
+    node.toggleAttribute("data-last", slip.last === line.sku);
+    Object.assign(input, { min: least(), max: most(line.sku) });
+    if (shown === line.quantity) return false;
+    input.value = shown = line.quantity;
+    return true;
+  }
+  list.append(node);
+  return { node, draw };
+}
+
+export function drawLines(lines) {
+  for (const [line, row] of rows) {
+    if (lines.includes(line)) continue;
+    rows.delete(line);
+    row.node.remove();
+  }
+  for (const line of lines) if (!rows.has(line)) rows.set(line, makeRow(line));
+  const changed = lines.filter((line) => rows.get(line).draw());
+  rows.get(changed.find((line) => line.sku === slip.last))?.node.scrollIntoView({ block: "nearest" });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillmoney.js",
+text: ##"""
+// What a slip comes to, and how it is paid; all in minor units.
+import { h } from "./dom.js";
+import { money, t } from "./text.js";
+import { field, question } from "./tillask.js";
+import { change, slip, soldLine } from "./tillstate.js";
+
+/** What the ledger is told, and how it is called here. */
+const METHODS = { CASH: "tillCash", CARD: "tillCard", PIX: "tillPix", VOUCHER: "tillVoucher", OTHER: "tillOther" };
+const DISCOUNTS = { promotion: "tillPromotion", damaged: "tillFlawed", staff: "tillStaff", goodwill: "tillGoodwill" };
+const LABELS = new Map(Object.entries({ ...METHODS, ...DISCOUNTS }));
+export const methods = Object.keys(METHODS);
+/** Other programs' labels are shown as they are. */
+export const labelled = (label) => (LABELS.has(label) ? t(LABELS.get(label)) : label);
+
+export const sum = (list, amount = (part) => part.amount) => list.reduce((all, one) => all + amount(one), 0);
+export const today = () => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+
+/** What somebody typed, with a point or a comma; NaN for all else, "1.000" euros too. */
+function amountOf(text, currency) {
+  const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
+  const [, whole, part = ""] = /^(\d{1,9})(?:[.,](\d*))?$/.exec(text.trim()) ?? [];
+  return whole && part.length <= decimals ? Number(whole + part.padEnd(decimals, "0")) : NaN;
+}
+
+export const priceOf = (line) => (slip.mode === "sell" ? line.price : slip.mode === "return" ? soldLine(line.sku)?.price : null);
+
+/** The share of what was paid, rounded so that all returns of a sale add up to just that. */
+function refund(worth) {
+  const { lines, payment } = slip.sale;
+  const whole = sum(lines, (line) => line.price.amount * line.quantity);
+  const before = sum(lines, (line) => line.price.amount * line.returned);
+  const share = (part) => Math.round((part / (whole || 1)) * (whole - sum(payment?.discounts ?? [])));
+  return share(before + worth) - share(before);
+}
+
+/** Null where no money changes hands. `back` is the change, and NaN when the cash that was typed can't be right. */
+export function bill() {
+  const priced = slip.lines.filter(priceOf);
+  if (priced.length === 0) return null;
+  const { currency } = priceOf(priced[0]);
+  const isMixed = priced.some((line) => priceOf(line).currency !== currency);
+  const worth = sum(priced, (line) => priceOf(line).amount * line.quantity);
+  if (slip.mode === "return") return isMixed ? null : { currency, off: 0, due: refund(worth), back: 0 };
+  const { percent = 0, amount = 0 } = slip.discount ?? {};
+  const off = Math.min(worth, amount + Math.round((worth * percent) / 100));
+  const due = worth - off;
+  const back = slip.method === "CASH" && slip.cash.trim() ? amountOf(slip.cash, currency) - due : 0;
+  return { currency, isMixed, off, due, back: back >= 0 && back <= Math.max(100_000, due * 1000) ? back : NaN };
+}
+
+export function payment() {
+  if (!bill()) return undefined;
+  const { currency, off, due, back } = bill();
+  return {
+    day: today(), currency, tenders: [{ label: slip.method, amount: due + back }], change: back,
+    discounts: off ? [{ label: slip.discount.label, amount: off }] : [],
+  };
+}
+
+const amountField = (isRight, more) => h("input", {
+  name: "amount", ...more, oninput: ({ target }) => target.setCustomValidity(isRight(target.value) ? "" : t("tillBadAmount")),
+});
+
+export async function askDiscount() {
+  const { currency, due, off } = bill();
+  function read(text) {
+    const percent = Number(/^(\d+(?:\.\d+)?) ?%$/.exec(text.trim().replace(",", "."))?.[1]);
+    const amount = amountOf(text || "0", currency);
+    return percent <= 100 ? { percent } : amount <= due + off ? { amount } : null;
+  }
+  const said = await question(t("tillDiscount"), "tillApply", field("tillDiscountHow", amountField(read)),
+    field("tillReason", h("select", { name: "label" }, Object.keys(DISCOUNTS).map((value) => h("option", { value }, labelled(value))))));
+  if (said) change(() => { slip.discount = { ...read(said.amount), label: said.label }; });
+}
+
+/** What has no price isn't given away with what has one. */
+export async function askPrice(line) {
+  const { currency } = bill();
+  const said = await question(t("tillPriceOf", line), "tillApply",
+    field("tillUnitPrice", amountField((text) => amountOf(text, currency) >= 0, { required: true, inputmode: "decimal" })));
+  if (said) change(() => { line.price = { amount: amountOf(said.amount, currency), currency }; });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillpaper.js",
+text: ##"""
+// Receipts, on the screen and on a roll of 58 or 80 mm.
+import { h } from "./dom.js";
+import { currentLanguage, money, t } from "./text.js";
+import { field } from "./tillask.js";
+import { barcode, codeOf } from "./tillbars.js";
+import { labelled, sum } from "./tillmoney.js";
+import { titleOf } from "./tillshelf.js";
+import { shopName } from "./tillstatus.js";
+
+const KEY = "estoque.till.paper";
+const paper = document.getElementById("paper");
+const page = new CSSStyleSheet();
+document.adoptedStyleSheets = [page];
+try { paper.dataset.width = localStorage.getItem(KEY) ?? "80"; } catch { /* the usual one then */ }
+
+export function paperField() {
+  function onchange({ target }) {
+    paper.dataset.width = target.value;
+    try { localStorage.setItem(KEY, target.value); } catch { /* it lasts as long as the page then */ }
+  }
+  return field("tillPaper", h("select", { onchange },
+    ["58", "80"].map((value) => h("option", { value, selected: value === paper.dataset.width }, `${value} mm`))));
+}
+
+export function printOut(...parts) {
+  paper.replaceChildren(h("div", {}, h("h2", {}, shopName()), parts));
+  // A roll has no length, but a page must have one.
+  page.replaceSync(`@page { size: ${paper.dataset.width}mm ${Math.max(paper.offsetHeight, paper.offsetWidth) + 8}px; margin: 0; }`);
+  print();
+}
+
+export const row = (name, value, kind = "") => h("p", { class: `row ${kind}` }, h("span", {}, name), " ", h("span", {}, value));
+
+export function paidRows({ sale, payment: { currency, tenders, change, discounts } }) {
+  const shown = (amount) => money({ amount, currency });
+  return [
+    discounts.map((part) => row(`${t("tillDiscount")}: ${labelled(part.label)}`, shown(-part.amount))),
+    row(t(sale ? "tillTotal" : "tillRefund"), shown(sum(tenders) - change), "large"),
+    tenders.map((part) => row(labelled(part.label), shown(part.amount))),
+    change > 0 ? row(t("tillChange"), shown(change), "large") : null,
+  ];
+}
+
+export function printReceipt(receipt) {
+  printOut(
+    h("p", { class: "centred" }, new Date(receipt.time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short" })), h("hr"),
+    receipt.lines.map((line) => row(t("tillTimes", { count: line.quantity, title: titleOf(line.sku) }), money(line.price, line.quantity))),
+    h("hr"), paidRows(receipt),
+    receipt.sale ? barcode(codeOf(receipt.payment.receipt)) : null, h("p", { class: "centred" }, receipt.payment.receipt));
 }
 
 """##
@@ -3607,37 +4344,35 @@ const PACE = 50;
 /** No hand types so many keys in a row at that pace. */
 const LEAST = 4;
 
-/** Calls back with each code, one after another; fields that had the focus are as they were before. */
+/** Calls back with each code; fields that had the focus are as they were before. */
 export function startScanner(scanned) {
   let code = "";
   let last = -Infinity;
-  let field = null;
-  let before = "";
-  let turn = Promise.resolve();
+  const before = new Map();
   document.addEventListener("keydown", (event) => {
     const isQuick = event.timeStamp - last < PACE;
     last = event.timeStamp;
-    if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || document.querySelector("dialog[open]")) {
+    if (!isQuick) code = "";
+    // Keepers of passwords type as fast as scanners.
+    if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || event.target.type === "password") {
       code = "";
-    } else if (event.key === "Enter") {
+    } else if (event.key === "Enter" || event.key === "Tab") {
       const read = code;
       code = "";
-      if (!isQuick || read.length < LEAST) return;
+      if (read.length < LEAST) return;
       event.preventDefault();
       event.stopImmediatePropagation();
-      if (field) {
-        field.value = before;
-        field.dispatchEvent(new Event("input", { bubbles: true }));
+      for (const [field, value] of before) {
+        field.value = value;
+        for (const kind of ["input", "change"]) field.dispatchEvent(new Event(kind, { bubbles: true }));
       }
-      turn = turn.then(() => scanned(read)).catch(console.error);
-    } else if (event.key.length === 1) {
-      if (!isQuick || !code) {
-        code = "";
-        field = event.target.matches("input, textarea") ? event.target : null;
-        before = field?.value;
-      }
+      scanned(read);
+    } else if (event.key?.length === 1) {
+      if (!code) before.clear();
+      const { target } = event;
+      if (target.matches("input, select") && !before.has(target)) before.set(target, target.value);
       code += event.key;
-      if (field || code.length === 1) return;
+      if (target.matches("input") || code.length === 1) return;
       // A blank would press the button that has the focus, and a slash go to the search.
       event.preventDefault();
       event.stopImmediatePropagation();
@@ -3659,12 +4394,94 @@ export function beep() {
 """##
         ),
         EmbeddedFile(
+name: "tillsend.js",
+text: ##"""
+// Sending a slip: one request under one name, until it is known what became of it.
+import { post, uuid } from "./api.js";
+import { announce } from "./dom.js";
+import { t } from "./text.js";
+import { done, failed, isUnknown, offer, refuse } from "./tillanswer.js";
+import { areMeant } from "./tillask.js";
+import { NUMBER } from "./tillbars.js";
+import { askCount, bookCount, counted } from "./tillcount.js";
+import { askPrice, bill, payment } from "./tillmoney.js";
+import { beep } from "./tillscanner.js";
+import { empty, filled, isLocked, MODES, now, slip, tell } from "./tillstate.js";
+
+let sending = Promise.resolve();
+/** Waits until what is being sent has come to its end. */
+export const settled = () => sending;
+
+/** Whether the open count stands in the slip's place. */
+export const isReviewing = () => slip.mode === "count" && slip.lines.length === 0 && counted.length > 0;
+export const canSend = () => isReviewing() || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
+
+function body() {
+  const lines = filled().map(({ sku, quantity }) => ({ sku, quantity }));
+  switch (slip.mode) {
+    case "sell": return { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), payment: payment() };
+    case "return": return { lines, sale: slip.sale?.sale ?? slip.receipt.trim(), payment: payment() };
+    case "count": return { lines: filled().map(({ sku, quantity, book }) => ({ sku, counted: quantity, book })), step: "PART" };
+    case "receive": return { lines, really: true };
+    default: return { lines, reason: slip.reason };
+  }
+}
+
+async function deliver(more) {
+  const wasUnknown = slip.request !== null;
+  const { path, said } = MODES[slip.mode];
+  slip.request ??= uuid();
+  slip.body ??= { ...body(), ...more };
+  now.isSending = true;
+  tell(null);
+  let told = null;
+  try {
+    const { data } = await post(path, slip.body, 10000, { "idempotency-key": slip.request });
+    empty();
+    if (slip.mode === "count") await askCount();
+    else told = () => done(said, data);
+    announce(t(said ?? "tillDoHandIn"));
+    // The next customer buys.
+    if (slip.mode === "return") slip.mode = "sell";
+  } catch (failure) {
+    beep();
+    // That the agent does nothing now doesn't say what it did before.
+    if (isUnknown(failure) || (wasUnknown && (failure.isUncertain || [401, 403].includes(failure.status)))) told = unknownView;
+    else {
+      Object.assign(slip, { request: null, body: null });
+      told = () => failed(failure, null, failure.reason === "INSUFFICIENT_STOCK" && offer("tillInHand", () => start({ inHand: true })));
+    }
+  }
+  now.isSending = false;
+  tell(told);
+}
+
+function start(more) { if (!now.isSending) sending = deliver(more); }
+
+export const unknownView = () => failed({ isUncertain: true }, () => start());
+
+async function checkAndDeliver() {
+  const { isMixed, back } = bill() ?? {};
+  const unpriced = slip.mode === "sell" && bill() && slip.lines.find((line) => !line.price);
+  if (isReviewing()) await bookCount();
+  else if (isMixed) refuse("tillMixed");
+  else if (unpriced) await askPrice(unpriced);
+  else if (Number.isNaN(back)) refuse("tillBadCash");
+  else if (slip.mode === "return" && !slip.sale && NUMBER.test(slip.receipt.trim())) refuse("tillNoReceipt");
+  else if (await areMeant(slip.lines)) await deliver();
+}
+
+export function send() { if (!isLocked() && canSend()) sending = checkAndDeliver(); }
+
+"""##
+        ),
+        EmbeddedFile(
 name: "tillshelf.js",
 text: ##"""
-// The items of the store: found by words or by their number, with what is on the shelf and what may be sold.
+// The items of the store: found by words or by their number, with how many are in stock.
 import { get, segment } from "./api.js";
-import { announce, h } from "./dom.js";
-import { money, number, t } from "./text.js";
+import { h } from "./dom.js";
+import { money, t } from "./text.js";
 
 const list = document.getElementById("items");
 const note = document.getElementById("items-note");
@@ -3693,22 +4510,20 @@ export async function look(sku) {
 
 const level = (count) => (count <= 0 ? "none" : count <= LOW ? "low" : "enough");
 
-function fact(count, key, mark) {
-  return h("span", { "data-level": mark ? level(count) : null }, h("b", {}, number(count)), ` ${t(key)}`);
-}
+/** The one number: what is here, fit for sale, and not put by for anybody. */
+export const inStock = (item) => item.onHand - item.unavailable - item.reserved;
+export const titleOf = (sku) => known.get(sku)?.title || sku;
 
 function card(item, choose) {
   return h("li", {}, h("button", { type: "button", class: "item", "data-sku": item.sku, onclick: () => choose(item) },
     h("span", { class: "item-title" }, item.title || item.sku),
     h("span", { class: "item-price" }, money(item.price)),
     h("span", { class: "item-sku" }, item.sku),
-    h("span", { class: "item-facts" },
-      fact(item.onHand, "tillOnShelf", false), fact(item.allotted, "tillMaySell", true),
-      item.reserved > 0 ? fact(item.reserved, "tillReserved", false) : null)));
+    h("span", { class: "item-stock", "data-level": level(inStock(item)) }, t("tillLeft", { count: inStock(item) }))));
 }
 
-/** The shelf; `choose` gets an item that was picked or scanned. */
-export function startShelf(choose) {
+/** The shelf; `choose` gets an item that was picked, and `enter` a text that was typed. */
+export function startShelf(choose, enter) {
   function draw() {
     const focused = document.activeElement?.dataset?.sku;
     list.replaceChildren(...shown.map((item) => card(item, choose)));
@@ -3723,28 +4538,35 @@ export function startShelf(choose) {
     try {
       const { data } = await get(`/v1/items?limit=${LIMIT}&q=${segment(text)}`);
       if (turn !== asked) return;
+      // By the answer, not by the field, or the list would flash with each scan.
+      list.parentNode.toggleAttribute("data-searching", text !== "");
+      const isSame = shown.length > 0 && JSON.stringify(shown) === JSON.stringify(data.items);
       shown = data.items;
       for (const item of shown) known.set(item.sku, item);
-      draw();
+      if (!isSame) draw();
     } catch { /* the strip above says that the agent doesn't answer */ }
+  }
+
+  /** Where several are called so, they are listed. */
+  async function find(text) {
+    const { items } = (await get(`/v1/items?limit=2&q=${segment(text)}`)).data;
+    for (const item of items) known.set(item.sku, item);
+    if (items.length > 1) {
+      query.value ||= text;
+      ask();
+    }
+    return items;
   }
 
   let typing = null;
   query.addEventListener("input", () => { clearTimeout(typing); typing = setTimeout(ask, 150); });
-  document.getElementById("find").addEventListener("submit", async (event) => {
+  document.getElementById("find").addEventListener("submit", (event) => {
     event.preventDefault();
-    clearTimeout(typing);
     const text = query.value.trim();
-    if (!text) return;
-    // A scanner types a number and presses Enter.
-    const item = /^[!-~]{1,64}$/.test(text) ? await look(text).catch(() => null) : null;
-    if (item) {
-      choose(item);
-      query.value = "";
-    }
-    await ask();
-    if (!item && shown.length === 1) { choose(shown[0]); query.value = ""; await ask(); }
-    else if (!item && shown.length === 0) announce(t("tillNoItems"));
+    // At once: the next code may be on its way.
+    query.value = "";
+    query.dispatchEvent(new Event("input"));
+    if (text) enter(text);
   });
   document.addEventListener("keydown", (event) => {
     const isTyping = /^(INPUT|TEXTAREA|SELECT)$/.test(document.activeElement?.tagName ?? "");
@@ -3755,7 +4577,7 @@ export function startShelf(choose) {
     }
   });
   ask();
-  return { ask, draw };
+  return { ask, draw, find };
 }
 
 """##
@@ -3763,266 +4585,155 @@ export function startShelf(choose) {
         EmbeddedFile(
 name: "tillslip.js",
 text: ##"""
-// What is being sold, taken back, counted or received: one request, made line by line and sent under one name.
-import { post, uuid } from "./api.js";
-import { announce, h } from "./dom.js";
-import { money, number, t, total } from "./text.js";
-import { done, failed, isUnknown } from "./tillanswer.js";
-import { known, look } from "./tillshelf.js";
-import { askWaiting, drawWaiting, forgetWaiting, startWaiting, waitingAnswer, waitingCount } from "./tillwaiting.js";
+// What people do to the slip: lines come and go, and it becomes a sale, a return, a count.
+import { get, segment } from "./api.js";
+import { announce } from "./dom.js";
+import { t } from "./text.js";
+import { refuse } from "./tillanswer.js";
+import { bound } from "./tillask.js";
+import { askCount, LINES_MAX } from "./tillcount.js";
+import { methods } from "./tillmoney.js";
+import { send, settled } from "./tillsend.js";
+import { look } from "./tillshelf.js";
+import { change, MODES, slip, soldLine } from "./tillstate.js";
+import { forgetWaiting } from "./tillwaiting.js";
 
+const lineOf = (sku) => slip.lines.find((line) => line.sku === sku);
+/** Price and book are those of the first scan: what the customer saw, and what counting began with. */
+const newLine = (item) => ({ sku: item.sku, title: item.title || item.sku, price: item.price, book: item.onHand, quantity: 0 });
+
+export const least = () => (slip.mode === "count" || slip.sale ? 0 : 1);
+
+/** Of a sale no more comes back than is left; and no barcode is as short as five digits. */
+export function most(sku) {
+  const sold = soldLine(sku);
+  return sold ? sold.quantity - sold.returned : slip.sale ? 0 : Math.max(99_999, bound());
+}
+
+function fits({ sku, title }, quantity) {
+  if (Number.isInteger(quantity) && quantity <= most(sku)) return true;
+  refuse(slip.sale ? "tillNotOnReceipt" : "tillNoQuantity", { title, count: most(sku) });
+  return false;
+}
+
+export function set(line, quantity) {
+  if (quantity !== line.quantity && fits(line, quantity)) change(() => { line.quantity = Math.max(least(), quantity); });
+}
+
+export const remove = (line) => change(() => { slip.lines = slip.lines.filter((one) => one !== line); });
+
+/** Puts units of an item on it. */
+export async function choose(item, units = 1) {
+  const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
+  if (isFull() && slip.mode === "count") {
+    send();
+    await settled();
+  }
+  const line = lineOf(item.sku) ?? newLine(item);
+  if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
+  else if (fits(line, line.quantity + units)) {
+    change(() => {
+      if (!MODES[slip.mode].path) slip.mode = "sell";
+      if (!lineOf(item.sku)) slip.lines.push(line);
+      line.quantity += units;
+      slip.last = line.sku;
+      announce(t("tillAdded", line));
+    });
+  }
+}
+
+/** What stands for the receipt, before a sale is found by it. */
+export function nameReceipt(receipt) {
+  Object.assign(slip, { receipt, sale: null, lines: slip.lines.filter((line) => line.quantity > 0) });
+}
+
+/** Items stay: what was scanned by mistake as a sale is counted without scanning it again. */
+export function pick(mode) {
+  forgetWaiting();
+  change(() => {
+    if (mode !== slip.mode) nameReceipt("");
+    slip.mode = mode;
+    if (mode === "count") askCount();
+  });
+}
+
+/** Brings a sale back with its lines, of which those come back that are scanned; false when it isn't kept here. */
+export async function openSale(name) {
+  let sale;
+  try {
+    sale = (await get(`/v1/sales/${segment(name)}`)).data;
+  } catch (failure) {
+    if (failure.status === 404) return false;
+    throw failure;
+  }
+  const items = await Promise.all(sale.lines.map(async (line) => await look(line.sku) ?? line));
+  const paidBy = sale.payment?.tenders[0]?.label;
+  change(() => {
+    Object.assign(slip, { mode: "return", sale, receipt: sale.payment?.receipt ?? name, method: methods.includes(paidBy) ? paidBy : "CASH" });
+    slip.lines = items.map((item) => ({ ...newLine(item), quantity: Math.min(most(item.sku), lineOf(item.sku)?.quantity ?? 0) }));
+  });
+  return true;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillstate.js",
+text: ##"""
+// The slip: what is being sold, taken back, counted or received, and what was said about it last.
 const KEY = "estoque.till";
-const MODES = {
+
+export const MODES = {
   sell: { path: "/v1/sales", name: "tillSell", hint: "tillSellHint", go: "tillDoSell", said: "tillSold" },
   return: { path: "/v1/returns", name: "tillReturn", hint: "tillReturnHint", go: "tillDoReturn", said: "tillReturned" },
-  count: { path: "/v1/counts", name: "tillCount", hint: "tillCountHint", go: "tillDoCount", said: "tillCounted" },
+  count: { path: "/v1/counts", name: "tillCount", hint: "tillCountHint", go: "tillDoHandIn" },
   receive: { path: "/v1/receipts", name: "tillReceive", hint: "tillReceiveHint", go: "tillDoReceive", said: "tillReceived" },
   damage: { path: "/v1/damage", name: "tillDamage", hint: "tillDamageHint", go: "tillDoDamage", said: "tillDamaged" },
   pickups: { name: "tillPickups", waiting: true },
   deliveries: { name: "tillDeliveries", waiting: true },
+  day: { name: "tillDay" },
 };
-const MAX = 1_000_000_000;
-/** Why goods can't be sold any more: what the ledger is told, and how it is called here. */
-const REASONS = { broken: "tillBroken", spoiled: "tillSpoiled", faulty: "tillFaulty" };
-
-const modes = document.getElementById("modes");
-const place = document.getElementById("slip");
-const answer = document.getElementById("answer");
 
 /**
- * `request` names it from its first sending on, and `isUnknown` says that nobody knows what became of that: it is
- * then neither changed nor forgotten, not even when the page is loaded anew.
+ * `request` and `body` are what was sent, until its outcome is known: so long the slip is neither changed nor
+ * forgotten, not even when the page is loaded anew. `sale` is what `receipt` names; `last` the SKU that came last.
  */
-const fresh = (mode) => ({ mode, lines: [], receipt: "", reason: "broken", request: null, isUnknown: false });
-let slip = fresh("sell");
-let isSending = false;
-let sending = Promise.resolve();
-/** What was said last: drawn anew in another language. */
-let told = null;
+const fresh = () => ({
+  lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
+});
+export const slip = { mode: "sell", ...fresh() };
+/** `told` makes what was said last, in the language of the moment. */
+export const now = { isSending: false, told: null };
 
-function load() {
-  try {
-    const kept = JSON.parse(sessionStorage.getItem(KEY));
-    if (kept && MODES[kept.mode] && Array.isArray(kept.lines)) slip = { ...fresh(kept.mode), ...kept };
-  } catch { /* a new one then */ }
-}
+try {
+  const kept = JSON.parse(sessionStorage.getItem(KEY));
+  if (MODES[kept.mode] && Array.isArray(kept.lines)) Object.assign(slip, kept);
+} catch { /* a new one then */ }
 
-function keep() {
+let draw = () => {};
+export function onChange(listener) { draw = listener; }
+
+/** Keeps and shows the slip as it is, with these words under it. */
+export function tell(told) {
+  now.told = told;
   try { sessionStorage.setItem(KEY, JSON.stringify(slip)); } catch { /* it lasts as long as the page then */ }
+  draw();
 }
 
-/** A change makes it another request. */
-function change(body) {
-  if (isSending || slip.isUnknown) return;
+export const isLocked = () => now.isSending || slip.request !== null;
+
+export function change(body) {
+  if (isLocked()) return;
   body();
-  slip.request = null;
-  told = null;
-  keep();
-  draw();
+  tell(null);
 }
 
-function set(sku, quantity) {
-  change(() => {
-    const line = slip.lines.find((one) => one.sku === sku);
-    const least = slip.mode === "count" ? 0 : 1;
-    line.quantity = Math.min(MAX, Math.max(least, Number.isSafeInteger(quantity) ? quantity : line.quantity));
-  });
-}
+export function empty() { Object.assign(slip, fresh()); }
 
-/** Puts an item on it, or one more of it; a count begins at what the book says. */
-export function choose(item) {
-  change(() => {
-    if (MODES[slip.mode].waiting) slip.mode = "sell";
-    const line = slip.lines.find((one) => one.sku === item.sku);
-    if (!line) {
-      slip.lines.push({ sku: item.sku, title: item.title || item.sku, quantity: slip.mode === "count" ? Math.max(0, item.onHand) : 1 });
-    } else if (slip.mode !== "count") line.quantity = Math.min(MAX, line.quantity + 1);
-    announce(t("tillAdded", { title: item.title || item.sku }));
-  });
-}
-
-/** What goods that anybody can buy have on them: EAN and UPC codes. */
-const BARCODE = /^(\d{8}|\d{12,14})$/;
-
-/** Waits until what is being sent has come to its end. */
-export const settled = () => sending;
-
-/** Takes what a scanner read: an item, or else the number of the receipt that something comes back with. */
-export function take(code, item) {
-  if (isSending || slip.isUnknown) return false;
-  if (item) choose(item);
-  else if (slip.mode === "return" && !slip.receipt.trim() && !BARCODE.test(code)) change(() => { slip.receipt = code; });
-  else return false;
-  return true;
-}
-
-/** Says why nothing came of it; `words` are asked for anew in another language. */
-export function refuse(words) {
-  // That nobody knows what became of a sale is more important.
-  if (slip.isUnknown) return;
-  told = () => h("div", { class: "told", "data-kind": "refused", role: "alert" }, h("h3", {}, words()));
-  draw();
-}
-
-function body() {
-  const lines = slip.lines.map(({ sku, quantity }) => (slip.mode === "count" ? { sku, counted: quantity } : { sku, quantity }));
-  if (slip.mode === "return") return { sale: slip.receipt.trim(), lines };
-  return slip.mode === "damage" ? { lines, reason: slip.reason } : { lines };
-}
-
-function send() {
-  if (!isSending && slip.lines.length > 0) sending = deliver();
-}
-
-async function deliver() {
-  slip.request ??= uuid();
-  isSending = true;
-  keep();
-  draw();
-  const { mode, request } = slip;
-  try {
-    const { data } = await post(MODES[mode].path, body(), 10000, { "idempotency-key": request });
-    slip = fresh(mode);
-    told = () => done(MODES[mode].said, data);
-    announce(t(MODES[mode].said));
-  } catch (failure) {
-    slip.isUnknown = isUnknown(failure);
-    // What was refused is a new request when it is tried again; the old answer would come again else.
-    if (!failure.isUncertain) slip.request = null;
-    told = () => failed(failure, send);
-  }
-  isSending = false;
-  keep();
-  draw();
-}
-
-function stepper(line) {
-  const { sku, title } = line;
-  return h("div", { class: "stepper", role: "group", "aria-label": t("tillQuantity", { title }) },
-    h("button", { type: "button", "data-key": `less ${sku}`, "aria-label": t("tillLess", { title }), onclick: () => set(sku, line.quantity - 1) }, "−"),
-    h("input", {
-      type: "number", inputmode: "numeric", min: slip.mode === "count" ? 0 : 1, max: MAX, step: 1, value: line.quantity,
-      "data-key": `quantity ${sku}`, "aria-label": t("tillQuantity", { title }), onchange: (event) => set(sku, event.target.valueAsNumber),
-    }),
-    h("button", { type: "button", "data-key": `more ${sku}`, "aria-label": t("tillMoreOf", { title }), onclick: () => set(sku, line.quantity + 1) }, "+"));
-}
-
-function lineView(line) {
-  const item = known.get(line.sku);
-  const left = !item ? "" : slip.mode === "sell" ? t("tillLeft", { count: item.allotted })
-    : slip.mode === "count" ? t("tillBook", { count: item.onHand }) : "";
-  return h("li", { class: "line", "data-over": slip.mode === "sell" && item && line.quantity > item.allotted },
-    h("span", { class: "line-title" }, line.title),
-    h("span", { class: "line-sum" }, slip.mode === "sell" ? money(item?.price, line.quantity) : ""),
-    h("span", { class: "line-left" }, left),
-    h("div", { class: "line-tools" }, stepper(line),
-      h("button", {
-        type: "button", class: "remove", "data-key": `remove ${line.sku}`, "aria-label": t("tillRemove", { title: line.title }),
-        onclick: () => change(() => { slip.lines = slip.lines.filter((one) => one.sku !== line.sku); }),
-      }, "×")));
-}
-
-function sum() {
-  const text = total(slip.lines.map((line) => [known.get(line.sku)?.price, line.quantity]));
-  return text ? h("p", { class: "total" }, h("span", {}, t("tillTotal")), h("strong", {}, text)) : null;
-}
-
-function receiptField() {
-  return h("label", { class: "field" }, t("tillReceipt"),
-    h("input", {
-      type: "text", "data-key": "receipt", autocomplete: "off", autocapitalize: "off", spellcheck: "false", maxlength: 64, value: slip.receipt,
-      oninput: (event) => {
-        const { value } = event.target;
-        if (isSending || slip.isUnknown) return;
-        slip.receipt = value;
-        slip.request = null;
-        keep();
-        place.querySelector(".do")?.toggleAttribute("disabled", !value.trim());
-      },
-    }),
-    h("span", { class: "muted" }, t("tillReceiptHint")));
-}
-
-function reasonField() {
-  return h("label", { class: "field" }, t("tillReason"),
-    h("select", { "data-key": "reason", onchange: (event) => { const { value } = event.target; change(() => { slip.reason = value; }); } },
-      Object.entries(REASONS).map(([value, name]) => h("option", { value, selected: slip.reason === value }, t(name)))));
-}
-
-function modeButton([mode, { name, waiting }]) {
-  const isChosen = slip.mode === mode;
-  const count = waiting ? waitingCount(mode) : 0;
-  return h("button", {
-    type: "button", class: "mode", role: "radio", "aria-checked": String(isChosen), tabindex: isChosen ? 0 : -1, "data-mode": mode,
-    onclick: () => pick(mode),
-  }, t(name), count > 0 ? h("span", { class: "badge" }, number(count)) : null);
-}
-
-function pick(mode) {
-  // Items stay: what was scanned by mistake as a sale is counted without scanning it again.
-  forgetWaiting();
-  change(() => { slip.mode = mode; for (const line of slip.lines) line.quantity = Math.max(mode === "count" ? 0 : 1, line.quantity); });
-}
-
-function drawModes() {
-  const isChoosing = modes.contains(document.activeElement);
-  modes.replaceChildren(...Object.entries(MODES).map(modeButton));
-  if (isChoosing) modes.querySelector('[aria-checked="true"]').focus();
-}
-
-/** Draws all of it, and keeps the keyboard where it is. */
-export function draw() {
-  const focused = document.activeElement?.dataset?.key;
-  drawModes();
-  if (MODES[slip.mode].waiting) {
-    place.replaceChildren(drawWaiting(slip.mode));
-    if (focused) place.querySelector(`[data-key="${CSS.escape(focused)}"]`)?.focus();
-    const said = waitingAnswer(slip.mode);
-    answer.replaceChildren(...(said ? [said] : []));
-    return;
-  }
-  const isLocked = isSending || slip.isUnknown;
-  const lacksReceipt = slip.mode === "return" && !slip.receipt.trim();
-  place.replaceChildren(h("fieldset", { class: "slip-fields", disabled: isLocked },
-    slip.mode === "return" ? receiptField() : null,
-    slip.mode === "damage" ? reasonField() : null,
-    slip.lines.length === 0 ? h("p", { class: "slip-hint" }, t(MODES[slip.mode].hint)) : h("ul", { class: "lines" }, slip.lines.map(lineView)),
-    slip.lines.length === 0 ? null : h("div", { class: "slip-end" },
-      slip.mode === "sell" ? sum() : null,
-      h("button", {
-        type: "button", class: "button primary do", "data-key": "do", "aria-keyshortcuts": "Control+Enter", disabled: lacksReceipt, onclick: send,
-      }, t(isSending ? "tillDoing" : MODES[slip.mode].go)),
-      h("button", {
-        type: "button", class: "button quiet undo", "data-key": "undo", onclick: () => change(() => { slip = fresh(slip.mode); }),
-      }, t("tillClear")))));
-  if (focused) place.querySelector(`[data-key="${CSS.escape(focused)}"]`)?.focus();
-  answer.replaceChildren(...(told && !isSending ? [told()] : []));
-}
-
-/** Shows what may be sold by now; not while somebody types. */
-export async function refresh() {
-  await Promise.all([askWaiting(), ...slip.lines.slice(0, 50).map((line) => look(line.sku).catch(() => null))]);
-  if (document.activeElement?.tagName !== "INPUT" || !place.contains(document.activeElement)) draw();
-}
-
-/** Begins with what was kept. */
-export function startSlip() {
-  load();
-  // Whoever types into a slip goes on typing.
-  startWaiting(() => { if (MODES[slip.mode].waiting) draw(); else drawModes(); });
-  if (slip.isUnknown) told = () => failed({ isUncertain: true, reason: "UNREACHABLE", problem: {} }, send);
-  modes.addEventListener("keydown", (event) => {
-    const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
-    if (!step) return;
-    event.preventDefault();
-    const names = Object.keys(MODES);
-    pick(names[(names.indexOf(slip.mode) + step + names.length) % names.length]);
-  });
-  document.addEventListener("keydown", (event) => {
-    if (event.ctrlKey && event.key === "Enter") place.querySelector(".do")?.click();
-  });
-  draw();
-}
+/** The line of the sale that something comes back from. */
+export const soldLine = (sku) => slip.sale?.lines.find((line) => line.sku === sku);
+/** The lines that are sent: that none is there is news only in a count. */
+export const filled = () => slip.lines.filter((line) => line.quantity > 0 || slip.mode === "count");
 
 """##
         ),
@@ -4042,6 +4753,7 @@ const POLL = 2000;
 
 /** What the agent said last; `refusal` is why it says nothing, if it has said that. */
 export const agent = { status: null, isGone: false, refusal: null };
+export const shopName = () => agent.status?.name || agent.status?.location;
 /** What is said of refusals that a person can do something about. */
 const REFUSALS = { UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson" };
 /** The agent's clock less the reader's, so that ages are the agent's. */
@@ -4079,8 +4791,10 @@ export function drawStatus() {
   if (standing.dataset.state !== state && standing.dataset.state !== "unknown") announce(sentence);
   standing.dataset.state = state;
   say(text, sentence);
-  say(store, status.location);
-  const oldest = status.oldestUnacknowledged ? `, ${t("tillOutboxAge", { age: age(since(status.oldestUnacknowledged)) })}` : "";
+  say(store, shopName());
+  // Each sale waits for a moment; the longer words would make a narrow page jump.
+  const isLate = status.oldestUnacknowledged && (state !== "connected" || since(status.oldestUnacknowledged) > 10_000);
+  const oldest = isLate ? `, ${t("tillOutboxAge", { age: age(since(status.oldestUnacknowledged)) })}` : "";
   say(outbox, status.outboxDepth === 0 ? t("tillOutboxEmpty") : t("tillOutbox", { count: status.outboxDepth }) + oldest);
 }
 
@@ -4129,6 +4843,95 @@ export function startStatus() {
   document.addEventListener("visibilitychange", seen);
   seen();
   setInterval(drawStatus, 1000);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillview.js",
+text: ##"""
+// Shows the slip. Its fields and buttons stand in the page for good, so that the keyboard stays where it is.
+import { h, say } from "./dom.js";
+import { currentLanguage, money, number, t, total } from "./text.js";
+import { home } from "./tillask.js";
+import { counted, countView } from "./tillcount.js";
+import { dayView } from "./tillday.js";
+import { drawLines } from "./tilllines.js";
+import { bill } from "./tillmoney.js";
+import { paidRows, printReceipt } from "./tillpaper.js";
+import { canSend, isReviewing } from "./tillsend.js";
+import { isLocked, MODES, now, slip } from "./tillstate.js";
+import { drawWaiting, waitingAnswer, waitingCount } from "./tillwaiting.js";
+
+export const part = (id) => document.getElementById(id);
+
+const shown = new Map();
+/** Makes a part anew when it is of something else than before. */
+function fill(id, subject, make) {
+  const before = shown.get(id);
+  if (before && before.subject === subject && before.language === currentLanguage()) return;
+  shown.set(id, { subject, language: currentLanguage() });
+  const focused = part(id).contains(document.activeElement) ? document.activeElement.dataset.key ?? "" : null;
+  part(id).replaceChildren(...[make?.()].filter(Boolean));
+  if (subject === now.told || subject === counted) part(id).firstChild?.scrollIntoView({ block: "nearest" });
+  if (focused === null) return;
+  const again = part(id).querySelector(`[data-key="${CSS.escape(focused)}"]:enabled`);
+  if (again) again.focus(); else home();
+}
+
+function drawModes() {
+  for (const button of part("modes").children) {
+    const { mode } = button.dataset;
+    const count = MODES[mode].waiting ? waitingCount(mode) : 0;
+    button.setAttribute("aria-checked", String(mode === slip.mode));
+    button.tabIndex = mode === slip.mode ? 0 : -1;
+    if (MODES[mode].waiting) say(button.lastChild, count ? number(count) : "");
+  }
+}
+
+const paidView = () => h("div", { class: "paid" }, paidRows(slip.sale),
+  h("button", { type: "button", class: "button quiet", onclick: () => { home(); printReceipt(slip.sale); } }, t("tillPrint")));
+
+function drawBody() {
+  const { mode, lines, sale } = slip;
+  const { waiting, hint } = MODES[mode];
+  if (waiting) fill("view", {}, () => drawWaiting(mode));
+  else if (mode === "day") fill("view", mode, dayView);
+  else if (isReviewing()) fill("view", counted, countView);
+  else if (sale?.payment) fill("view", sale, paidView);
+  else if (lines.length === 0 && !now.told) fill("view", hint, () => h("p", { class: "slip-hint" }, t(hint)));
+  else if (mode === "return" && !sale && slip.receipt) fill("view", mode, () => h("p", { class: "slip-hint" }, t("tillOtherReceipt")));
+  else fill("view", null);
+  if (waiting && !now.told) fill("answer", {}, () => waitingAnswer(mode));
+  else fill("answer", now.told, now.told);
+}
+
+function drawEnd() {
+  const { currency, due, off, back, isMixed } = bill() ?? {};
+  const amount = (minor) => money({ amount: minor, currency });
+  const isSale = slip.mode === "sell";
+  part("pay").hidden = part("total").hidden = !isSale && !slip.sale;
+  part("cash").parentNode.hidden = part("discount").hidden = !isSale;
+  part("cash").disabled = slip.method !== "CASH";
+  part("discount").disabled = !currency;
+  say(part("total-name"), t(isSale ? "tillTotal" : "tillRefund"));
+  say(part("total-note"), [off > 0 && `${t("tillDiscount")} ${amount(off)}`, back > 0 && `${t("tillChange")} ${amount(back)}`].filter(Boolean).join("\n"));
+  say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(due) : "–");
+  say(part("do"), t(now.isSending ? "tillDoing" : isReviewing() ? "tillDoCount" : MODES[slip.mode].go));
+  part("do").disabled = !canSend();
+}
+
+export function draw() {
+  const hasLines = Boolean(MODES[slip.mode].path);
+  part("fields").disabled = part("end").disabled = isLocked();
+  part("receipt").parentNode.hidden = slip.mode !== "return";
+  part("reason").parentNode.hidden = slip.mode !== "damage";
+  part("end").hidden = !hasLines;
+  for (const id of ["receipt", "reason", "method", "cash"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  drawModes();
+  if (hasLines) drawEnd();
+  drawLines(hasLines ? slip.lines : []);
+  drawBody();
 }
 
 """##
@@ -4297,7 +5100,7 @@ export const tillWords = {
     signInHint: "This till wants to know who sells. Your admin gives you a token.",
     tillUnknownPerson: "Sign in to sell here.",
     tillWrongPerson: "Your token isn’t for this till. Sign out, and come in with another.",
-    tillGone: "The store’s agent doesn’t answer. Nothing can be sold here until it does.",
+    tillGone: "The shop’s computer doesn’t answer. Nothing can be sold here until it does.",
     tillConnected: "Online",
     tillCutOffBlock: "Offline since {since} ({age}). Selling goes on with what is set aside for this shop.",
     tillCutOffOverdraw: "Offline since {since} ({age}). Selling goes on; beyond what is set aside for this shop it is marked.",
@@ -4307,9 +5110,9 @@ export const tillWords = {
     tillFrozen: "This till has been stopped: {reason}. Call an operator.",
     OLD_COPY: "its database is an old copy",
     FORKED: "two databases speak for this store",
-    STORE_TAKEN: "another agent has taken over the store",
-    STORE_FROZEN: "the ledger has frozen the store",
-    LEDGER_LOST: "the ledger lost more than is kept here",
+    STORE_TAKEN: "another computer has taken over the shop",
+    STORE_FROZEN: "head office has blocked the shop",
+    LEDGER_LOST: "head office lost more than is kept here",
     tillOutboxEmpty: "All synced",
     tillOutbox: { one: "{count} waiting to sync", other: "{count} waiting to sync" },
     tillOutboxAge: "the oldest for {age}",
@@ -4318,9 +5121,6 @@ export const tillWords = {
     tillNoCode: "No product has the code {code}.",
     tillEmptyShelf: "This shop has no products yet.",
     tillMore: "These are the first {count}. Type more of the name to see others.",
-    tillOnShelf: "on the shelf",
-    tillMaySell: "may be sold now",
-    tillReserved: "put by",
     tillAdded: "{title} added.",
 
     tillSell: "Sell",
@@ -4330,10 +5130,10 @@ export const tillWords = {
     tillDamage: "Damaged",
     tillPickups: "Pick-ups",
     tillDeliveries: "Deliveries",
-    tillSellHint: "Scan the first product, or choose it from the list.",
-    tillReturnHint: "Choose what comes back.",
-    tillCountHint: "Choose what was counted.",
-    tillReceiveHint: "Choose what has arrived.",
+    tillSellHint: "Scan the first product, or search for it.",
+    tillReturnHint: "Scan the receipt or type its number, then scan what comes back.",
+    tillCountHint: "Scan each unit in your part of the shop. Others can count their parts at the same time.",
+    tillReceiveHint: "Scan what has arrived.",
     tillDamageHint: "Choose what can’t be sold any more. It stays in stock, and is promised to nobody.",
     tillNoPickups: "No order waits to be handed over.",
     tillNoDeliveries: "Nothing is on its way to this store, or has to leave it.",
@@ -4341,7 +5141,6 @@ export const tillWords = {
     tillFrom: "From",
     tillTo: "To",
     tillReceipt: "Number on the receipt",
-    tillReceiptHint: "A return needs the sale that it comes from.",
     tillReason: "Why",
     tillBroken: "Broken",
     tillSpoiled: "Spoiled or out of date",
@@ -4350,8 +5149,7 @@ export const tillWords = {
     tillLess: "One less of {title}",
     tillMoreOf: "One more of {title}",
     tillRemove: "Take {title} off",
-    tillBook: "{count} expected",
-    tillLeft: { one: "{count} may be sold now", other: "{count} may be sold now" },
+    tillLeft: "{count} in stock",
     tillTotal: "Total",
     tillDoSell: "Sell",
     tillDoReturn: "Take back",
@@ -4374,7 +5172,7 @@ export const tillWords = {
     tillArrived: "Arrived",
     tillReceiptIs: "Receipt",
     tillNowOnShelf: { one: "{title}: {count} on the shelf now", other: "{title}: {count} on the shelf now" },
-    tillOverdrawn: { one: "{title}: {count} beyond what was set aside", other: "{title}: {count} beyond what was set aside" },
+    tillOverdrawn: "{title}: {count} marked as sold beyond stock",
     tillRefused: "That can’t be done",
     tillShort: "There aren’t that many to sell",
     tillShortCutOff: { one: "{title}: {count} left to sell while offline, {asked} asked for", other: "{title}: {count} left to sell while offline, {asked} asked for" },
@@ -4383,6 +5181,62 @@ export const tillWords = {
     tillUnknown: "Nobody knows yet whether it was done",
     tillUnknownHint: "Ask again: it is the same request, and is done once at most.",
     tillAskAgain: "Ask again",
+
+    tillCancel: "Cancel",
+    tillApply: "Apply",
+    tillTimes: "{count} × {title}",
+    tillReally: "Really that many?",
+    tillYesReally: "Yes, really",
+    tillNoQuantity: "A quantity is a whole number up to {count}. {title} stays as it was.",
+    tillSlipFull: "{count} products are the most at once. Finish these first.",
+    tillInHand: "It’s here: sell anyway",
+    tillAttach: "Attach to a product",
+    tillAttachCode: "Which product has the code {code}?",
+    tillAttachOffline: "Codes can be attached only online. For now, find the product by its name.",
+    tillCodeTaken: "The code {code} is already in use.",
+    tillSearch: "Name or article number",
+    tillUnits: "Units per scan",
+    tillPaidBy: "Paid by",
+    tillCash: "Cash",
+    tillCard: "Card",
+    tillPix: "Pix",
+    tillVoucher: "Voucher",
+    tillOther: "Other",
+    tillCashGiven: "Cash given",
+    tillChange: "Change",
+    tillBadCash: "The cash given doesn’t fit the total. Correct it, or leave it empty.",
+    tillBadAmount: "Type an amount that fits, without separators of thousands.",
+    tillMixed: "A sale has one currency. Sell the other products separately.",
+    tillNoPrice: "No price",
+    tillPriceOf: "What does {title} cost?",
+    tillUnitPrice: "Price of one",
+    tillDiscount: "Discount",
+    tillDiscountHow: "Such as 10% or 2.50; empty for none",
+    tillPromotion: "Promotion",
+    tillFlawed: "Damaged goods",
+    tillStaff: "Staff",
+    tillGoodwill: "Goodwill",
+    tillRefund: "Refund",
+    tillSoldLine: "sold: {quantity}, returned: {returned}",
+    tillNotOnReceipt: "{title}: at most {count} can come back with this receipt.",
+    tillNoReceipt: "This shop has no sale with that receipt.",
+    tillOtherReceipt: "With a receipt that isn’t known here, goods come back but no refund is worked out.",
+    tillFinishFirst: "That is a receipt. Finish or clear these products first.",
+    tillDoHandIn: "Show differences",
+    tillCountSoFar: "Products counted by everybody: {count}. With a difference: {differing}.",
+    tillCountLine: "counted {counted}, expected {book}, stock afterwards {after}",
+    tillCountMoved: "Somebody has changed the count meanwhile. Look at the differences again.",
+    tillAllCounted: "Has everybody finished counting these products?",
+    tillDiscardCount: "Throw away what everybody has counted?",
+    tillRefresh: "Refresh",
+    tillDay: "Takings",
+    tillDate: "Day",
+    tillSales: "Sales",
+    tillReturns: "Returns",
+    tillMarked: "Units sold beyond stock",
+    tillPaper: "Paper",
+    tillPrint: "Print",
+    tillPrintCodes: "Print codes for paying",
   },
   "pt-BR": {
     tillTitle: "Caixa",
@@ -4394,7 +5248,7 @@ export const tillWords = {
     signInHint: "Este caixa quer saber quem vende. Quem administra lhe dá um token.",
     tillUnknownPerson: "Entre para vender aqui.",
     tillWrongPerson: "Seu token não é para este caixa. Saia e entre com outro.",
-    tillGone: "O agente da loja não responde. Nada pode ser vendido aqui até que responda.",
+    tillGone: "O computador da loja não responde. Nada pode ser vendido aqui até que responda.",
     tillConnected: "On-line",
     tillCutOffBlock: "Off-line desde {since} ({age}). A venda continua com o que está reservado para esta loja.",
     tillCutOffOverdraw: "Off-line desde {since} ({age}). A venda continua; além do reservado para esta loja, fica marcada.",
@@ -4404,9 +5258,9 @@ export const tillWords = {
     tillFrozen: "Este caixa foi parado: {reason}. Chame um operador.",
     OLD_COPY: "o banco de dados é uma cópia antiga",
     FORKED: "dois bancos de dados falam por esta loja",
-    STORE_TAKEN: "outro agente assumiu a loja",
-    STORE_FROZEN: "o livro congelou a loja",
-    LEDGER_LOST: "o livro perdeu mais do que se guarda aqui",
+    STORE_TAKEN: "outro computador assumiu a loja",
+    STORE_FROZEN: "a central bloqueou a loja",
+    LEDGER_LOST: "a central perdeu mais do que se guarda aqui",
     tillOutboxEmpty: "Tudo sincronizado",
     tillOutbox: { one: "{count} por sincronizar", other: "{count} por sincronizar" },
     tillOutboxAge: "o mais antigo há {age}",
@@ -4415,9 +5269,6 @@ export const tillWords = {
     tillNoCode: "Nenhum produto tem o código {code}.",
     tillEmptyShelf: "Esta loja ainda não tem produtos.",
     tillMore: "Estes são os primeiros {count}. Digite mais do nome para ver outros.",
-    tillOnShelf: "na prateleira",
-    tillMaySell: "podem ser vendidos agora",
-    tillReserved: "separados",
     tillAdded: "{title} incluído.",
 
     tillSell: "Vender",
@@ -4427,10 +5278,10 @@ export const tillWords = {
     tillDamage: "Avaria",
     tillPickups: "Retiradas",
     tillDeliveries: "Entregas",
-    tillSellHint: "Leia o código do primeiro produto ou escolha na lista.",
-    tillReturnHint: "Escolha o que volta.",
-    tillCountHint: "Escolha o que foi contado.",
-    tillReceiveHint: "Escolha o que chegou.",
+    tillSellHint: "Leia o código do primeiro produto ou procure por ele.",
+    tillReturnHint: "Leia o recibo ou digite o número, depois leia o que volta.",
+    tillCountHint: "Leia cada unidade da sua parte da loja. Outros podem contar as suas ao mesmo tempo.",
+    tillReceiveHint: "Leia o que chegou.",
     tillDamageHint: "Escolha o que não pode mais ser vendido. Continua no estoque, e não é prometido a ninguém.",
     tillNoPickups: "Nenhum pedido espera para ser entregue.",
     tillNoDeliveries: "Nada está a caminho desta loja, nem precisa sair dela.",
@@ -4438,7 +5289,6 @@ export const tillWords = {
     tillFrom: "De",
     tillTo: "Para",
     tillReceipt: "Número do recibo",
-    tillReceiptHint: "Uma devolução precisa da venda de onde vem.",
     tillReason: "Motivo",
     tillBroken: "Quebrado",
     tillSpoiled: "Estragado ou vencido",
@@ -4447,8 +5297,7 @@ export const tillWords = {
     tillLess: "Um a menos de {title}",
     tillMoreOf: "Um a mais de {title}",
     tillRemove: "Tirar {title}",
-    tillBook: "{count} no sistema",
-    tillLeft: { one: "{count} pode ser vendido agora", other: "{count} podem ser vendidos agora" },
+    tillLeft: "{count} em estoque",
     tillTotal: "Total",
     tillDoSell: "Vender",
     tillDoReturn: "Aceitar de volta",
@@ -4471,15 +5320,71 @@ export const tillWords = {
     tillArrived: "Chegou",
     tillReceiptIs: "Recibo",
     tillNowOnShelf: { one: "{title}: agora {count} na prateleira", other: "{title}: agora {count} na prateleira" },
-    tillOverdrawn: { one: "{title}: {count} além do reservado", other: "{title}: {count} além do reservado" },
+    tillOverdrawn: "{title}: {count} com marca de venda além do estoque",
     tillRefused: "Isso não pode ser feito",
     tillShort: "Não há tantos para vender",
-    tillShortCutOff: { one: "{title}: resta {count} para vender off-line, {asked} pedidos", other: "{title}: restam {count} para vender off-line, {asked} pedidos" },
-    tillShortLine: { one: "{title}: resta {count} para vender, {asked} pedidos", other: "{title}: restam {count} para vender, {asked} pedidos" },
-    tillExceeds: { one: "{title}: resta {count} do que foi vendido, {asked} pedidos", other: "{title}: restam {count} do que foi vendido, {asked} pedidos" },
+    tillShortCutOff: { one: "{title}: resta {count} para vender off-line, pedido de {asked}", other: "{title}: restam {count} para vender off-line, pedido de {asked}" },
+    tillShortLine: { one: "{title}: resta {count} para vender, pedido de {asked}", other: "{title}: restam {count} para vender, pedido de {asked}" },
+    tillExceeds: { one: "{title}: resta {count} do que foi vendido, pedido de {asked}", other: "{title}: restam {count} do que foi vendido, pedido de {asked}" },
     tillUnknown: "Ninguém sabe ainda se foi feito",
     tillUnknownHint: "Pergunte de novo: é o mesmo pedido, e é feito no máximo uma vez.",
     tillAskAgain: "Perguntar de novo",
+
+    tillCancel: "Cancelar",
+    tillApply: "Aplicar",
+    tillTimes: "{count} × {title}",
+    tillReally: "Tudo isso mesmo?",
+    tillYesReally: "Sim, isso mesmo",
+    tillNoQuantity: "A quantidade é um número inteiro até {count}. {title} fica como estava.",
+    tillSlipFull: "No máximo {count} produtos por vez. Conclua estes primeiro.",
+    tillInHand: "Está aqui: vender",
+    tillAttach: "Vincular a um produto",
+    tillAttachCode: "Qual produto tem o código {code}?",
+    tillAttachOffline: "Só é possível vincular códigos on-line. Por ora, procure o produto pelo nome.",
+    tillCodeTaken: "O código {code} já está em uso.",
+    tillSearch: "Nome ou referência",
+    tillUnits: "Unidades por leitura",
+    tillPaidBy: "Pagamento",
+    tillCash: "Dinheiro",
+    tillCard: "Cartão",
+    tillPix: "Pix",
+    tillVoucher: "Vale",
+    tillOther: "Outro",
+    tillCashGiven: "Recebido",
+    tillChange: "Troco",
+    tillBadCash: "O valor recebido não confere com o total. Corrija ou deixe vazio.",
+    tillBadAmount: "Digite um valor possível, sem separador de milhar.",
+    tillMixed: "Uma venda tem uma só moeda. Venda os outros produtos à parte.",
+    tillNoPrice: "Sem preço",
+    tillPriceOf: "Quanto custa {title}?",
+    tillUnitPrice: "Preço unitário",
+    tillDiscount: "Desconto",
+    tillDiscountHow: "Como 10% ou 2,50; vazio para nenhum",
+    tillPromotion: "Promoção",
+    tillFlawed: "Produto avariado",
+    tillStaff: "Funcionário",
+    tillGoodwill: "Cortesia",
+    tillRefund: "Reembolso",
+    tillSoldLine: "vendido: {quantity}, devolvido: {returned}",
+    tillNotOnReceipt: "{title}: este recibo permite devolver no máximo {count}.",
+    tillNoReceipt: "Esta loja não tem venda com esse recibo.",
+    tillOtherReceipt: "Com um recibo desconhecido aqui, os produtos voltam, mas o reembolso não é calculado.",
+    tillFinishFirst: "Isso é um recibo. Conclua ou limpe estes produtos primeiro.",
+    tillDoHandIn: "Ver diferenças",
+    tillCountSoFar: "Produtos contados por todos: {count}. Com diferença: {differing}.",
+    tillCountLine: "contado {counted}, no sistema {book}, estoque depois {after}",
+    tillCountMoved: "Alguém alterou a contagem. Confira as diferenças de novo.",
+    tillAllCounted: "Todos já terminaram de contar estes produtos?",
+    tillDiscardCount: "Descartar o que todos contaram?",
+    tillRefresh: "Atualizar",
+    tillDay: "Fechamento",
+    tillDate: "Dia",
+    tillSales: "Vendas",
+    tillReturns: "Devoluções",
+    tillMarked: "Unidades vendidas além do estoque",
+    tillPaper: "Papel",
+    tillPrint: "Imprimir",
+    tillPrintCodes: "Imprimir códigos de pagamento",
   },
 };
 

@@ -2,29 +2,43 @@
 import "./tillwords.js";
 import { offerSignOut } from "./signin.js";
 import { onLanguage, startLanguage, t } from "./text.js";
-import { beep, startScanner } from "./tillscanner.js";
+import { dismiss, home } from "./tillask.js";
+import { take, takeUnknown } from "./tillcodes.js";
+import { askCount } from "./tillcount.js";
+import { inTurn, startKeys } from "./tillkeys.js";
+import { drawLines } from "./tilllines.js";
+import { startScanner } from "./tillscanner.js";
+import { settled, unknownView } from "./tillsend.js";
 import { look, startShelf } from "./tillshelf.js";
-import { choose, draw, refresh, refuse, settled, startSlip, take } from "./tillslip.js";
+import { choose } from "./tillslip.js";
+import { onChange, slip, tell } from "./tillstate.js";
 import { drawStatus, onStatus, startStatus } from "./tillstatus.js";
+import { draw } from "./tillview.js";
+import { askWaiting, startWaiting } from "./tillwaiting.js";
 
 function title() { document.title = `${t("tillTitle")} · Estoque`; }
 
 startLanguage();
-const shelf = startShelf(choose);
-startSlip();
+const shelf = startShelf((item) => {
+  home();
+  inTurn(async () => { await settled(); await choose(item); });
+}, (text) => inTurn(async () => {
+  if (await take(text)) return;
+  const found = await shelf.find(text);
+  if (found.length === 1) await choose(found[0]);
+  else if (found.length === 0) await takeUnknown(text);
+}));
+onChange(draw);
+startWaiting(draw);
+startKeys();
+tell(slip.request ? unknownView : null);
+if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
-startScanner(async (code) => {
-  try {
-    const item = await look(code);
-    // A sale on its way takes no more items; they are the next one's.
-    await settled();
-    if (take(code, item)) return;
-    refuse(() => t("tillNoCode", { code }));
-  } catch (failure) {
-    refuse(() => failure.message);
-  }
-  beep();
+startScanner((code) => {
+  dismiss();
+  home();
+  inTurn(async () => await take(code) || takeUnknown(code));
 });
 // Whatever has happened at the store, here or at another till, changes what may be sold.
 let due = null;
@@ -32,9 +46,12 @@ onStatus(() => {
   due ??= setTimeout(async () => {
     due = null;
     await shelf.ask();
-    await refresh();
+    await askWaiting();
+    // One after another, so that a scan never waits behind them.
+    if (slip.mode === "sell") for (const line of slip.lines.slice(-10)) await look(line.sku).catch(() => null);
+    draw();
   }, 120);
 });
-onLanguage(() => { title(); shelf.draw(); draw(); drawStatus(); });
+onLanguage(() => { title(); shelf.draw(); drawLines([]); draw(); drawStatus(); });
 title();
-document.getElementById("query").focus();
+home();

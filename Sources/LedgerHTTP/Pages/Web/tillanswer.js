@@ -1,43 +1,67 @@
 // What came of it, in words that a customer may read too.
+import { Failure } from "./api.js";
 import { h } from "./dom.js";
 import { named, t } from "./text.js";
-import { known } from "./tillshelf.js";
+import { home } from "./tillask.js";
+import { paidRows, printReceipt } from "./tillpaper.js";
+import { beep } from "./tillscanner.js";
+import { titleOf } from "./tillshelf.js";
+import { isLocked, tell } from "./tillstate.js";
 
 /** Whether nobody knows what became of a request: the agent says of these that it did nothing. */
 export const isUnknown = (failure) => failure.isUncertain
   && !["STORE_FROZEN", "NOT_READY", "OUTBOX_FULL", "DISK_FULL", "OVERLOADED"].includes(failure.reason);
 
-const title = (sku) => known.get(sku)?.title || sku;
+/** The one thing that an answer offers to do. */
+export const offer = (name, act) => h("button", {
+  type: "button", class: "button offer", "aria-keyshortcuts": "F9", onclick: () => { home(); act(); },
+}, t(name));
 
-/** Done, under a heading: the receipt's number, and what is on the shelf now. */
+/** Says and sounds why nothing came of it. */
+export function refuse(key, values, more) {
+  beep();
+  // That nobody knows what became of a sale is more important.
+  if (!isLocked()) tell(() => h("div", { class: "told", "data-kind": "refused", role: "alert" }, h("h3", {}, t(key, values)), more?.()));
+}
+
+export function complain(failure) {
+  if (!(failure instanceof Failure)) console.error(failure);
+  refuse(failure.status === 0 ? "tillGone" : "tillRefused", {}, () => failure.status !== 0 && h("p", {}, failure.message));
+}
+
+/** Done, under a heading: what was paid, the receipt's number, and what is on the shelf now. */
 export function done(said, receipt) {
-  const overdrawn = receipt.lines.filter((line) => line.overdrawn > 0);
-  return h("div", { class: "told", "data-kind": "done" },
-    h("h3", {}, t(said)),
-    receipt.sale ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, receipt.sale)) : null,
+  const { payment, lines } = receipt;
+  const name = payment?.receipt ?? receipt.sale;
+  const item = (key, line, count) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }));
+  return h("div", { class: "told", "data-kind": "done", tabindex: 0 },
+    h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
+    payment && paidRows(receipt),
+    name ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, name)) : null,
     h("ul", {},
-      receipt.lines.map((line) => h("li", {}, t("tillNowOnShelf", { title: title(line.sku), count: line.onHand }))),
-      overdrawn.map((line) => h("li", {}, t("tillOverdrawn", { title: title(line.sku), count: line.overdrawn })))));
+      lines.filter((line) => line.overdrawn > 0).map((line) => item("tillOverdrawn", line, line.overdrawn)),
+      lines.map((line) => item("tillNowOnShelf", line, line.onHand))));
 }
 
 function shortLine(failure, line) {
-  const values = { title: title(line.sku), count: line.available, asked: line.requested };
+  const values = { title: titleOf(line.sku), count: line.available, asked: line.requested };
   if (failure.reason !== "INSUFFICIENT_STOCK") return t("tillExceeds", values);
   return t(failure.problem.cutOffSince ? "tillShortCutOff" : "tillShortLine", values);
 }
 
 /** Refused, or not known: `again` sends the very same request. */
-export function failed(failure, again) {
+export function failed(failure, again, more) {
   if (isUnknown(failure)) {
     return h("div", { class: "told", "data-kind": "unknown", role: "alert" },
       h("h3", {}, t("tillUnknown")), h("p", {}, t("tillUnknownHint")),
-      h("button", { type: "button", class: "button primary", onclick: again }, t("tillAskAgain")));
+      offer("tillAskAgain", again));
   }
   const lines = failure.problem.lines ?? [];
   const isShort = failure.reason === "INSUFFICIENT_STOCK";
   return h("div", { class: "told", "data-kind": "refused", "data-reason": failure.reason, role: "alert" },
     h("h3", {}, t(isShort ? "tillShort" : "tillRefused")),
-    lines.length
+    failure.reason === "COUNT_OUTDATED" ? h("p", {}, t("tillCountMoved")) : lines.length
       ? h("ul", {}, lines.map((line) => h("li", {}, shortLine(failure, line))))
-      : h("p", {}, failure.problem.state ? t("tillFrozen", { reason: named(failure.problem.state) }) : failure.message));
+      : h("p", {}, failure.problem.state ? t("tillFrozen", { reason: named(failure.problem.state) }) : failure.message),
+    more);
 }

@@ -5,37 +5,35 @@ const PACE = 50;
 /** No hand types so many keys in a row at that pace. */
 const LEAST = 4;
 
-/** Calls back with each code, one after another; fields that had the focus are as they were before. */
+/** Calls back with each code; fields that had the focus are as they were before. */
 export function startScanner(scanned) {
   let code = "";
   let last = -Infinity;
-  let field = null;
-  let before = "";
-  let turn = Promise.resolve();
+  const before = new Map();
   document.addEventListener("keydown", (event) => {
     const isQuick = event.timeStamp - last < PACE;
     last = event.timeStamp;
-    if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || document.querySelector("dialog[open]")) {
+    if (!isQuick) code = "";
+    // Keepers of passwords type as fast as scanners.
+    if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || event.target.type === "password") {
       code = "";
-    } else if (event.key === "Enter") {
+    } else if (event.key === "Enter" || event.key === "Tab") {
       const read = code;
       code = "";
-      if (!isQuick || read.length < LEAST) return;
+      if (read.length < LEAST) return;
       event.preventDefault();
       event.stopImmediatePropagation();
-      if (field) {
-        field.value = before;
-        field.dispatchEvent(new Event("input", { bubbles: true }));
+      for (const [field, value] of before) {
+        field.value = value;
+        for (const kind of ["input", "change"]) field.dispatchEvent(new Event(kind, { bubbles: true }));
       }
-      turn = turn.then(() => scanned(read)).catch(console.error);
-    } else if (event.key.length === 1) {
-      if (!isQuick || !code) {
-        code = "";
-        field = event.target.matches("input, textarea") ? event.target : null;
-        before = field?.value;
-      }
+      scanned(read);
+    } else if (event.key?.length === 1) {
+      if (!code) before.clear();
+      const { target } = event;
+      if (target.matches("input, select") && !before.has(target)) before.set(target, target.value);
       code += event.key;
-      if (field || code.length === 1) return;
+      if (target.matches("input") || code.length === 1) return;
       // A blank would press the button that has the focus, and a slash go to the search.
       event.preventDefault();
       event.stopImmediatePropagation();

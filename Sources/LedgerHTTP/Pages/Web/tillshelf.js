@@ -1,7 +1,7 @@
-// The items of the store: found by words or by their number, with what is on the shelf and what may be sold.
+// The items of the store: found by words or by their number, with how many are in stock.
 import { get, segment } from "./api.js";
-import { announce, h } from "./dom.js";
-import { money, number, t } from "./text.js";
+import { h } from "./dom.js";
+import { money, t } from "./text.js";
 
 const list = document.getElementById("items");
 const note = document.getElementById("items-note");
@@ -30,22 +30,20 @@ export async function look(sku) {
 
 const level = (count) => (count <= 0 ? "none" : count <= LOW ? "low" : "enough");
 
-function fact(count, key, mark) {
-  return h("span", { "data-level": mark ? level(count) : null }, h("b", {}, number(count)), ` ${t(key)}`);
-}
+/** The one number: what is here, fit for sale, and not put by for anybody. */
+export const inStock = (item) => item.onHand - item.unavailable - item.reserved;
+export const titleOf = (sku) => known.get(sku)?.title || sku;
 
 function card(item, choose) {
   return h("li", {}, h("button", { type: "button", class: "item", "data-sku": item.sku, onclick: () => choose(item) },
     h("span", { class: "item-title" }, item.title || item.sku),
     h("span", { class: "item-price" }, money(item.price)),
     h("span", { class: "item-sku" }, item.sku),
-    h("span", { class: "item-facts" },
-      fact(item.onHand, "tillOnShelf", false), fact(item.allotted, "tillMaySell", true),
-      item.reserved > 0 ? fact(item.reserved, "tillReserved", false) : null)));
+    h("span", { class: "item-stock", "data-level": level(inStock(item)) }, t("tillLeft", { count: inStock(item) }))));
 }
 
-/** The shelf; `choose` gets an item that was picked or scanned. */
-export function startShelf(choose) {
+/** The shelf; `choose` gets an item that was picked, and `enter` a text that was typed. */
+export function startShelf(choose, enter) {
   function draw() {
     const focused = document.activeElement?.dataset?.sku;
     list.replaceChildren(...shown.map((item) => card(item, choose)));
@@ -60,28 +58,35 @@ export function startShelf(choose) {
     try {
       const { data } = await get(`/v1/items?limit=${LIMIT}&q=${segment(text)}`);
       if (turn !== asked) return;
+      // By the answer, not by the field, or the list would flash with each scan.
+      list.parentNode.toggleAttribute("data-searching", text !== "");
+      const isSame = shown.length > 0 && JSON.stringify(shown) === JSON.stringify(data.items);
       shown = data.items;
       for (const item of shown) known.set(item.sku, item);
-      draw();
+      if (!isSame) draw();
     } catch { /* the strip above says that the agent doesn't answer */ }
+  }
+
+  /** Where several are called so, they are listed. */
+  async function find(text) {
+    const { items } = (await get(`/v1/items?limit=2&q=${segment(text)}`)).data;
+    for (const item of items) known.set(item.sku, item);
+    if (items.length > 1) {
+      query.value ||= text;
+      ask();
+    }
+    return items;
   }
 
   let typing = null;
   query.addEventListener("input", () => { clearTimeout(typing); typing = setTimeout(ask, 150); });
-  document.getElementById("find").addEventListener("submit", async (event) => {
+  document.getElementById("find").addEventListener("submit", (event) => {
     event.preventDefault();
-    clearTimeout(typing);
     const text = query.value.trim();
-    if (!text) return;
-    // A scanner types a number and presses Enter.
-    const item = /^[!-~]{1,64}$/.test(text) ? await look(text).catch(() => null) : null;
-    if (item) {
-      choose(item);
-      query.value = "";
-    }
-    await ask();
-    if (!item && shown.length === 1) { choose(shown[0]); query.value = ""; await ask(); }
-    else if (!item && shown.length === 0) announce(t("tillNoItems"));
+    // At once: the next code may be on its way.
+    query.value = "";
+    query.dispatchEvent(new Event("input"));
+    if (text) enter(text);
   });
   document.addEventListener("keydown", (event) => {
     const isTyping = /^(INPUT|TEXTAREA|SELECT)$/.test(document.activeElement?.tagName ?? "");
@@ -92,5 +97,5 @@ export function startShelf(choose) {
     }
   });
   ask();
-  return { ask, draw };
+  return { ask, draw, find };
 }

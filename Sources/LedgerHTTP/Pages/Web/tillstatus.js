@@ -11,6 +11,7 @@ const POLL = 2000;
 
 /** What the agent said last; `refusal` is why it says nothing, if it has said that. */
 export const agent = { status: null, isGone: false, refusal: null };
+export const shopName = () => agent.status?.name || agent.status?.location;
 /** What is said of refusals that a person can do something about. */
 const REFUSALS = { UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson" };
 /** The agent's clock less the reader's, so that ages are the agent's. */
@@ -48,8 +49,10 @@ export function drawStatus() {
   if (standing.dataset.state !== state && standing.dataset.state !== "unknown") announce(sentence);
   standing.dataset.state = state;
   say(text, sentence);
-  say(store, status.location);
-  const oldest = status.oldestUnacknowledged ? `, ${t("tillOutboxAge", { age: age(since(status.oldestUnacknowledged)) })}` : "";
+  say(store, shopName());
+  // Each sale waits for a moment; the longer words would make a narrow page jump.
+  const isLate = status.oldestUnacknowledged && (state !== "connected" || since(status.oldestUnacknowledged) > 10_000);
+  const oldest = isLate ? `, ${t("tillOutboxAge", { age: age(since(status.oldestUnacknowledged)) })}` : "";
   say(outbox, status.outboxDepth === 0 ? t("tillOutboxEmpty") : t("tillOutbox", { count: status.outboxDepth }) + oldest);
 }
 

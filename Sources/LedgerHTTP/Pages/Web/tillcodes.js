@@ -1,0 +1,66 @@
+// What a code means: goods, a receipt, or the end of a sale; and what becomes of one that nobody knows.
+import { get, post, segment, uuid } from "./api.js";
+import { h } from "./dom.js";
+import { t } from "./text.js";
+import { complain, offer, refuse } from "./tillanswer.js";
+import { field, question } from "./tillask.js";
+import { NUMBER, numberOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
+import { send, settled } from "./tillsend.js";
+import { look } from "./tillshelf.js";
+import { choose, openSale } from "./tillslip.js";
+import { change, isLocked, slip } from "./tillstate.js";
+
+/** What goods that anybody can buy have on them: EAN and UPC codes. */
+const BARCODE = /^(\d{8}|\d{12,14})$/;
+
+async function attach(code) {
+  const found = h("select", { name: "sku", size: 4, required: true });
+  async function oninput({ target }) {
+    const text = target.value;
+    found.replaceChildren();
+    const answer = await get(`/v1/items?q=${segment(text.trim())}`).catch(complain);
+    if (!answer || text !== target.value) return;
+    const { items } = answer.data;
+    found.replaceChildren(...items.map((item) => h("option", { value: item.sku, selected: items.length === 1 }, `${item.title} · ${item.sku}`)));
+  }
+  const said = await question(t("tillAttachCode", { code }), "tillAttach",
+    field("tillSearch", h("input", { type: "text", maxlength: 60, oninput })), field("tillShelf", found),
+    field("tillUnits", h("input", { name: "units", type: "number", min: 1, max: 10000, value: 1, required: true })));
+  if (!said) return;
+  try {
+    await post("/v1/codes", { sku: said.sku, code, units: Number(said.units) }, 10000, { "idempotency-key": uuid() });
+    choose(await look(said.sku), Number(said.units));
+  } catch (failure) {
+    if (failure.isUncertain) refuse("tillAttachOffline");
+    else if (failure.reason === "BARCODE_TAKEN") refuse("tillCodeTaken", { code });
+    else complain(failure);
+  }
+}
+
+/** Takes a code; false when it means nothing. */
+export async function take(code) {
+  // A sale on its way takes no more items; they are the next one's.
+  await settled();
+  const item = await look(code);
+  if (isLocked()) refuse("tillUnknown");
+  else if (item) await choose(item, item.units);
+  else if (PAYING.has(code)) {
+    if (slip.mode !== "sell" || slip.lines.length === 0) refuse("tillSellHint");
+    else {
+      change(() => { slip.method = PAYING.get(code); });
+      send();
+    }
+  } else if (RECEIPT_CODE.test(code) || NUMBER.test(code)) {
+    const number = NUMBER.test(code) ? code : numberOf(code);
+    if (slip.mode !== "return" && slip.lines.length > 0) refuse("tillFinishFirst");
+    else if (!number || !await openSale(number)) refuse("tillNoReceipt");
+  } else return false;
+  return true;
+}
+
+/** What is neither goods nor one of this till's receipts may be another till's. */
+export async function takeUnknown(code) {
+  if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(code)) {
+    refuse("tillNoCode", { code }, () => /^[!-~]{6,64}$/.test(code) && offer("tillAttach", () => attach(code)));
+  } else if (!await openSale(code)) change(() => { slip.receipt = code; });
+}

@@ -1,0 +1,63 @@
+// The shop's open count: what everybody has handed in, shown as differences before it is booked.
+import { get, post, segment, uuid } from "./api.js";
+import { h } from "./dom.js";
+import { number, t } from "./text.js";
+import { complain, done, failed } from "./tillanswer.js";
+import { areMeant, question } from "./tillask.js";
+import { now, tell } from "./tillstate.js";
+
+export const LINES_MAX = 200;
+/** Never renewed behind the reader's back: what is shown is what is booked. */
+export let counted = [];
+
+export async function askCount() {
+  const lines = [];
+  try {
+    for (let after = ""; after !== null;) {
+      const { data } = await get(`/v1/counts/open?limit=${LINES_MAX}${after && `&after=${segment(after)}`}`);
+      lines.push(...data.lines.map((line) => ({ ...line, title: line.title || line.sku, quantity: line.counted - line.book })));
+      after = data.nextAfter;
+    }
+    counted = lines;
+    tell(now.told);
+  } catch (failure) {
+    complain(failure);
+  }
+}
+
+export function countView() {
+  const differing = counted.filter((line) => line.quantity !== 0);
+  return h("div", { class: "differences" },
+    h("div", { class: "row" }, h("p", {}, t("tillCountSoFar", { count: counted.length, differing: differing.length })),
+      h("button", { type: "button", class: "button quiet", onclick: askCount }, t("tillRefresh"))),
+    h("ul", { class: "lines" }, differing.map((line) => h("li", {},
+      h("p", { class: "row" }, h("b", {}, line.title), " ", h("b", {}, number(line.quantity, { signDisplay: "always" }))),
+      h("p", { class: "muted" }, t("tillCountLine", { ...line, after: line.onHand + line.quantity }))))));
+}
+
+/** Lines leave the open count with the request that books them, so that none is booked twice, whoever asks. */
+async function end(step) {
+  const [shown, booked] = [counted, []];
+  now.isSending = true;
+  tell(null);
+  try {
+    for (let first = 0; first < shown.length; first += LINES_MAX) {
+      const lines = shown.slice(first, first + LINES_MAX).map((line) => ({ sku: line.sku, counted: line.counted, book: line.book }));
+      booked.push(...(await post("/v1/counts", { step, lines, really: true }, 10000, { "idempotency-key": uuid() })).data.lines);
+    }
+    const lines = booked.map((line, index) => ({ ...line, title: shown[index].title })).filter((_, index) => shown[index].quantity !== 0);
+    if (step === "BOOK") now.told = () => done("tillCounted", { lines });
+  } catch (failure) {
+    now.told = () => failed(failure, () => { tell(null); askCount(); });
+  }
+  await askCount();
+  now.isSending = false;
+  tell(now.told);
+}
+
+/** It asks, since the same key has just handed in a part. */
+export async function bookCount() {
+  if (await question(t("tillAllCounted"), "tillDoCount") && await areMeant(counted)) await end("BOOK");
+}
+
+export async function discardCount() { if (await question(t("tillDiscardCount"), "tillYesReally")) await end("DISCARD"); }

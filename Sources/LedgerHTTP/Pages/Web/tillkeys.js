@@ -1,0 +1,63 @@
+// What the slip's buttons and fields do, and the keys for them.
+import { complain } from "./tillanswer.js";
+import { home } from "./tillask.js";
+import { discardCount } from "./tillcount.js";
+import { askDiscount, methods } from "./tillmoney.js";
+import { isReviewing, send } from "./tillsend.js";
+import { nameReceipt, openSale, pick } from "./tillslip.js";
+import { change, empty, MODES, slip } from "./tillstate.js";
+import { part } from "./tillview.js";
+
+let turn = Promise.resolve();
+/** In the order in which it was asked for: Sell mustn't overtake the last scan. */
+export function inTurn(work) { turn = turn.then(work).catch(complain); }
+
+const beside = (list, one, step) => list.at((list.indexOf(one) + step) % list.length);
+
+function finish() {
+  // A quantity that is refused as its field is left must be looked at first.
+  const isRight = document.activeElement.validity?.valid ?? true;
+  home();
+  if (isRight) inTurn(send);
+}
+
+const KEYS = {
+  F2: finish,
+  F4: () => change(() => { slip.method = beside(methods, slip.method, 1); }),
+  F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
+  F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
+  F8: () => inTurn(() => { if (slip.mode === "sell") part("discount").click(); }),
+  F9: () => document.querySelector(".offer")?.click(),
+  Escape: home,
+};
+
+export function startKeys() {
+  const on = (id, kind, listener) => part(id).addEventListener(kind, listener);
+  const onEnter = (id, act) => on(id, "keydown", (event) => { if (event.key === "Enter" && !event.ctrlKey) { event.preventDefault(); act(); } });
+  on("do", "click", finish);
+  on("undo", "click", () => { home(); if (isReviewing()) discardCount(); else change(empty); });
+  on("discount", "click", askDiscount);
+  for (const id of ["reason", "method", "cash"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  onEnter("cash", finish);
+  onEnter("receipt", home);
+  on("receipt", "input", () => change(() => nameReceipt(part("receipt").value)));
+  on("receipt", "blur", () => inTurn(() => !slip.sale && slip.receipt.trim() && openSale(slip.receipt.trim())));
+  on("modes", "click", ({ target }) => {
+    const mode = target.closest(".mode")?.dataset.mode;
+    home();
+    if (mode) inTurn(() => pick(mode));
+  });
+  on("modes", "keydown", (event) => {
+    const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
+    if (!step) return;
+    event.preventDefault();
+    pick(beside(Object.keys(MODES), event.target.dataset.mode, step));
+    part("modes").querySelector('[aria-checked="true"]').focus();
+  });
+  document.addEventListener("keydown", (event) => {
+    const act = event.ctrlKey ? event.key === "Enter" && finish : KEYS[event.key];
+    if (!act || event.altKey || event.metaKey || document.querySelector("dialog[open]")) return;
+    if (event.key !== "Escape") event.preventDefault();
+    if (!event.repeat) act();
+  });
+}
