@@ -91,7 +91,7 @@ import Testing
         detailed.writeEntry(WriteSample.details.edited(nil))
         check.check(try parse(String(buffer: detailed)), by: "Item")
         detailed.clear()
-        detailed.writeEntry(WriteSample.bounded.edited(nil))
+        detailed.writeLocation(WriteSample.bounded.edited(nil))
         check.check(try parse(String(buffer: detailed)), by: "Location")
         var paid = FakeNode.trace
         let parts = [Payment.Part(label: "CASH", amount: 5)]

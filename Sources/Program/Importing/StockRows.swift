@@ -37,6 +37,7 @@ struct StockRows: RowMapping {
         + [
             TableColumn(name: "book", isRequired: false),
             TableColumn(name: "book_version", isRequired: false),
+            TableColumn(name: "really", isRequired: false),
             TableColumn(name: "reason", isRequired: false, alsoCalled: ["motivo"]),
             TableColumn(
                 name: "document",
@@ -63,6 +64,7 @@ struct StockRows: RowMapping {
     private let bookVersion: Int?
     private let reason: Int?
     private let document: Int?
+    private let really: Int?
 
     init(_ header: TableHeader, _ manner: ImportManner) throws(ImportFileError) {
         columnCount = header.count
@@ -81,6 +83,7 @@ struct StockRows: RowMapping {
         bookVersion = header.index(of: "book_version")
         reason = header.index(of: "reason")
         document = header.index(of: "document")
+        really = header.index(of: "really")
         switch meaning {
         case .adjust where reason == nil:
             throw ImportFileError("the column reason is missing: corrections need one")
@@ -139,8 +142,13 @@ struct StockRows: RowMapping {
         )
         let item = try FieldText.sku(row.trimmed(sku))
         let place = try manner.places.location(row.trimmed(location))
+        let word = self.really.map(row.trimmed) ?? ""
+        let really =
+            try FieldText.place(of: word.isEmpty ? "no" : word, in: ["yes", "no"], "really") == 0
         if meaning == .counted {
-            return .count(Count(lines: [try count(of: row, item, place)], document: document))
+            return .count(
+                Count(lines: [try count(of: row, item, place)], document: document, really: really)
+            )
         }
         let line = StockLine(
             sku: item,
@@ -154,11 +162,11 @@ struct StockRows: RowMapping {
             )
         )
         if meaning == .receive {
-            return .receive(Receive(lines: [line], document: document))
+            return .receive(Receive(lines: [line], document: document, really: really))
         }
         let reason = try FieldText.reference(self.reason.map(row.trimmed) ?? "", "reason")
         guard let reason else { throw Rejection(.invalidDocument, "reason is empty") }
-        return .adjust(Adjust(lines: [line], reason: reason, document: document))
+        return .adjust(Adjust(lines: [line], reason: reason, document: document, really: really))
     }
 
     private func count(

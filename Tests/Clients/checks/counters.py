@@ -43,7 +43,10 @@ def the_ledger_keeps_a_shops_bound_and_its_payments(cluster):
         assert exported(own, "locations", *at)[0][0]["quantity_bound"] == "500"
         run(own, *much, code=1)
         run(own, *much, "--really")
-        count = ("stock", "count", f"{sku}@{place}=10:3000010", *at)
+        file = node.directory / "much.csv"
+        file.write_text(f"sku,location,receive,really\n{sku},{place},600,\n{sku},{place},700,yes\n")
+        assert "'QUANTITY_UNUSUAL': 1" in str(run(own, "import", "stock", file, "--accept-refused", *at))
+        count = ("stock", "count", f"{sku}@{place}=10:3000710", *at)
         run(own, *count, code=1)
         run(own, *count, "--really")
 
