@@ -7,7 +7,7 @@ extension OpenAPI {
         .init(name: "Availability", value: availability),
         .init(name: "BatchGet", value: batchGet),
         .init(name: "Item", value: item),
-        .init(name: "ItemList", value: page("items", of: "Item")),
+        .init(name: "ItemList", value: itemList),
         .init(name: "ItemLocations", value: itemLocations),
         .init(name: "ItemLocation", value: itemLocation),
         .init(name: "Location", value: location),
@@ -76,6 +76,19 @@ extension OpenAPI {
 
     private static let item = shown(Item.self)
 
+    private static let itemList: JSONValue = closed(
+        [
+            "items": list(of: "Item"),
+            "facets": [
+                "type": "object",
+                "additionalProperties": ["type": "array", "items": ["type": "string"]],
+                "description": "The values of attributes, by their names.",
+            ],
+            "nextPageToken": ref("PageToken"),
+        ],
+        optional: ["facets"]
+    )
+
     private static let itemLocations: JSONValue = closed([
         "sku": ref("SKU"),
         "locations": list(of: "ItemLocation"),
@@ -89,8 +102,13 @@ extension OpenAPI {
                 .init(name: "name", value: ["type": "string"]),
                 .init(name: "kind", value: oneOf(kinds)),
                 .init(name: "status", value: oneOf(stockWords)),
+                .init(
+                    name: "incoming",
+                    value: ["type": "boolean", "description": "More is on its way there."]
+                ),
             ] + available
-        )
+        ),
+        optional: ["incoming"]
     )
 
     private static let location = shown(Location.self, more: ["agent": ref("Heard")])

@@ -1,3 +1,5 @@
+import LedgerStore
+
 extension OpenAPI {
     /// A parameter in a query or in a path, by its name.
     static func parameter(
@@ -16,7 +18,8 @@ extension OpenAPI {
         }
         let schema = schema(of: name)
         if isRepeated(name, route) {
-            let atMost: JSONValue = route.isFeed ? 1_000 : 100
+            let atMost: JSONValue =
+                name == "attribute" ? .number(ItemSearch.attributesMax) : route.isFeed ? 1_000 : 100
             members.append(.init(name: "style", value: "form"))
             members.append(.init(name: "explode", value: true))
             members.append(
@@ -35,7 +38,7 @@ extension OpenAPI {
     }
 
     private static func isRepeated(_ name: String, _ route: Route) -> Bool {
-        name == "sku" && route == .availability
+        name == "attribute" || name == "sku" && route == .availability
             || route.isFeed && (name == "sku" || name == "location")
     }
 
@@ -58,6 +61,12 @@ extension OpenAPI {
         case "page_token":
             "The `nextPageToken` of the page before. All else must be asked as it was then."
         case "q": "Words of the title."
+        case "match":
+            "`forgiving`: `q` finds plurals, beginnings of SKUs and words that are a letter off too."
+        case "attribute": "`name:value`, which an item must have; may be repeated."
+        case "sort": "The order; prices are compared within each currency."
+        case "facets":
+            "Whether the answer lists the attributes to choose from among all that is found."
         case "sku_prefix": "What the SKU begins with."
         case "as_of": "A position, or a time (RFC 3339)."
         case "from": "Not before this time (RFC 3339)."
@@ -91,6 +100,10 @@ extension OpenAPI {
         case "after": ["type": "integer", "format": "int64", "minimum": 0]
         case "wait": ["type": "string", "pattern": "^[0-9]{1,5}(ms)?$|^([0-9]|[1-5][0-9]|60)s$"]
         case "q": ["type": "string", "maxLength": 256]
+        case "match": oneOf(["exact", "forgiving"])
+        case "attribute": ["type": "string", "pattern": ":"]
+        case "sort": oneOf(ItemSearch.Sort.allCases.map(\.rawValue))
+        case "facets": ["type": "boolean"]
         case "sku_prefix": ["type": "string", "pattern": "^[!-~]{0,64}$"]
         case "as_of": ["type": "string", "pattern": .text("^([0-9]{1,19}|\(timePattern))$")]
         case "from", "until": ["type": "string", "format": "date-time"]

@@ -21,7 +21,7 @@ struct OperationsResponder: HTTPResponder {
     private let holds: HoldResponder
     private let writes: WriteResponder
     private let session: SessionResponder
-    private let pages = PageResponder()
+    private let pages: PageResponder
 
     init(
         node: any LedgerNode,
@@ -29,12 +29,14 @@ struct OperationsResponder: HTTPResponder {
         feed: Feed,
         limits: HTTPLimits,
         session: SessionResponder,
+        pages: PageResponder,
         logger: Logger,
         samples: @escaping @Sendable () -> [NodeMetrics.Sample]
     ) {
         self.node = node
         self.samples = samples
         self.session = session
+        self.pages = pages
         self.metrics = metrics
         self.feed = feed
         cluster = ClusterWatch(node: node, limits: limits)

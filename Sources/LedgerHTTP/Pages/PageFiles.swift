@@ -9,6 +9,13 @@ struct PageFiles: Sendable {
         let body: ByteBuffer
         /// The body compressed, for nearly every browser.
         let compressed: ByteBuffer?
+
+        init(_ name: String, _ body: ByteBuffer) {
+            contentType = PageFiles.contentType(of: name)
+            tag = EntityTag(of: body)
+            self.body = body
+            compressed = Gzip.compress(body)
+        }
     }
 
     /// All files, by name.
@@ -20,13 +27,7 @@ struct PageFiles: Sendable {
         var files: [String: File] = [:]
         for one in embedded {
             let name = "\(one.name)"
-            let body = ByteBuffer(staticString: one.text)
-            files[name] = File(
-                contentType: Self.contentType(of: name),
-                tag: EntityTag(of: body),
-                body: body,
-                compressed: Gzip.compress(body)
-            )
+            files[name] = File(name, ByteBuffer(staticString: one.text))
         }
         self.files = files
     }
@@ -52,6 +53,9 @@ struct PageFiles: Sendable {
         case "css": "text/css; charset=utf-8"
         case "js": "text/javascript; charset=utf-8"
         case "svg": "image/svg+xml"
+        case "png": "image/png"
+        case "jpg": "image/jpeg"
+        case "webp": "image/webp"
         default: "application/octet-stream"
         }
     }

@@ -6,6 +6,9 @@ import NIOCore
 /// Browsers ask again each time and mostly get a 304: after an upgrade nobody mixes old files with new.
 struct PageResponder {
     private let files = PageFiles.shared
+    private let storefront: Storefront
+
+    init(_ storefront: Storefront = Storefront()) { self.storefront = storefront }
 
     /// The answer to a `GET` or `HEAD` of a page or a file.
     func respond(to request: Request, _ target: RequestTarget) -> Response {
@@ -18,12 +21,15 @@ struct PageResponder {
 
     /// The answer with a file by its name.
     func respond(to request: Request, file name: String) -> Response {
-        guard let file = files.files[name] else {
+        guard let file = storefront.files[name] ?? files.files[name] else {
             return Problem.notFound.reply.response(omitsBody: request.method == .head)
         }
         let encodings = request.headers[values: .acceptEncoding].joined(separator: ",")
         let compressed = Gzip.isAccepted(encodings) ? file.compressed : nil
         var fields = Self.securityFields
+        if name == "store.html" {
+            fields[.contentSecurityPolicy] = Self.policy(imageHosts: storefront.imageHosts)
+        }
         fields[.vary] = "accept-encoding"
         fields[.contentType] = file.contentType
         fields[.cacheControl] = "no-cache"
@@ -45,10 +51,15 @@ struct PageResponder {
     /// What a page may do: load from here, and nothing else.
     ///
     /// No inline script or style, so that nothing that came out of the ledger can ever run.
-    static let contentSecurityPolicy = [
-        "default-src 'none'", "script-src 'self'", "style-src 'self'", "connect-src 'self'",
-        "img-src 'self'", "base-uri 'none'", "form-action 'self'", "frame-ancestors 'none'",
-    ].joined(separator: "; ")
+    static let contentSecurityPolicy = policy(imageHosts: [])
+
+    private static func policy(imageHosts: [String]) -> String {
+        [
+            "default-src 'none'", "script-src 'self'", "style-src 'self'", "connect-src 'self'",
+            (["img-src 'self'"] + imageHosts).joined(separator: " "), "base-uri 'none'",
+            "form-action 'self'", "frame-ancestors 'none'",
+        ].joined(separator: "; ")
+    }
 
     private static let securityFields: HTTPFields = {
         var fields = HTTPFields()

@@ -74,6 +74,13 @@ extension ByteBuffer {
     /// `{"items":[…],"nextPageToken":…}`; null behind the last page.
     mutating func writeItems(_ page: ItemPage) {
         writeList("{\"items\":", page.items) { $0.writeEntry($1) }
+        if let facets = page.facets {
+            let members = Dictionary(grouping: facets, by: \.name).map { name, found in
+                JSONValue.Member(name: name, value: .list(found.map { .text($0.value) }))
+            }
+            writeStaticString(",\"facets\":")
+            writeJSON(.object(members.sorted { $0.name < $1.name }))
+        }
         writeText(",\"nextPageToken\":", page.nextPageToken)
         writeStaticString("}\n")
     }

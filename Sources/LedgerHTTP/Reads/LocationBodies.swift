@@ -61,6 +61,7 @@ extension ByteBuffer {
         writeText("{\"location\":", place.location.text)
         writeText(",\"name\":", place.name)
         writeText(",\"kind\":", place.kind.word)
+        if level.level.incoming > 0 { writeStaticString(",\"incoming\":true") }
         // It rises with whatever is told here, and with nothing else.
         let version =
             view.item.version &+ level.level.version &+ place.version

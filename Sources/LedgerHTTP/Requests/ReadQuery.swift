@@ -9,6 +9,7 @@ import Replica
 struct ReadQuery {
     private(set) var skus: [SKU] = []
     private(set) var location: LocationID?
+    private(set) var attributes: [String] = []
     /// The values of those parameters that one resource alone knows, by name.
     private(set) var others: [String: String] = [:]
     private var level: String?
@@ -36,6 +37,7 @@ struct ReadQuery {
             case "location":
                 try Self.once(location == nil, name)
                 location = try Self.identifier(value, name)
+            case "attribute": attributes.append(value)
             case "consistency":
                 try Self.once(level == nil, name)
                 level = value
@@ -59,6 +61,12 @@ struct ReadQuery {
             (1...limits.pageSizeMax).contains(size)
         else { throw .invalid("page_size", "must be 1 to \(limits.pageSizeMax)") }
         return size
+    }
+
+    /// A parameter that is one of some words, if it is given.
+    func word(_ name: String, of words: [String]) throws(Problem) -> String? {
+        guard let word = others[name], !words.contains(word) else { return others[name] }
+        throw .invalid(name, "must be one of \(words.joined(separator: ", "))")
     }
 
     /// The level asked for; `stale` when none is.

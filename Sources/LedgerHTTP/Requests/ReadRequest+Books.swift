@@ -7,12 +7,25 @@ extension ReadRequest {
     /// Understands `GET /v1/items`.
     static func search(_ target: RequestTarget, _ limits: HTTPLimits) throws(Problem) -> Self {
         let query = try ReadQuery(target, limits)
-        let search = ItemSearch(
+        var search = ItemSearch(
             text: query.others["q"],
             skuPrefix: query.others["sku_prefix"],
             pageSize: try query.pageSize(limits),
             pageToken: query.others["page_token"]
         )
+        guard query.attributes.count <= ItemSearch.attributesMax,
+            query.attributes.allSatisfy({ $0.utf8.contains(UInt8(ascii: ":")) })
+        else {
+            throw .invalid(
+                "attribute",
+                "must be name:value, at most \(ItemSearch.attributesMax) times"
+            )
+        }
+        search.attributes = query.attributes
+        search.isForgiving = try query.word("match", of: ["exact", "forgiving"]) == "forgiving"
+        search.wantsFacets = try query.word("facets", of: ["true", "false"]) == "true"
+        search.sort = try query.word("sort", of: ItemSearch.Sort.allCases.map(\.rawValue))
+            .flatMap(ItemSearch.Sort.init)
         return try book(.search(search), query)
     }
 

@@ -25,7 +25,8 @@ extension Route {
     private static let availabilityParameters = ["sku", "location"] + levelParameters
     private static let batchParameters = ["location"] + levelParameters
     private static let pageParameters = ["page_size", "page_token"] + levelParameters
-    private static let searchParameters = ["q", "sku_prefix"] + pageParameters
+    private static let searchParameters =
+        ["q", "sku_prefix", "match", "attribute", "sort", "facets"] + pageParameters
     private static let stockParameters = ["as_of"] + levelParameters
     private static let feedParameters = ["sku", "location", "mode", "after"]
     private static let movementsParameters =

@@ -19,6 +19,7 @@ package struct LedgerHTTPConfiguration: Sendable {
     package var doorkeeper: Doorkeeper?
     /// Who is believed when it says for whom it asks.
     package var trustedProxies = TrustedProxies()
+    package var storefront = Storefront()
 
     package init(host: String = "127.0.0.1", port: Int = 8080) {
         self.host = host

@@ -43,6 +43,7 @@ package struct LedgerHTTPServer: Service {
                     cookie: .node,
                     isSecure: configuration.prepareChannel != nil
                 ),
+                pages: PageResponder(configuration.storefront),
                 logger: logger,
                 samples: samples
             ),

@@ -8,6 +8,13 @@ package struct ItemSearch: Equatable, Sendable {
     package static let textBytesMax = 256
     /// Words of the text.
     package static let wordsMax = 16
+    package static let attributesMax = 16
+
+    /// Items that are equal in it come as they were created; those without a price after all with one.
+    package enum Sort: String, CaseIterable, Sendable {
+        case oldest, newest, title, price
+        case priceDescending = "price_descending"
+    }
 
     /// Words that are all in the title; the last one may be the beginning of one.
     ///
@@ -20,6 +27,13 @@ package struct ItemSearch: Equatable, Sendable {
     package var pageSize: Int
     /// What the page before gave; nil for the first.
     package var pageToken: String?
+    /// The text finds singulars, plurals and beginnings of SKUs too; and, if nothing else, what is a letter off.
+    package var isForgiving = false
+    /// Each is `name:value`; an item has them all.
+    package var attributes: [String] = []
+    /// Nil: by SKU where only a prefix is asked for, else the oldest first.
+    package var sort: Sort?
+    package var wantsFacets = false
 
     package init(
         text: String? = nil,
@@ -41,12 +55,16 @@ package struct ItemSearch: Equatable, Sendable {
         hash.add(text ?? "")
         hash.add(skuPrefix ?? "")
         hash.add(includesArchived ? 1 : 0 as UInt64)
+        if isRefined {
+            for part in ["\(isForgiving)", sort?.rawValue ?? ""] + attributes { hash.add(part) }
+        }
         return hash.value
     }
 
-    /// The words in the search engine's language; nil when the text asks for nothing.
-    func matchExpression() throws(QuestionError) -> String? {
-        guard let text else { return nil }
+    var isRefined: Bool { isForgiving || sort != nil || !attributes.isEmpty }
+
+    func words() throws(QuestionError) -> [String] {
+        guard let text else { return [] }
         guard text.utf8.count <= Self.textBytesMax,
             !text.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F })
         else {
@@ -64,10 +82,7 @@ package struct ItemSearch: Equatable, Sendable {
         guard words.count <= Self.wordsMax else {
             throw .malformed(field: "text", reason: "must have at most \(Self.wordsMax) words")
         }
-        guard !words.isEmpty else { return nil }
-        // Quoted, nothing in a word is taken for the language's own.
-        return words.map { "\"" + $0.replacing("\"", with: "\"\"") + "\"" }
-            .joined(separator: " AND ") + " *"
+        return words.map(String.init)
     }
 
     /// What is behind every SKU with the prefix: no SKU has this letter.
@@ -79,6 +94,8 @@ package struct ItemPage: Equatable, Sendable {
     package var items: [Item]
     /// Nil when there is nothing behind this page.
     package var nextPageToken: String?
+    /// The attributes to choose from among all that was found, by name and value; nil unless asked for.
+    package var facets: [Attribute]?
 
     package init(items: [Item], nextPageToken: String?) {
         self.items = items

@@ -4,6 +4,7 @@ package import Ledger
 ///
 /// With words, or without anything, in the order of their creation; by SKU alone, in the order of SKUs. Both are
 /// the same on every node, and a page's cost is its own: pages go on behind a key, not at an offset.
+/// Any other order has no index, and a page of it looks at all that is found.
 extension StoreReader {
     /// A page of items, and the position that it is as of.
     package func search(
@@ -15,7 +16,7 @@ extension StoreReader {
                 reason: "must be 1 to \(ItemSearch.pageSizeMax)"
             )
         }
-        let match = try query.matchExpression()
+        let words = try query.words()
         let prefix = query.skuPrefix ?? ""
         // A letter more, since a SKU can go on where it can't end: after a blank.
         guard prefix.isEmpty || SKU(prefix.utf8.count < 64 ? prefix + "-" : prefix) != nil else {
@@ -26,12 +27,16 @@ extension StoreReader {
             if let item = try reader.item(withCode: query.text), item.sku.text.hasPrefix(prefix),
                 item.state == .active || query.includesArchived
             {
-                return (ItemPage(items: [item], nextPageToken: nil), position)
+                var page = ItemPage(items: [item], nextPageToken: nil)
+                if query.wantsFacets { page.facets = [] }
+                return (page, position)
             }
-            let page =
-                match == nil && !prefix.isEmpty
+            let selection = try ItemSelection(query, words, in: reader)
+            var page =
+                words.isEmpty && !prefix.isEmpty && !query.isRefined
                 ? try reader.pageBySKU(query, prefix)
-                : try reader.pageByKey(query, match, prefix)
+                : try reader.page(query, of: selection)
+            if query.wantsFacets { page.facets = try reader.facets(of: selection) }
             return (page, position)
         }
     }
@@ -43,32 +48,19 @@ extension StoreReader {
         return try rows.item(key)
     }
 
-    private func pageByKey(
-        _ query: ItemSearch,
-        _ match: String?,
-        _ prefix: String
-    ) throws -> ItemPage {
+    private func page(_ query: ItemSearch, of selection: ItemSelection) throws -> ItemPage {
         let fingerprint = query.fingerprint
         let after = try query.pageToken.map { try PageToken.number($0, fingerprint) } ?? 0
-        let (source, key) =
-            match == nil
-            ? ("item i", "i.key") : ("item_search s JOIN item i ON i.key = s.rowid", "s.rowid")
-        var conditions = ["\(key) > ?1"]
-        if match != nil { conditions.append("item_search MATCH ?3") }
-        if !query.includesArchived {
-            conditions.append("i.state = \(Item.State.active.rawValue)")
-        }
-        if !prefix.isEmpty { conditions.append("i.sku >= ?4 AND i.sku < ?5") }
-        let statement = try prepare(
+        let (order, behind) = (query.sort ?? .oldest).clauses(key: selection.key)
+        let statement = try selection.prepare(
             """
-            SELECT \(ItemColumns.names(of: "i")), i.key FROM \(source)
-            WHERE \(conditions.joined(separator: " AND ")) ORDER BY \(key) LIMIT ?2
-            """
+            SELECT \(ItemColumns.names(of: "i")), i.key \(selection.clauses)
+            AND \(behind) ORDER BY \(order) LIMIT ?2
+            """,
+            in: self
         )
         statement.bind(1, min(after, UInt64(Int64.max)))
         statement.bind(2, Int64(query.pageSize) + 1)
-        if let match { statement.bind(3, match) }
-        if !prefix.isEmpty { statement.bindPrefix(prefix, 4, 5) }
         var items: [Item] = []
         var last: UInt64 = 0
         while try statement.step() {
@@ -124,9 +116,32 @@ extension StoreReader {
     }
 }
 
+extension ItemSearch.Sort {
+    /// The order, and what comes behind the item whose key is the first parameter; that is 0 for none.
+    fileprivate func clauses(key: String) -> (order: String, behind: String) {
+        let order: String
+        switch self {
+        case .oldest: return (key, "\(key) > ?1")
+        case .newest: return ("\(key) DESC", "(?1 = 0 OR \(key) < ?1)")
+        case .price: order = "i.currency = '', i.currency, i.price, i.key"
+        case .priceDescending: order = "i.currency = '', i.currency, -i.price, i.key"
+        case .title:
+            // SQLite knows no alphabets: Água would come after Zinco.
+            let accented = Spelling.accented + Spelling.accented.uppercased()
+            order = """
+                lower(CASE WHEN i.title < 'À' THEN i.title ELSE coalesce(
+                    substr('\(Spelling.plain + Spelling.plain)',
+                        nullif(instr('\(accented)', substr(i.title, 1, 1)), 0), 1) || substr(i.title, 2),
+                    i.title) END), i.key
+                """
+        }
+        return (order, "(?1 = 0 OR (\(order)) > (SELECT \(order) FROM item i WHERE i.key = ?1))")
+    }
+}
+
 extension Statement {
     /// Binds the bounds of what begins with a prefix.
-    fileprivate func bindPrefix(_ prefix: String, _ first: Int32, _ end: Int32) {
+    func bindPrefix(_ prefix: String, _ first: Int32, _ end: Int32) {
         bind(first, prefix)
         bind(end, ItemSearch.end(ofPrefix: prefix))
     }

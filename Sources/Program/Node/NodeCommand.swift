@@ -21,7 +21,7 @@ struct NodeStart: AsyncParsableCommand {
             precedence. The file is one object with the keys id, data, peerAddress, peerListen, rpcAddress, \
             httpAddress, members, cluster, clusterID, join, watchersMax, changesKept, factsShare, \
             staffAddress, certificates, allowPlaintext, access, visitorHolds, visitorShare, visitorHoldsAll, \
-            trustedProxies, archive, archiveCommand, archiveSeconds, logLevel, logFormat.
+            trustedProxies, storefront, archive, archiveCommand, archiveSeconds, logLevel, logFormat.
 
             All nodes of a new cluster are started with the same --members and --cluster; \
             afterwards their data directories remember which cluster they belong to.

@@ -27,6 +27,7 @@ struct NodeConfiguration {
     var httpLimits = HTTPLimits()
     /// Who is believed over HTTP when it says for whom it asks.
     var trustedProxies = TrustedProxies()
+    var storefront = Storefront()
     var rpcLimits = LedgerServiceLimits()
 
     init(_ settings: Settings) throws {
@@ -112,6 +113,7 @@ struct NodeConfiguration {
                 )
             }
         }
+        if let path = settings.text("storefront") { storefront = try Self.storefront(path) }
         archive = try Self.archive(settings)
         node.isArchived = archive != nil
         node.version = Estoque.version
@@ -168,9 +170,27 @@ struct NodeConfiguration {
         access        \(hasRoles ? "roles" : "open")
         visitors      \(Self.text(httpLimits.visitors))
         proxies       \(trustedProxies)
+        storefront    \(storefront.name)
         archive       \(archive?.description ?? "none")
         certificates  \(wire.map { "valid until \($0.validUntil.formatted(.iso8601))" } ?? "none")
         """
+    }
+
+    private static func storefront(_ path: String) throws -> Storefront {
+        let file = URL(fileURLWithPath: path).absoluteURL
+        guard let json = try? Data(contentsOf: file) else {
+            throw ValidationError(
+                "--storefront \(path): there is no such file, or it can't be read"
+            )
+        }
+        do {
+            return try Storefront(Array(json)) { name in
+                let named = URL(fileURLWithPath: name, relativeTo: file.deletingLastPathComponent())
+                return (try? Data(contentsOf: named.absoluteURL)).map { Array($0) }
+            }
+        } catch {
+            throw ValidationError("--storefront \(path): \(error)")
+        }
     }
 
     /// An open node knows no names, so that everybody would be a visitor.

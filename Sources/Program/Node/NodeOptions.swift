@@ -163,6 +163,15 @@ struct NodeOptions: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
+            "A JSON file with the shop's own name, logo, colours, texts and hosts of pictures.",
+            valueName: "file"
+        )
+    )
+    var storefront: String?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
             "Where committed entries are kept for 'estoque restore', beside the backups and on another machine's disk.",
             valueName: "directory"
         )
@@ -205,7 +214,7 @@ struct NodeOptions: ParsableArguments {
             "visitorHolds": visitorHolds, "visitorShare": visitorShare,
             "visitorHoldsAll": visitorHoldsAll, "trustedProxies": trustedProxies,
             "peerListen": peerListen, "archive": archive, "archiveCommand": archiveCommand,
-            "archiveSeconds": archiveSeconds,
+            "archiveSeconds": archiveSeconds, "storefront": storefront,
         ]
     }
 

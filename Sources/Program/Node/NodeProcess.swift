@@ -82,6 +82,7 @@ struct NodeProcess {
                 logger
             ) : nil
         http.doorkeeper = doorkeeper
+        http.storefront = configuration.storefront
         http.trustedProxies = configuration.trustedProxies
         http.limits = configuration.httpLimits
         http.limits.fit(files: FileLimit.raise())

@@ -47,11 +47,11 @@ def a_hold_is_taken_kept_longer_and_checked_out(shop):
         page.get_by_role("button", name="Keep 10 minutes longer").click()
         eventually(lambda: reservation(shop, page).version > before.version, 10, "extended")
         page.get_by_role("button", name="Check out").click()
-        expect(page.get_by_role("heading", name="It is yours")).to_be_focused()
+        expect(page.get_by_role("heading", name="Order confirmed")).to_be_focused()
         after = reservation(shop, page)
         assert after.order_reference == f"web-{after.reservation_id[:8]}"
         page.reload()
-        expect(page.get_by_role("heading", name="It is yours")).to_be_visible()
+        expect(page.get_by_role("heading", name="Order confirmed")).to_be_visible()
         page.get_by_role("button", name="Start a new cart").click()
         expect(page.locator(".card").first).to_be_visible()
         assert kept(page)["hold"] is None
@@ -92,12 +92,18 @@ def the_last_unit_goes_to_one_visitor_and_the_other_is_told(shop):
     with shop.visitor() as ana, shop.visitor(shop.cluster.leader()) as rui:
         first, second = ready(ana.go(f"/item/{sku}")), ready(rui.go(f"/item/{sku}"))
         expect(stock_of(second)).to_have_text("Last one")
+        # The second has pressed while it was there, and the request is on its way.
+        waiting = []
+        second.route("**/v1/holds", lambda route: waiting.append(route), times=1)
+        hold(second)
         hold(first)
         expect(first.locator(".held-note")).to_contain_text("1 is held for you.")
-        hold(second)
+        eventually(lambda: second.evaluate("true") and waiting, 10, "the request has left")
+        waiting[0].continue_()
         expect(second.locator('.problem[data-reason="INSUFFICIENT_STOCK"]')).to_contain_text(
             "Someone was faster.Copper cataplana: none are left.")
         expect(stock_of(second)).to_have_text("Out of stock")
+        expect(second.get_by_role("button", name="Out of stock")).to_be_disabled()
 
 
 @check
@@ -142,7 +148,7 @@ def an_expired_hold_whose_stock_is_gone_says_what_is_left(shop):
         expect(page.get_by_role("heading", name="Your hold has ended")).to_be_visible()
         shop.sell(sku, lisboa, 1)
         page.get_by_role("button", name="Try to hold them again").click()
-        expect(page.locator(".problem")).to_contain_text("Straw basket: none are left.")
+        expect(page.locator(".problem")).to_contain_text("Out of stock.Straw basket: none are left.")
         expect(page.get_by_role("heading", name="Your hold has ended")).to_be_visible()
 
 

@@ -71,7 +71,7 @@ def buys_follows_and_sees_true_ages(shop, name, more=""):
         hold(page, 2)
         page.get_by_role("link", name="To the cart").click()
         page.get_by_role("button", name="Check out").click()
-        expect(page.get_by_role("heading", name="It is yours")).to_be_visible()
+        expect(page.get_by_role("heading", name="Order confirmed")).to_be_visible()
         assert reservation(shop, page).order_reference.startswith("web-")
 
 

@@ -88,7 +88,8 @@ def the_age_of_the_stock_is_told_and_stays_young(shop):
         strip = page.locator("#certificate")
         expect(strip).to_have_attribute("data-state", "fresh")
         expect(page.locator("#certificate-text")).to_contain_text("Stock as of")
-        expect(page.locator("#certificate-source")).to_have_text(f"told by {shop.node.name}")
+        expect(strip).to_have_attribute("data-node", shop.node.name)
+        expect(strip).not_to_contain_text(shop.node.name)
         # The stream's certificates arrive once a second; without them the age would pass this.
         page.wait_for_timeout(5_000)
         expect(strip).to_have_attribute("data-state", "fresh")
@@ -111,7 +112,7 @@ def what_came_from_the_ledger_is_text_and_never_markup(shop):
         expect(page.get_by_role("heading", level=1)).to_have_text(title)
         assert page.url.endswith("/item/" + urllib.parse.quote(sku, safe="")), page.url
         expect(page.locator(".facts")).to_contain_text("<b>bold</b>")
-        expect(page.locator(".place-name", has_text="<u>Here</u>")).to_be_visible()
+        expect(ready(page).locator(".place-name", has_text="<u>Here</u>")).to_be_visible()
         page.reload()
         expect(page.get_by_role("heading", level=1)).to_have_text(title)
         assert page.evaluate("window.owned") is None

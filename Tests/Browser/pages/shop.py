@@ -106,6 +106,7 @@ def stock_of(page, place=None):
 
 
 def ready(page):
-    """A product's page with its places."""
+    """A product's page with the picker of its places open."""
+    page.locator(".picker").evaluate("(picker) => { picker.open = true; }")
     expect(page.locator(".place").nth(1)).to_be_visible()
     return page

@@ -48,7 +48,7 @@ def a_page_asks_for_a_token_once_and_keeps_it_from_scripts(shop):
         with alone(shop, "--access", "roles", is_secure=is_secure) as node:
             stock_up(node)
             base = f"{node.scheme}://{node.http}"
-            for path, seen in (("/", ".card:not(.ghost)"), ("/item/tea", ".place"), ("/ops", "#journal tbody tr")):
+            for path, seen in (("/", ".card:not(.ghost)"), ("/item/tea", ".picker"), ("/ops", "#journal tbody tr")):
                 with shop.visitor_at(base, ignore_https_errors=True) as visitor:
                     page = visitor.go(path)
                     assert_asks_for_a_token_once(page, node.token, seen)

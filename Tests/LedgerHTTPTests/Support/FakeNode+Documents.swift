@@ -51,11 +51,14 @@ extension FakeNode {
     static func stocked() -> FakeNode {
         let node = documented()
         let color = Attribute(name: "color", value: "black")
-        node.put("tea", attributes: [color], levels: [level("s1", onHand: 9)])
+        var stock = level("s1", onHand: 9)
+        stock.level.incoming = 2
+        node.put("tea", attributes: [color], levels: [stock])
         node.with { state in
             state.locations = ["s1"]
             let item = state.items["tea"]?.item
             state.books.items[nil] = ItemPage(items: item.map { [$0] } ?? [], nextPageToken: "t")
+            state.books.items[nil]?.facets = [color]
             state.books.locations[nil] = BookList(
                 rows: .locations([place("s1")]),
                 nextPageToken: nil

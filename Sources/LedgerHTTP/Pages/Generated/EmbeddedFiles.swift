@@ -326,31 +326,13 @@ button, input, select { font: inherit; color: inherit; }
 name: "basket.js",
 text: ##"""
 // The cart's page: what is held and for how long, and every end that a hold can have.
-import { get, segment } from "./api.js";
 import { TTL, cart } from "./cart.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
+import { learn, lineList, sum, titleOf } from "./lines.js";
 import { problem } from "./problem.js";
 import { stepper } from "./product.js";
-import { tile } from "./tile.js";
-import { clock, money, t, total } from "./text.js";
-
-/** What items and places are called; asked for once. */
-const items = new Map();
-const places = new Map();
-
-async function learn(lines) {
-  await Promise.all([...new Set(lines.map((line) => line.sku))].filter((sku) => !items.has(sku)).map(async (sku) => {
-    try { items.set(sku, (await get(`/v1/items/${segment(sku)}`)).data); } catch { /* the SKU has to do */ }
-  }));
-  await Promise.all([...new Set(lines.map((line) => line.sku))].map(async (sku) => {
-    if (lines.every((line) => line.sku !== sku || places.has(line.location))) return;
-    try {
-      const { data } = await get(`/v1/items/${segment(sku)}/locations`);
-      for (const place of data.locations) places.set(place.location, place.name || place.location);
-    } catch { /* the id has to do */ }
-  }));
-}
+import { clock, t } from "./text.js";
 
 /** Shows the cart in `root`; returns what ends it. */
 export function basket(root, navigate) {
@@ -360,7 +342,7 @@ export function basket(root, navigate) {
   const bar = h("div", { class: "timer-bar" }, h("span"));
   const result = h("div", { class: "result" });
   const content = h("div");
-  root.replaceChildren(heading, content, result);
+  root.replaceChildren(h("div", { class: "narrow" }, heading, content, result));
   let shown = "";
   let isGone = false;
   let ticking = null;
@@ -374,7 +356,7 @@ export function basket(root, navigate) {
       if (done) announce(done());
     } catch (failure) {
       result.replaceChildren(problem(failure, {
-        titles: new Map([...items].map(([sku, item]) => [sku, item.title])),
+        titleOf,
         retry: failure.isUncertain ? run(work, done) : null,
       }));
       result.firstChild.scrollIntoView({ block: "nearest" });
@@ -384,27 +366,12 @@ export function basket(root, navigate) {
   };
   const button = (kind, key, work) => h("button", { type: "button", class: `button ${kind}`, onclick: work }, t(key));
 
-  function lines() {
-    return h("ul", { class: "lines" }, cart.lines.map((line) => {
-      const item = items.get(line.sku);
-      const title = item?.title || line.sku;
-      const isHeld = cart.phase === "held";
-      const amount = isHeld
-        ? stepper(line.quantity, 99, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node
-        : h("span", { class: "number line-amount" }, `× ${line.quantity}`);
-      return h("li", { class: "line" },
-        h("a", { href: `/item/${segment(line.sku)}`, class: "line-tile", tabindex: "-1", "aria-hidden": "true" }, tile(line.sku, 1)),
-        h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, title),
-          h("p", { class: "muted small" }, t("fromPlace", { place: places.get(line.location) ?? line.location }))),
-        h("div", { class: "line-amounts" }, amount,
-          h("p", { class: "number line-price" }, money(item?.price, line.quantity)),
-          isHeld ? h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")) : null));
-    }));
-  }
-
-  function sum() {
-    const text = total(cart.lines.map((line) => [items.get(line.sku)?.price, line.quantity]));
-    return text ? h("p", { class: "total" }, h("span", {}, t("total")), h("strong", { class: "number" }, text)) : null;
+  function controls(line) {
+    const title = titleOf(line.sku);
+    return [
+      stepper(line.quantity, 99, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
+      h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")),
+    ];
   }
 
   const views = {
@@ -415,19 +382,19 @@ export function basket(root, navigate) {
     held: () => [
       h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
         h("p", { class: "timer-text" }, t("timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
-      lines(), sum(),
+      lineList(cart.lines, controls), sum(cart.lines),
       h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary", "checkOut", run(() => cart.confirm()))),
     ],
     expired: () => [
       h("section", { class: "panel notice", "data-state": "expired" }, h("h2", { tabindex: "-1" }, t("expiredTitle")), h("p", {}, t("expiredHint")),
         h("div", { class: "actions start" }, button("primary", "again", run(() => cart.again())), button("quiet", "startOver", () => cart.forget()))),
-      lines(),
+      lineList(cart.lines),
     ],
     confirmed: () => [
       h("section", { class: "panel done", "data-state": "confirmed" }, h("h2", { tabindex: "-1" }, t("confirmedTitle")),
         h("p", {}, t("confirmedHint", { order: cart.hold.order ?? cart.hold.reservation })),
         h("div", { class: "actions start" }, button("", "startOver", () => { cart.forget(); navigate("/"); }))),
-      lines(), sum(),
+      lineList(cart.lines), sum(cart.lines),
     ],
   };
 
@@ -462,6 +429,21 @@ export function basket(root, navigate) {
   draw();
   return { title: t("cartTitle"), heading, end() { isGone = true; clearTimeout(ticking); cart.removeEventListener("change", draw); } };
 }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "brand.css",
+text: ##"""
+/* A node with --storefront serves the shop's own colours in place of this file. */
+
+"""##
+        ),
+        EmbeddedFile(
+name: "brand.js",
+text: ##"""
+// A node with --storefront serves the shop's own settings in place of this file.
+export const brand = {};
 
 """##
         ),
@@ -651,10 +633,12 @@ import { announce, glow, h, say } from "./dom.js";
 import { signIn } from "./signin.js";
 import { availability, canWatch, gathered, shelf, watch } from "./stock.js";
 import { certify, showFreshness } from "./freshness.js";
-import { tile } from "./tile.js";
+import { filters, itemsPath } from "./filters.js";
+import { hasPicture, picture } from "./picture.js";
 import { money, t } from "./text.js";
 
 const PAGE = 24;
+const PAGE_MAX = 500;
 
 /** The line of a product's availability; keeps itself when nothing has changed. */
 export function stockLine(className = "stock") {
@@ -681,8 +665,8 @@ function card(item) {
   const price = h("p", { class: "price number" }, money(item.price) || t("noPrice"));
   const title = h("h2", { class: "card-title" }, item.title || item.sku);
   const node = h("li", { class: "card" },
-    h("a", { href: `/item/${segment(item.sku)}`, class: "card-link" },
-      h("div", { class: "card-tile" }, tile(item.sku)),
+    h("a", { href: `/item/${segment(item.sku)}`, class: "card-link", "data-key": `item ${item.sku}` },
+      picture(item),
       title,
       price,
       stock.node));
@@ -697,11 +681,10 @@ function card(item) {
   };
 }
 
-const ghosts = () => Array.from({ length: 8 }, () => h("li", { class: "card ghost", "aria-hidden": "true" },
-  h("div", { class: "card-tile" }), h("span"), h("span"), h("span")));
-
-/** Shows the shelves for a search in `root`; returns what ends it. */
-export function catalogue(root, text, navigate) {
+/** Shows the shelves that are wished for in `root`, as they were left; returns what ends it. */
+export function catalogue(root, wish, navigate) {
+  const { text } = wish;
+  const left = history.state ?? {};
   const cards = new Map();
   let stop = () => {};
   let retry = null;
@@ -710,12 +693,18 @@ export function catalogue(root, text, navigate) {
 
   const heading = h("h1", { class: "shelf-title" }, text ? t("catalogueFor", { query: text }) : t("catalogue"));
   const count = h("p", { class: "shelf-count muted" });
-  const grid = h("ul", { class: "shelf", "aria-busy": "true" }, ghosts());
+  const grid = h("ul", { class: "shelf", "aria-busy": "true" });
   const more = h("button", { type: "button", class: "button", hidden: true, onclick: () => load() }, t("more"));
   const below = h("div", { class: "shelf-more" }, more);
-  root.replaceChildren(h("div", { class: "shelf-head" }, heading, count), grid, below);
+  const head = h("div", { class: "shelf-head" }, heading, count);
+  // Shelves that are there stay until the next have come: nothing blinks while one types or chooses.
+  const before = root.querySelector(".shelf-head");
+  if (before) before.replaceWith(head);
+  else root.replaceChildren(head, h("p", { class: "muted" }, t("loading")));
+  root.querySelector(".shelf")?.setAttribute("aria-busy", "true");
+  const controls = filters(wish, (path, key) => navigate(path, { replaces: true, state: { key } }));
 
-  const path = () => `/v1/items?page_size=${PAGE}${text ? `&q=${segment(text)}` : ""}${token ? `&page_token=${segment(token)}` : ""}`;
+  const path = (size = PAGE) => `${itemsPath(wish)}&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
 
   let news = null;
   /** One sentence for a rush: a screen reader must not read a whole sale out. */
@@ -744,21 +733,29 @@ export function catalogue(root, text, navigate) {
     more.disabled = true;
     clearTimeout(retry);
     try {
-      const { data, stamp } = await get(path());
+      const isFirst = cards.size === 0;
+      const { data, stamp } = await get(path(isFirst ? Math.min(Math.max(left.count ?? 0, PAGE), PAGE_MAX) : PAGE));
+      const above = await controls;
       if (isGone) return;
       certify(stamp);
       token = data.nextPageToken;
-      if (cards.size === 0) grid.replaceChildren();
-      const first = data.items.map(card);
-      first.forEach((one, index) => { cards.set(data.items[index].sku, one); grid.append(one.node); });
+      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => cards.set(item.sku, card(item)).get(item.sku).node);
+      grid.append(...added);
+      if (isFirst) {
+        grid.classList.toggle("compact", 2 * data.items.filter(hasPicture).length < data.items.length);
+        while (head.nextSibling) head.nextSibling.remove();
+        head.after(above, grid, below);
+      }
       grid.setAttribute("aria-busy", "false");
       more.hidden = !token || !canWatch([...cards.keys(), ...Array(PAGE).fill("x".repeat(64))]);
       more.disabled = false;
       say(count, token ? t("resultsMore", { count: cards.size }) : t("results", { count: cards.size }));
+      if (isFirst) goOn();
+      else added[0]?.firstChild.focus({ preventScroll: true });
       if (cards.size === 0) return nothing();
       showFreshness(true);
       await refresh(data.items.map((item) => item.sku), false).catch(() => {});
-      if (text) announce(count.textContent);
+      if (text || wish.attributes.length) announce(count.textContent);
       stop();
       if (!isGone) stop = watch([...cards.keys()], { told, ask });
     } catch (failure) {
@@ -766,10 +763,20 @@ export function catalogue(root, text, navigate) {
     }
   }
 
+  function goOn() {
+    const chip = root.querySelector(".chip[aria-current]");
+    chip?.parentNode.scrollTo(chip.offsetLeft - chip.offsetWidth, 0);
+    if (left.key) root.querySelector(`[data-key="${CSS.escape(left.key)}"]`)?.focus({ preventScroll: true });
+    if (left.scroll !== undefined) scrollTo(0, left.scroll);
+  }
+
   function nothing() {
     showFreshness(false);
     count.textContent = "";
-    grid.replaceChildren();
+    if (wish.attributes.length) {
+      grid.replaceWith(h("div", { class: "empty" }, h("h2", {}, t("nothingFits")), h("a", { class: "button", href: "/" }, t("back"))));
+      return announce(t("nothingFits"));
+    }
     root.replaceChildren(text
       ? h("div", { class: "empty" }, h("h1", {}, t("nothingFound")), h("p", {}, t("nothingFoundHint")),
         h("button", { type: "button", class: "button", onclick: () => navigate("/") }, t("clearSearch")))
@@ -805,7 +812,8 @@ export function catalogue(root, text, navigate) {
   }
 
   load();
-  return { title: text || null, heading, end() { isGone = true; clearTimeout(retry); stop(); } };
+  const place = () => cards.size > 0 && { count: cards.size, scroll: scrollY };
+  return { title: text || null, heading, place, end() { isGone = true; clearTimeout(retry); stop(); } };
 }
 
 """##
@@ -934,9 +942,84 @@ export function announce(text) {
 """##
         ),
         EmbeddedFile(
+name: "filters.js",
+text: ##"""
+// Categories, filters and sorting. All of it is in the address, so that a link or Back shows the same shelves.
+import { get, moment, since } from "./api.js";
+import { h } from "./dom.js";
+import { settings } from "./settings.js";
+import { currentLanguage, t } from "./text.js";
+
+const SORTS = { oldest: "sortUsual", newest: "sortNewest", title: "sortTitle", price: "sortCheapest", price_descending: "sortDearest" };
+/** Filters that are offered where the shop names none. */
+const FILTERS = 4;
+const FACETS_KEPT = 60_000;
+
+/** What the address asks for; attributes are `name:value`. */
+export function wanted() {
+  const query = new URLSearchParams(location.search);
+  const sort = query.get("sort");
+  return { text: query.get("q")?.trim() ?? "", attributes: query.getAll("attribute"), sort: Object.hasOwn(SORTS, sort) ? sort : "oldest" };
+}
+
+const parameters = ({ text, attributes = [], sort = "oldest" }) => [
+  ["q", text], ...attributes.map((one) => ["attribute", one]), ["sort", sort !== "oldest" && sort],
+].filter(([, value]) => value).map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
+
+export const shelfPath = (wish) => `/?${parameters(wish).join("&")}`.replace(/\?$/, "");
+export const itemsPath = (wish) => `/v1/items?${["match=forgiving", ...parameters(wish)].join("&")}`;
+
+const known = new Map();
+
+/** The values of each attribute among what is wished for; without an answer the shelves do without. */
+async function facets(wish) {
+  const path = `${itemsPath(wish)}&page_size=1&facets=true`;
+  if (!known.has(path) || since(known.get(path).at) > FACETS_KEPT) known.set(path, { at: moment(), answer: get(path) });
+  const found = Object.entries(await known.get(path).answer.then(({ data }) => data.facets, () => ({})));
+  if (found.length === 0) known.delete(path);
+  const { compare } = new Intl.Collator(currentLanguage(), { numeric: true });
+  return new Map(found.map(([name, values]) => [name, values.sort(compare)]));
+}
+
+const isOf = (name) => (attribute) => attribute.startsWith(`${name}:`);
+let isOpen = matchMedia("(min-width: 48rem)").matches;
+
+/** The controls above the shelves; `go(path, key)` is told which of them was used. */
+export async function filters(wish, go) {
+  const category = wish.attributes.filter(isOf(settings.category));
+  const [all, within] = await Promise.all([facets({ text: wish.text }), facets({ text: wish.text, attributes: category })]);
+
+  const chip = (label, attribute) => h("a", {
+    class: "chip", href: shelfPath({ ...wish, attributes: [attribute] }), "aria-current": attribute === category[0] && "true",
+  }, label);
+  const select = (key, label, options, chosen, change) => h("div", { class: "field" }, h("label", { for: key }, label),
+    h("select", { id: key, "data-key": key, onchange: (event) => go(shelfPath({ ...wish, ...change(event.target.value) }), key) },
+      options.map(([value, text]) => h("option", { value, selected: value === chosen }, text))));
+  function filter(name, index) {
+    const chosen = wish.attributes.find(isOf(name));
+    const options = [["", t("filterAny")], ...within.get(name).map((value) => [`${name}:${value}`, value])];
+    return select(`filter-${index}`, name, options, chosen, (value) => ({ attributes: [...wish.attributes.filter((one) => one !== chosen), value] }));
+  }
+
+  const hasChoice = (name) => within.get(name)?.length > 1;
+  const names = settings.filters?.filter(hasChoice)
+    ?? [...within.keys()].filter((name) => ![settings.category, "restock"].includes(name) && hasChoice(name)).slice(0, FILTERS);
+  const inUse = wish.attributes.length - category.length;
+  return h("div", { class: "filters" },
+    all.has(settings.category) && h("nav", { class: "chips", "aria-label": t("categories") },
+      chip(t("allCategories")), all.get(settings.category).map((value) => chip(value, `${settings.category}:${value}`))),
+    h("details", { open: isOpen, ontoggle: (event) => { isOpen = event.target.open; } },
+      h("summary", {}, t("filterAndSort"), inUse > 0 && ` (${inUse})`),
+      h("div", { class: "filter-fields" }, names.map(filter),
+        select("sort", t("sortBy"), Object.entries(SORTS).map(([value, key]) => [value, t(key)]), wish.sort, (sort) => ({ sort })))));
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "freshness.js",
 text: ##"""
-// The line under the header: how old what is shown may be, counted on from the node's last certificate.
+// The line at the foot: how old what is shown may be, counted on from the node's last certificate.
 import { moment, since } from "./api.js";
 import { announce, say } from "./dom.js";
 import { age, t } from "./text.js";
@@ -946,7 +1029,6 @@ const OLD = 4000;
 
 const strip = document.getElementById("certificate");
 const text = document.getElementById("certificate-text");
-const source = document.getElementById("certificate-source");
 
 let certificate = null;
 /** The node answers, but has no certificate: it has just started, or never had a leader. */
@@ -993,7 +1075,7 @@ function draw() {
   if (next === "waiting") say(text, t("asking"));
   else if (milliseconds === null) say(text, t("cutOffUnknown"));
   else say(text, next === "old" ? t("cutOff", { age: age(milliseconds) }) : t("asOf", { age: age(milliseconds) }));
-  say(source, certificate?.node ? t("fromNode", { node: certificate.node }) : "");
+  strip.dataset.node = certificate?.node ?? "";
 }
 
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
@@ -1531,6 +1613,48 @@ export async function refreshJournal(root) {
     ? table("journal", ["position", "time", "what", "who", "effect"], data.entries.map(row), [0])
     : h("p", { class: "muted" }, t("journalEmpty")));
   last = data.entries[0]?.sequence ?? last;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "lines.js",
+text: ##"""
+// The lines of a cart or an order, and what they come to.
+import { get, segment } from "./api.js";
+import { h } from "./dom.js";
+import { picture } from "./picture.js";
+import { money, t, total } from "./text.js";
+
+/** Items and places by their ids; asked for once. */
+const items = new Map();
+const places = new Map();
+
+export async function learn(lines) {
+  const ask = (known, path, ids) => [...new Set(ids)].filter((id) => !known.has(id)).map(async (id) => {
+    try { known.set(id, (await get(`${path}/${segment(id)}`)).data); } catch { /* the id has to do */ }
+  });
+  await Promise.all([...ask(items, "/v1/items", lines.map((line) => line.sku)), ...ask(places, "/v1/locations", lines.map((line) => line.location))]);
+}
+
+export const titleOf = (sku) => items.get(sku)?.title || sku;
+export const placesOf = (lines) => [...new Set(lines.map((line) => places.get(line.location)?.name || line.location))].join(" + ");
+
+/** `controls(line)` gives what stands before and behind its price, where it can be changed. */
+export function lineList(lines, controls = (line) => [h("span", { class: "number line-amount" }, `× ${line.quantity}`)]) {
+  return h("ul", { class: "lines" }, lines.map((line) => {
+    const item = items.get(line.sku) ?? { sku: line.sku };
+    const [before, behind] = controls(line);
+    return h("li", { class: "line" }, picture(item),
+      h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, titleOf(line.sku)),
+        h("p", { class: "muted small" }, t("fromPlace", { place: placesOf([line]) }))),
+      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(item.price, line.quantity)), behind));
+  }));
+}
+
+export function sum(lines, label = t("total")) {
+  const text = total(lines.map((line) => [items.get(line.sku)?.price, line.quantity]));
+  return text ? h("p", { class: "total" }, h("span", {}, label), h("strong", { class: "number" }, text)) : null;
 }
 
 """##
@@ -2151,6 +2275,113 @@ Object.assign(words["pt-BR"], {
 """##
         ),
         EmbeddedFile(
+name: "picture.js",
+text: ##"""
+// A product's picture, or its initial where it has none. The title stands beside it, so nothing is read out.
+import { h } from "./dom.js";
+import { settings } from "./settings.js";
+
+function origin(address) {
+  try { return new URL(address).origin; } catch { return null; }
+}
+
+/** What the page's policy lets in; others aren't even tried. */
+const allowed = new Set([location.origin, ...settings.imageHosts.map(origin).filter(Boolean)]);
+
+export const hasPicture = (item) => allowed.has(origin(item.image));
+
+export function picture(item) {
+  const initial = h("span", { class: "initial" }, (item.title || item.sku).match(/[\p{L}\p{N}]/u)?.[0]);
+  return h("div", { class: "picture", "aria-hidden": "true" }, hasPicture(item)
+    ? h("img", { alt: "", loading: "lazy", src: item.image, onerror: (event) => event.target.replaceWith(initial) })
+    : initial);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "places.js",
+text: ##"""
+// Where a product is: the picker of shops, and what is said when the chosen one has none.
+import { get, segment } from "./api.js";
+import { stockLine } from "./catalogue.js";
+import { h, say } from "./dom.js";
+import { certify } from "./freshness.js";
+import { silentSince } from "./silence.js";
+import { calendarDay, t, time } from "./text.js";
+
+/** Shops that a note names; the picker has all. */
+const NAMED = 3;
+
+export const nameOf = (place) => place.name || place.location;
+
+export async function locationsOf(sku) {
+  const { data, stamp } = await get(`/v1/items/${segment(sku)}/locations?page_size=500`);
+  certify(stamp);
+  return data.locations;
+}
+
+/** What is said of a store that doesn't report: what is still promised is out of its reach. */
+function silence(place) {
+  const then = silentSince(place.location);
+  if (!then) return "";
+  return t(place.availableCapped ? "notReportingMany" : "notReporting", { time: time(then), count: place.available });
+}
+
+/** A choice of where the units come from: any shop, which is "", or one. */
+export function picker(choose) {
+  const rows = new Map();
+  const chosen = h("strong", {}, t("anywhere"));
+  const list = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
+  const node = h("details", { class: "picker" }, h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), list);
+  function row(id, name, hint) {
+    const stock = stockLine("stock place-stock");
+    const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
+    const note = h("span", { class: "place-silent" });
+    // A finger has chosen, and the button is near again; arrow keys only pass by.
+    const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
+    list.append(h("label", { class: "place", onclick }, radio,
+      h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint), note), stock.node));
+    rows.set(id, { radio, stock, note });
+    return rows.get(id);
+  }
+  row("", t("anywhere"), t("anywhereHint"));
+  return {
+    node,
+    select(id) { rows.get(id).radio.click(); },
+    /** One place, as an event tells it. */
+    told(place) { rows.get(place.location)?.stock.show(place, true); },
+    show(total, locations, isLive) {
+      rows.get("").stock.show(total, isLive);
+      for (const place of locations) {
+        const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
+        one.stock.show(place, isLive);
+        say(one.note, silence(place));
+      }
+    },
+  };
+}
+
+/** The day that a `restock` attribute names; one that has passed promises nothing. */
+function comingDay(text) {
+  const end = new Date(`${text}T23:59:59`);
+  return /^\d{4}-\d\d-\d\d$/.test(text) && end >= new Date() ? calendarDay(end) : null;
+}
+
+/** Where there is some, and where and when there will be. */
+export function prospects(item, locations, select) {
+  const coming = locations.filter((place) => place.incoming).slice(0, NAMED).map((place) => t("onItsWayTo", { place: nameOf(place) }));
+  const day = comingDay(item.attributes?.restock);
+  if (day) coming.push(t("expected", { day }));
+  return h("div", { class: "prospects" },
+    (coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),
+    locations.filter((place) => place.available > 0).slice(0, NAMED).map((place) => (
+      h("button", { type: "button", class: "button", onclick: () => select(place.location) }, t("takeFrom", { place: nameOf(place) })))));
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "problem.js",
 text: ##"""
 // What went wrong, in the reader's words, and what can be done about it.
@@ -2163,18 +2394,23 @@ const KNOWN = new Set([
   "OVERLOADED", "OUTCOME_UNKNOWN", "UNREACHABLE", "UNAUTHENTICATED", "ROLE",
 ]);
 
-/** A panel about a failure; `retry` and `takeLeft` become buttons where they help. */
-export function problem(failure, { titles = new Map(), retry = null, takeLeft = null } = {}) {
+/**
+ * A panel about a failure; `retry` and `takeLeft` become buttons where they help.
+ *
+ * `added` units were asked for beside what the cart has; `seemedThere`: the page showed that many.
+ */
+export function problem(failure, { titleOf, retry = null, takeLeft = null, added = 0, seemedThere = false }) {
   const short = failure.reason === "INSUFFICIENT_STOCK" ? failure.problem.lines ?? [] : [];
   const lines = short.map((line) => {
-    const title = titles.get(line.sku) || line.sku;
+    const title = titleOf(line.sku);
     return h("li", {}, line.available > 0
       ? t("insufficientSome", { title, count: line.available, asked: line.requested })
       : t("insufficientNone", { title }));
   });
-  const title = short.some((line) => line.available > 0) ? t("notThatMany")
+  const title = short.length && seemedThere ? t("someoneFaster")
+    : short.some((line) => line.available > 0) ? t("notThatMany")
     : KNOWN.has(failure.reason) ? t(failure.reason) : t("OTHER", { detail: failure.message });
-  const left = short.length === 1 ? short[0].available : 0;
+  const left = short.length === 1 ? added - (short[0].requested - short[0].available) : 0;
   return h("div", { class: "problem", role: "alert", "data-reason": failure.reason },
     h("p", { class: "problem-title" }, title),
     lines.length ? h("ul", {}, lines) : null,
@@ -2193,22 +2429,17 @@ import { cart } from "./cart.js";
 import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "./dom.js";
 import { certify, showFreshness } from "./freshness.js";
+import { hasPicture, picture } from "./picture.js";
+import { locationsOf, picker, prospects } from "./places.js";
 import { problem } from "./problem.js";
-import { askSilence, silentSince } from "./silence.js";
+import { entitle } from "./settings.js";
+import { askSilence } from "./silence.js";
 import { availability, gathered, shelf, watch } from "./stock.js";
-import { tile } from "./tile.js";
-import { money, t, time } from "./text.js";
+import { money, t } from "./text.js";
 
 const QUANTITY_MAX = 99;
 /** How often a page that nothing happens on looks whether a store has fallen silent. */
 const SILENCE_EVERY = 15_000;
-
-/** What is said of a store that doesn't report: what is still promised is out of its reach. */
-function silence(place) {
-  const then = silentSince(place.location);
-  if (!then) return "";
-  return t(place.availableCapped ? "notReportingMany" : "notReporting", { time: time(then), count: place.available });
-}
 
 /** A number with a step down and a step up beside it. */
 export function stepper(value, most, changed, label = t("quantity")) {
@@ -2227,56 +2458,29 @@ export function stepper(value, most, changed, label = t("quantity")) {
   return { node: h("div", { class: "stepper" }, step(-1, "−", t("less")), input, step(1, "+", t("moreOne"))), set, get value() { return Number(input.value); } };
 }
 
-/** A choice of where the units come from: wherever they are, or one place. */
-function places(choose) {
-  const rows = new Map();
-  const list = h("div", { class: "places" });
-  const node = h("fieldset", { class: "places-box" }, h("legend", {}, t("where")), list);
-  function row(id, name, hint) {
-    const stock = stockLine("stock place-stock");
-    const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => choose(id) });
-    const note = h("span", { class: "place-silent" });
-    const one = { radio, stock, note, node: h("label", { class: "place" }, radio,
-      h("span", { class: "place-name" }, h("span", {}, name), hint ? h("span", { class: "muted" }, hint) : null, note), stock.node) };
-    rows.set(id, one);
-    list.append(one.node);
-    return one;
-  }
-  row("", t("anywhere"), t("anywhereHint"));
-  return {
-    node,
-    select(id) { const one = rows.get(id); if (one) { one.radio.checked = true; choose(id); } },
-    /** One place, as an event tells it. */
-    told(place) { rows.get(place.location)?.stock.show(place, true); },
-    show(total, locations, isLive) {
-      rows.get("").stock.show(total, isLive);
-      for (const place of locations) {
-        const one = rows.get(place.location)
-          ?? row(place.location, place.name || place.location, t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
-        one.stock.show(place, isLive);
-        say(one.note, silence(place));
-      }
-    },
-  };
-}
-
 /** Shows a product in `root`; returns what ends it. */
-export function product(root, sku, navigate) {
+export function product(root, sku) {
   let stop = () => {};
   let isGone = false;
   let retry = null;
   let listener = null;
   const heading = h("h1", { class: "product-title" }, t("loading"));
-  root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))),
-    h("div", { class: "product" }, h("div", { class: "product-tile" }, tile(sku, 3)), h("div", { class: "product-body" }, heading)));
+  const body = h("div", { class: "product" }, heading);
+  root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))), body);
   const view = { title: sku, heading, end() { isGone = true; clearTimeout(retry); clearInterval(listener); stop(); } };
+
+  /** All at once, so that nothing jumps when a part comes later. */
+  async function look() {
+    const [{ data, stamp }, total, locations] = await Promise.all([
+      get(`/v1/items/${segment(sku)}`), availability([sku]), locationsOf(sku), askSilence().catch(() => {})]);
+    certify(stamp);
+    return { item: data, entry: total.get(sku), locations };
+  }
 
   async function load() {
     try {
-      const { data, stamp } = await get(`/v1/items/${segment(sku)}`);
-      if (isGone) return;
-      certify(stamp);
-      show(data);
+      const found = await look();
+      if (!isGone) show(found);
     } catch (failure) {
       if (isGone) return;
       if (failure.status === 404 || failure.status === 400) return missing();
@@ -2296,99 +2500,107 @@ export function product(root, sku, navigate) {
       h("a", { class: "button", href: "/" }, t("back"))));
   }
 
-  function show(item) {
+  function show(first) {
+    const { item } = first;
     showFreshness(true);
-    say(heading, item.title || item.sku);
-    document.title = `${heading.textContent} · Estoque`;
-    const price = h("p", { class: "product-price number" }, money(item.price) || t("noPrice"));
+    const price = h("p", { class: "product-price number" });
     const order = orderForm(item);
-    const facts = [[t("skuLabel"), item.sku], ...Object.entries(item.attributes ?? {})];
+    const facts = [[t("skuLabel"), item.sku], ...Object.entries(item.attributes ?? {}).filter(([name]) => name !== "restock")];
     // The heading stays where it is: taken out it would lose the focus.
     heading.nextSibling?.remove();
-    heading.after(price, order.node, h("section", { class: "facts", "aria-label": t("details") },
+    heading.after(h("div", { class: "product-body" }, price, order.node), h("section", { class: "facts", "aria-label": t("details") },
       h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]))));
+    if (hasPicture(item)) heading.after(picture(item));
 
-    let locations = [];
-    async function refresh(isLive = true) {
-      const [total, found, { data }] = await Promise.all([
-        availability([sku]), locationsOf(sku), get(`/v1/items/${segment(sku)}`), askSilence().catch(() => {})]);
+    function draw(found, isLive) {
       if (isGone) return;
-      say(heading, data.title || sku);
-      locations = found;
-      const entry = total.get(sku);
-      if (entry?.price && money(entry.price) !== price.textContent) { say(price, money(entry.price)); if (isLive) glow(price); }
-      order.show(entry, locations, isLive);
+      say(heading, found.item.title || sku);
+      entitle(heading.textContent);
+      const text = money(found.item.price) || t("noPrice");
+      if (isLive && text !== price.textContent) glow(price);
+      say(price, text);
+      order.show(found, isLive);
     }
+    draw(first, false);
     // What is nowhere in an event, such as the sum over all places, is asked for; a rush makes few questions.
-    const ask = gathered(() => refresh(), 300);
-    refresh(false).catch(() => {}).then(() => {
-      if (isGone) return;
-      const told = (kind, data) => {
-        if (kind === "availability" && data.location) order.told(data);
-        ask();
-      };
-      listener = setInterval(() => { if (!document.hidden) ask(); }, SILENCE_EVERY);
-      // By places, since a sum that is capped doesn't move with each of them.
-      stop = watch([sku], { told, ask }, locations.map((place) => place.location));
-    });
-  }
-
-  function orderForm(item) {
-    let place = "";
-    let known = null;
-    const where = places((id) => { place = id; });
-    const quantity = stepper(1, QUANTITY_MAX, () => {});
-    const result = h("div", { class: "result", role: "status" });
-    const button = h("button", { type: "submit", class: "button primary wide" }, t("hold"));
-
-    async function hold(amount) {
-      button.setAttribute("aria-disabled", "true");
-      say(button, t("holding"));
-      result.replaceChildren();
-      try {
-        await cart.add(item.sku, amount, place || undefined);
-        result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t("held", { count: amount })), " ",
-          h("a", { href: "/cart" }, t("toCart"))));
-      } catch (failure) {
-        result.replaceChildren(problem(failure, {
-          titles: new Map([[item.sku, item.title]]),
-          retry: failure.isUncertain ? () => hold(amount) : null,
-          takeLeft: (left) => { quantity.set(left); hold(left); },
-        }));
-      } finally {
-        result.firstChild?.scrollIntoView({ block: "nearest" });
-        button.removeAttribute("aria-disabled");
-        say(button, t("hold"));
-      }
-    }
-
-    const node = h("form", { class: "order", onsubmit: (event) => {
-      event.preventDefault();
-      if (button.getAttribute("aria-disabled") !== "true") hold(quantity.value);
-    } },
-      h("div", { class: "order-row" }, h("div", { class: "order-quantity" }, h("span", { class: "field-name", "aria-hidden": "true" }, t("quantity")), quantity.node), button),
-      h("p", { class: "muted small" }, t("holdNote")), result, where.node);
-
-    return { node, told: where.told, show(entry, locations, isLive) {
-      where.show(entry, locations, isLive);
-      const stock = JSON.stringify([entry?.status, entry?.available]);
-      if (isLive && known !== null && stock !== known) {
-        const { key, values } = shelf(entry);
-        announce(t("changedTo", { title: item.title || item.sku, stock: t(key, values) }));
-      }
-      known = stock;
-    } };
+    const ask = gathered(async () => draw(await look(), true), 300);
+    const told = (kind, data) => {
+      if (kind === "availability" && data.location) order.told(data);
+      ask();
+    };
+    listener = setInterval(() => { if (!document.hidden) ask(); }, SILENCE_EVERY);
+    // By places, since a sum that is capped doesn't move with each of them.
+    stop = watch([sku], { told, ask }, first.locations.map((place) => place.location));
   }
 
   load();
   return view;
 }
 
-/** Where an item is, place by place. */
-async function locationsOf(sku) {
-  const { data, stamp } = await get(`/v1/items/${segment(sku)}/locations`);
-  certify(stamp);
-  return data.locations;
+function orderForm(item) {
+  let place = "";
+  let known = null;
+  let isHolding = false;
+  /** Held by the reader since the stock was last told: that is nobody who was faster. */
+  let taken = 0;
+  const where = picker((id) => { place = id; draw(); });
+  const stock = stockLine("stock product-stock");
+  const quantity = stepper(1, QUANTITY_MAX, () => {});
+  const result = h("div", { class: "result", role: "status" });
+  const button = h("button", { type: "submit", class: "button primary wide" });
+  let note = h("p");
+  const chosen = () => (place ? known.locations.find((one) => one.location === place) : known.entry);
+
+  function draw(isLive = false) {
+    const { kind, key } = shelf(chosen());
+    stock.show(chosen(), isLive);
+    // Not `disabled`, which would drop the focus of whoever has just taken the last one.
+    button.setAttribute("aria-disabled", String(isHolding || kind === "out"));
+    say(button, t(isHolding ? "holding" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
+    const next = key === "outOfStock"
+      ? prospects(known.item, known.locations, (id) => { where.select(id); button.focus(); })
+      : h("p", { class: "muted small" }, kind !== "out" && t("holdNote"));
+    if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
+  }
+
+  async function hold(amount) {
+    const seemedThere = chosen()?.available - taken >= amount;
+    isHolding = true;
+    draw();
+    result.replaceChildren();
+    try {
+      await cart.add(item.sku, amount, place || undefined);
+      taken += amount;
+      result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t("held", { count: amount })), " ",
+        h("a", { href: "/cart" }, t("toCart"))));
+    } catch (failure) {
+      result.replaceChildren(problem(failure, {
+        titleOf: (sku) => (sku === item.sku && item.title) || sku, added: amount, seemedThere,
+        retry: failure.isUncertain ? () => hold(amount) : null,
+        takeLeft: (left) => { quantity.set(left); hold(left); },
+      }));
+    } finally {
+      result.firstChild?.scrollIntoView({ block: "nearest" });
+      isHolding = false;
+      draw();
+    }
+  }
+
+  const node = h("form", { class: "order", onsubmit: (event) => {
+    event.preventDefault();
+    if (button.getAttribute("aria-disabled") !== "true") hold(quantity.value);
+  } }, h("div", { class: "order-row" }, quantity.node, button), result, stock.node, note, where.node);
+
+  return { node, told: where.told, show(found, isLive) {
+    where.show(found.entry, found.locations, isLive);
+    const { key, values } = shelf(found.entry);
+    if (isLive && (key !== shelf(known.entry).key || values.count !== known.entry?.available)) {
+      announce(t("changedTo", { title: item.title || item.sku, stock: t(key, values) }));
+    }
+    known = found;
+    taken = 0;
+    draw(isLive);
+  } };
 }
 
 """##
@@ -2452,6 +2664,21 @@ export function byLabel(counters, name, label) {
   }
   return found;
 }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "settings.js",
+text: ##"""
+// The shop's settings, with what holds where it says nothing.
+import { brand } from "./brand.js";
+import { words } from "./words.js";
+
+export const settings = { name: "Estoque", imageHosts: [], category: "category", filters: null, delivery: true, paymentUrl: null, ...brand };
+
+for (const [language, texts] of Object.entries(brand.texts ?? {})) Object.assign(words[language], texts);
+
+export function entitle(title) { document.title = title ? `${title} · ${settings.name}` : settings.name; }
 
 """##
         ),
@@ -2701,6 +2928,11 @@ export function shelf(entry) {
 name: "store.css",
 text: ##"""
 /* The storefront. */
+/* The foot is out of sight until the page has come, so that it doesn't jump. */
+main { flex: 1 0 auto; min-height: calc(100vh - 4rem); }
+html { scroll-padding-bottom: 5rem; }
+.narrow { max-width: 48rem; margin: 0 auto; }
+.brand img { width: auto; max-width: 8rem; object-fit: contain; }
 .search { position: relative; flex: 1 1 11rem; max-width: 34rem; }
 .search input { width: 100%; min-height: 44px; padding: .5rem 2.6rem; border: 1px solid var(--field); border-radius: 999px; background: var(--paper); }
 .search input::placeholder { color: var(--muted); opacity: 1; }
@@ -2717,23 +2949,42 @@ text: ##"""
 .cart-count:not(:empty)::after { content: " · "; white-space: pre; }
 .cart-link[data-phase="expired"] .cart-time { background: var(--warn); color: var(--paper); }
 
-.certificate { position: sticky; top: 0; z-index: 5; border-bottom: 1px solid var(--line); background: var(--paper); font-size: .875rem; }
+.certificate { background: var(--paper); font-size: .875rem; }
+.foot { padding-bottom: .5rem; }
 .certificate-inner { max-width: 76rem; margin: 0 auto; padding: .45rem clamp(1rem, 4vw, 2.5rem); display: flex; gap: .1rem .6rem; align-items: baseline; flex-wrap: wrap; min-height: 2.2rem; color: var(--muted); font-variant-numeric: tabular-nums; }
-#certificate-source { margin-left: auto; }
 .certificate-dot { width: .6rem; height: .6rem; border-radius: 50%; background: var(--good); align-self: center; flex: none; }
 .certificate:not([data-state="fresh"]) .certificate-dot { background: none; border: 2px solid var(--muted); }
-.certificate[data-state="old"] { background: var(--warn-soft); border-color: var(--warn); }
+.certificate[data-state="old"] { position: sticky; bottom: 0; z-index: 5; background: var(--warn-soft); border-top: 1px solid var(--warn); }
 .certificate[data-state="old"] .certificate-inner { color: var(--ink); padding-block: .75rem; }
 .certificate[data-state="old"] #certificate-text { font-weight: 600; flex: 1 1 12rem; }
 .certificate[data-state="old"] .certificate-dot { border-color: var(--warn); border-radius: 2px; transform: rotate(45deg); }
 
-.shelf-head { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; gap: .25rem 1.5rem; margin: .5rem 0 1.5rem; }
+.shelf-head { margin: .25rem 0 1rem; }
+.shelf-count { min-height: 1.55em; margin-top: .25rem; }
+.filters { margin-bottom: 1.25rem; }
+.filters summary { width: fit-content; padding: .6rem 0; color: var(--accent); font-weight: 600; cursor: pointer; }
+.filter-fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(10rem, 40vw), 1fr)); gap: .75rem; align-items: end; }
+.chips { position: relative; display: flex; flex-wrap: wrap; gap: .5rem; }
+.chip { flex: none; padding: .5rem 1rem; border: 1px solid var(--field); border-radius: 999px; color: var(--ink); background: var(--surface); text-decoration: none; }
+.chip[aria-current] { background: var(--accent); border-color: var(--accent); color: var(--accent-ink); }
+.field { display: grid; gap: .25rem; min-width: 0; }
+.field label { font-size: .875rem; color: var(--muted); }
+.field label::first-letter { text-transform: uppercase; }
+.field select, .field input { width: 100%; min-width: 0; min-height: 44px; padding: 0 .6rem; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); text-overflow: ellipsis; }
 .shelf-title { font-size: clamp(1.6rem, 1.1rem + 2.2vw, 2.4rem); }
 .shelf { list-style: none; margin: 0; padding: 0; display: grid; grid-template-columns: repeat(auto-fill, minmax(min(13.5rem, 40vw), 1fr)); gap: clamp(1.25rem, 2.5vw, 2.25rem) clamp(.9rem, 2vw, 1.75rem); }
 .card { display: flex; min-width: 0; }
 .card-link { display: flex; flex-direction: column; width: 100%; color: inherit; text-decoration: none; border-radius: 12px; }
-.card-tile { aspect-ratio: 1; border-radius: 12px; overflow: hidden; border: 1px solid var(--line); background: var(--raised); margin-bottom: .8rem; }
-.tile { width: 100%; height: 100%; }
+.picture { position: relative; display: grid; place-items: center; aspect-ratio: 1; border-radius: 10px; overflow: hidden; background: var(--raised); }
+.picture img { position: absolute; width: 100%; height: 100%; object-fit: contain; }
+.initial { font: 600 1.35rem/1 var(--serif); color: var(--muted); text-transform: uppercase; }
+.card .picture { margin-bottom: .8rem; }
+.compact { grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr)); gap: 0 2rem; }
+.compact .card { border-top: 1px solid var(--line); }
+.compact .card-link { display: grid; grid-template-columns: 3rem auto minmax(0, 1fr); gap: 0 .75rem; align-content: start; align-items: baseline; padding: .75rem 0; }
+.compact .picture { grid-row: span 2; align-self: start; margin: 0; }
+.compact .card-title { grid-column: span 2; margin: 0; text-wrap: wrap; overflow-wrap: anywhere; }
+.compact .card .stock { margin: 0; padding: 0; align-self: center; font-size: .8125rem; }
 .card-title { font: 500 1rem/1.35 var(--sans); letter-spacing: 0; margin-bottom: .25rem; }
 .card-link:hover .card-title { text-decoration: underline; text-decoration-thickness: .06em; text-underline-offset: .2em; }
 .price { font-weight: 650; }
@@ -2747,25 +2998,25 @@ text: ##"""
 .stock[data-kind="back"] .stock-mark { background: var(--muted); border-radius: 1px; transform: rotate(45deg); }
 .stock[data-kind="unknown"] .stock-mark { background: var(--line); }
 /* What can't be confirmed doesn't look confirmed. */
-.certificate[data-state="old"] ~ main .stock { color: var(--muted); font-style: italic; font-weight: 400; }
-.certificate[data-state="old"] ~ main .stock-mark { background: none; border: 1.5px dashed var(--muted); }
+main:has(~ .certificate[data-state="old"]) .stock { color: var(--muted); font-style: italic; font-weight: 400; }
+main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; border: 1.5px dashed var(--muted); }
 .shelf-more { text-align: center; margin-top: 2.5rem; }
-.ghost { flex-direction: column; }
-.ghost span { height: .9rem; border-radius: 4px; background: var(--raised); margin-bottom: .5rem; width: 80%; }
-.ghost span:nth-child(3) { width: 35%; }
-.ghost span:nth-child(4) { width: 50%; }
 
-.trail { margin-bottom: 1rem; }
+.trail { margin: -.75rem 0 .25rem; }
 .trail a { display: inline-block; padding: .6rem 0; text-decoration: none; font-weight: 500; }
 .trail a:hover { text-decoration: underline; }
-.product { display: grid; gap: clamp(1.5rem, 4vw, 3.5rem); }
-.product-tile { border-radius: 16px; overflow: hidden; border: 1px solid var(--line); aspect-ratio: 1; max-width: 34rem; width: 100%; align-self: start; }
-.product-title { font-size: clamp(1.8rem, 1.2rem + 2.6vw, 2.8rem); }
-.product-price { font-size: 1.35rem; font-weight: 600; margin: .6rem 0 1.5rem; border-radius: 6px; display: inline-block; }
-.places-box { border: 0; margin: 0; padding: 0; min-width: 0; }
-.places-box legend, .field-name { padding: 0; font-weight: 600; margin-bottom: .5rem; }
-.places { border: 1px solid var(--line); border-radius: 12px; background: var(--surface); overflow: hidden; }
-.place { display: flex; align-items: center; gap: .8rem; padding: .75rem 1rem; min-height: 56px; cursor: pointer; flex-wrap: wrap; }
+.product { display: grid; grid-template-columns: minmax(0, 1fr); gap: .75rem 3rem; align-items: start; }
+.product > .picture { width: 100%; max-height: 26vh; }
+.product-title { font-size: clamp(1.5rem, 1rem + 2.2vw, 2.6rem); }
+.product-price { font-size: 1.35rem; font-weight: 600; margin: 0 0 .75rem; border-radius: 6px; display: inline-block; }
+.picker { border: 1px solid var(--field); border-radius: 12px; background: var(--surface); }
+.picker summary { padding: .75rem 1rem; cursor: pointer; }
+.picker:not([open]) .places { display: none; }
+.picker strong { margin-left: .35rem; }
+.places { border-top: 1px solid var(--line); border-radius: 0 0 12px 12px; max-height: 24rem; overflow-y: auto; }
+.prospects { display: grid; gap: .5rem; justify-items: start; padding: .9rem 1.1rem; border-radius: 10px; background: var(--raised); }
+.product-stock { justify-self: start; }
+.place { display: flex; align-items: center; gap: .1rem .8rem; padding: .75rem 1rem; min-height: 56px; cursor: pointer; flex-wrap: wrap; }
 .place + .place { border-top: 1px solid var(--line); }
 .place:hover { background: var(--raised); }
 .place:has(:checked) { background: var(--accent-soft); }
@@ -2775,9 +3026,8 @@ text: ##"""
 .place-name .muted, .small { font-size: .875rem; }
 .place-stock { align-self: center; padding: .1rem .3rem; }
 .place-silent:not(:empty) { color: var(--warn); font-size: .875rem; font-weight: 600; margin-top: .15rem; }
-.order { display: grid; gap: 1.1rem; }
-.order-row { display: flex; gap: 1rem; align-items: end; flex-wrap: wrap; }
-.order-quantity { display: grid; }
+.order { display: grid; gap: .75rem; }
+.order-row { display: flex; gap: .75rem; flex-wrap: wrap; }
 .wide { flex: 1 1 14rem; }
 .stepper { display: inline-flex; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); overflow: hidden; }
 .stepper:focus-within { outline: 3px solid var(--accent); outline-offset: 2px; }
@@ -2787,17 +3037,19 @@ text: ##"""
 .stepper-value { width: 3.2rem; border: 0; text-align: center; background: none; appearance: textfield; -moz-appearance: textfield; outline: none; }
 .stepper-value::-webkit-inner-spin-button { appearance: none; }
 /* Nothing yet: it takes no room, and is there for screen readers. */
-.result:empty { margin-top: -1.1rem; }
+.order .result:empty { margin-top: -.75rem; }
+.narrow .problem { margin-top: 1rem; }
 .held-note { background: var(--accent-soft); border-radius: 10px; padding: .9rem 1.1rem; }
+.held-note a { white-space: nowrap; font-weight: 600; }
 .problem { background: var(--bad-soft); border: 1px solid var(--bad); border-radius: 10px; padding: .9rem 1.1rem; }
 .problem-title { font-weight: 600; color: var(--bad); }
 .problem ul { margin: .4rem 0 0; padding-left: 1.1rem; }
 .problem .button { margin-top: .8rem; }
-.facts { margin-top: 2rem; border-top: 1px solid var(--line); padding-top: 1.25rem; }
+.facts { margin-top: .75rem; border-top: 1px solid var(--line); padding-top: 1.25rem; }
 .facts dl { display: grid; grid-template-columns: minmax(7rem, auto) 1fr; gap: .45rem 1.5rem; margin: 0; font-size: .95rem; }
 .facts dt { color: var(--muted); }
 .facts dt::first-letter { text-transform: uppercase; }
-.facts dd { margin: 0; }
+.facts dd { margin: 0; overflow-wrap: anywhere; }
 
 .timer { display: grid; gap: .9rem; margin: 1.25rem 0 .75rem; justify-items: start; }
 .timer-value { font: 600 1.6rem/1 var(--serif); font-variant-numeric: tabular-nums lining-nums; margin-left: .2rem; }
@@ -2806,8 +3058,7 @@ text: ##"""
 .timer.low .timer-value { color: var(--warn); }
 .timer.low .timer-bar span { background: var(--warn); }
 .lines { list-style: none; margin: 0; padding: 0; }
-.line { display: grid; grid-template-columns: 4.5rem 1fr; gap: .75rem 1rem; align-items: center; padding: 1.1rem 0; border-bottom: 1px solid var(--line); }
-.line-tile { border-radius: 8px; overflow: hidden; border: 1px solid var(--line); aspect-ratio: 1; }
+.line { display: grid; grid-template-columns: 3.5rem minmax(0, 1fr); gap: .75rem 1rem; align-items: center; padding: 1.1rem 0; border-bottom: 1px solid var(--line); }
 .line-title { display: inline-block; padding: .15rem 0; color: inherit; font-weight: 600; text-decoration: none; }
 .line-title:hover { text-decoration: underline; }
 .line-amounts { grid-column: 1 / -1; display: flex; align-items: center; gap: .75rem; flex-wrap: wrap; }
@@ -2820,7 +3071,7 @@ text: ##"""
 .notice { background: var(--warn-soft); border-color: var(--warn); margin: 1.25rem 0; }
 .done { background: var(--accent-soft); border-color: var(--accent); margin: 1.25rem 0; }
 .notice h2, .done h2 { font-size: 1.5rem; margin-bottom: .5rem; outline: none; }
-main > h1:focus, .product-title:focus, .shelf-title:focus { outline: none; }
+h1:focus { outline: none; }
 [aria-busy="true"] .button { cursor: progress; }
 
 @media (min-width: 48rem) {
@@ -2828,15 +3079,15 @@ main > h1:focus, .product-title:focus, .shelf-title:focus { outline: none; }
   .timer-text { grid-area: 1 / 1; }
   .timer .button { grid-area: 1 / 2; }
   .timer-bar { grid-column: 1 / -1; }
-  .product { grid-template-columns: minmax(0, 5fr) minmax(0, 6fr); }
-  .product-tile { position: sticky; top: 4rem; }
-  .line { grid-template-columns: 4.5rem 1fr auto; }
+  .product { grid-template-columns: repeat(2, minmax(0, 1fr)); grid-template-rows: auto auto 1fr; }
+  .product-title { grid-column: 1 / -1; margin-bottom: .5rem; }
+  .product > .picture { grid-row: span 2; max-height: 65vh; }
+  .line { grid-template-columns: 3.5rem minmax(0, 1fr) auto; }
   .line-amounts { grid-column: auto; flex-wrap: nowrap; }
 }
 @media (max-width: 40rem) {
-  .product { gap: 1rem; }
-  .product-tile { aspect-ratio: 5 / 2; max-width: none; }
-  .product-tile svg { height: auto; }
+  .chips { flex-wrap: nowrap; overflow-x: auto; margin: -6px -1rem; padding: 6px 1rem; }
+  .brand { flex: 1 1 calc(100% - 7rem); }
   .bar-inner { gap: .5rem .75rem; }
   .brand span { font-size: 1.2rem; }
   .cart-link { padding: 0 .85rem; }
@@ -2846,20 +3097,16 @@ main > h1:focus, .product-title:focus, .shelf-title:focus { outline: none; }
   .search input { padding-right: .75rem; }
   .cart-link { order: 4; }
   .cart-count { display: none; }
+  .line-amounts { gap: .5rem; }
+  .line-amounts .button { padding-inline: .25rem; font-size: .875rem; }
   .search-key { display: none; }
   .actions .button { flex: 1 1 auto; }
 }
-@media (prefers-color-scheme: dark) { .tile { filter: brightness(.86) saturate(.95); } }
 @media (prefers-reduced-motion: no-preference) {
   .changed { animation: changed 2.4s ease-out; }
-  .certificate[data-state="fresh"] .certificate-dot { animation: breathe 2.6s ease-in-out infinite; }
   .timer-bar span { transition: inline-size .25s linear; }
-  .card-tile .tile { transition: transform .4s ease; }
-  .card-link:hover .tile { transform: scale(1.03); }
-  .ghost .card-tile, .ghost span { animation: breathe 1.6s ease-in-out infinite; }
 }
 @keyframes changed { 0%, 35% { background: var(--accent-soft); box-shadow: 0 0 0 5px var(--accent-soft); } 100% { background: transparent; box-shadow: 0 0 0 5px transparent; } }
-@keyframes breathe { 50% { opacity: .45; } }
 @media (forced-colors: active) {
   .stock-mark, .certificate-dot { forced-color-adjust: none; }
 }
@@ -2875,11 +3122,11 @@ text: ##"""
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<meta name="description" content="What is on the shelf, and how sure we are of it.">
 <title>Estoque</title>
-<link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
+<link rel="icon" href="/assets/icon.svg">
 <link rel="stylesheet" href="/assets/base.css">
 <link rel="stylesheet" href="/assets/store.css">
+<link rel="stylesheet" href="/assets/brand.css">
 <link rel="modulepreload" href="/assets/dom.js">
 <link rel="modulepreload" href="/assets/text.js">
 <link rel="modulepreload" href="/assets/words.js">
@@ -2887,7 +3134,13 @@ text: ##"""
 <link rel="modulepreload" href="/assets/signin.js">
 <link rel="modulepreload" href="/assets/freshness.js">
 <link rel="modulepreload" href="/assets/stock.js">
-<link rel="modulepreload" href="/assets/tile.js">
+<link rel="modulepreload" href="/assets/brand.js">
+<link rel="modulepreload" href="/assets/settings.js">
+<link rel="modulepreload" href="/assets/picture.js">
+<link rel="modulepreload" href="/assets/filters.js">
+<link rel="modulepreload" href="/assets/places.js">
+<link rel="modulepreload" href="/assets/lines.js">
+<link rel="modulepreload" href="/assets/problem.js">
 <link rel="modulepreload" href="/assets/cart.js">
 <link rel="modulepreload" href="/assets/catalogue.js">
 <link rel="modulepreload" href="/assets/silence.js">
@@ -2901,9 +3154,9 @@ text: ##"""
   <div class="bar-inner">
     <a class="brand" href="/"><img src="/assets/icon.svg" alt="" width="26" height="26"><span>Estoque</span></a>
     <form class="search" role="search" action="/" method="get">
-      <label class="hidden" for="search" data-text="search">Search the shelves</label>
+      <label class="hidden" for="search" data-text="search">Search</label>
       <svg class="search-glass" viewBox="0 0 20 20" aria-hidden="true"><circle cx="8.5" cy="8.5" r="5.5"/><path d="m13 13 4.5 4.5"/></svg>
-      <input id="search" name="q" type="search" autocomplete="off" spellcheck="false" maxlength="120" enterkeyhint="search" placeholder="Search the shelves" data-placeholder="search">
+      <input id="search" name="q" type="search" autocomplete="off" spellcheck="false" maxlength="120" enterkeyhint="search" placeholder="Search" data-placeholder="search">
       <kbd class="search-key" aria-hidden="true">/</kbd>
     </form>
     <div class="language" role="group" aria-label="Language" data-label="language">
@@ -2913,16 +3166,15 @@ text: ##"""
     <a class="cart-link" href="/cart" id="cart-link"><svg class="cart-basket" viewBox="0 0 20 20" aria-hidden="true"><path d="M2.5 8h15l-1.6 8.5H4.1zM6.5 8l2-5M13.5 8l-2-5"/></svg><span class="cart-word" data-text="cart">Cart</span> <span class="cart-time" id="cart-time" hidden><span class="cart-count"></span><span></span></span></a>
   </div>
 </header>
-<aside class="certificate" id="certificate" aria-label="How fresh the stock is" data-label="freshness">
-  <div class="certificate-inner"><span class="certificate-dot" aria-hidden="true"></span><p id="certificate-text"></p><p id="certificate-source"></p></div>
-</aside>
 <main id="main" tabindex="-1">
   <noscript><p class="empty">The shelves are drawn by a script from this server, and scripts are switched off. The same data is at <a href="/v1/items">/v1/items</a>.</p></noscript>
 </main>
 <footer class="foot">
-  <p data-text="promise">Only a hold is a promise. What you see may be a moment old, and says so.</p>
-  <p><a href="/ops" data-text="operations">Operations</a></p>
+  <p data-text="footer">What is in your cart is held for you.</p>
 </footer>
+<aside class="certificate" id="certificate" aria-label="How fresh the stock is" data-label="freshness">
+  <div class="certificate-inner"><span class="certificate-dot" aria-hidden="true"></span><p id="certificate-text"></p></div>
+</aside>
 <div id="announcer" class="hidden" aria-live="polite" role="status"></div>
 </body>
 </html>
@@ -2937,8 +3189,10 @@ import { basket } from "./basket.js";
 import { cart } from "./cart.js";
 import { catalogue } from "./catalogue.js";
 import { say } from "./dom.js";
+import { shelfPath, wanted } from "./filters.js";
 import { startFreshness } from "./freshness.js";
 import { product } from "./product.js";
+import { entitle } from "./settings.js";
 import { offerSignOut } from "./signin.js";
 import { clock, onLanguage, startLanguage, t } from "./text.js";
 
@@ -2954,12 +3208,11 @@ function show({ focuses = false } = {}) {
   view?.end();
   shown = address();
   const item = location.pathname.match(/^\/item\/([^/]+)$/);
-  const query = new URLSearchParams(location.search).get("q") ?? "";
-  if (item) view = product(main, decoded(item[1]), navigate);
+  if (item) view = product(main, decoded(item[1]));
   else if (location.pathname === "/cart") view = basket(main, navigate);
-  else view = catalogue(main, query.trim(), navigate);
-  document.title = view.title ? `${view.title} · Estoque` : "Estoque";
-  if (document.activeElement !== search) search.value = item || location.pathname === "/cart" ? "" : query;
+  else view = catalogue(main, wanted(), navigate);
+  entitle(view.title);
+  if (document.activeElement !== search) search.value = wanted().text;
   if (focuses) {
     scrollTo(0, 0);
     // A screen reader goes on where the new page begins.
@@ -2972,10 +3225,19 @@ function decoded(text) {
   try { return decodeURIComponent(text); } catch { return text; }
 }
 
+// The shelves come too late for the browser to find the place again, so history keeps it for them.
+history.scrollRestoration = "manual";
+function notePlace(key = document.activeElement?.dataset.key) {
+  const place = view.place?.();
+  if (place && address() === shown) history.replaceState({ ...place, key }, "");
+}
+let scrolling = null;
+addEventListener("scroll", () => { clearTimeout(scrolling); scrolling = setTimeout(notePlace, 300); });
+
 /** Goes to a page of this shop without loading it anew. */
-function navigate(path, { replaces = false, focuses = !replaces } = {}) {
-  if (replaces) history.replaceState(null, "", path);
-  else history.pushState(null, "", path);
+function navigate(path, { replaces = false, focuses = !replaces, state = { isAfterShelves: location.pathname === "/" } } = {}) {
+  if (replaces) history.replaceState(state, "", path);
+  else history.pushState(state, "", path);
   show({ focuses });
 }
 
@@ -2985,6 +3247,8 @@ document.addEventListener("click", (event) => {
   const url = new URL(link.href);
   if (url.origin !== location.origin || !/^\/($|item\/|cart$)/.test(url.pathname) || url.hash) return;
   event.preventDefault();
+  if (link.matches(".trail a") && history.state?.isAfterShelves) return history.back();
+  notePlace(link.dataset.key);
   navigate(url.pathname + url.search);
 });
 // A leap within the page, such as to its content, is told in the same way, and shows nothing new.
@@ -2994,8 +3258,7 @@ addEventListener("popstate", () => { if (address() !== shown) show(); });
 let typing = null;
 function find() {
   clearTimeout(typing);
-  const text = search.value.trim();
-  const path = text ? `/?q=${encodeURIComponent(text)}` : "/";
+  const path = shelfPath({ text: search.value.trim(), sort: wanted().sort });
   if (address() === path) return;
   navigate(path, { replaces: location.pathname === "/", focuses: false });
 }
@@ -3156,6 +3419,7 @@ export function clock(milliseconds) {
 }
 
 export const time = (date) => format(Intl.DateTimeFormat, { timeStyle: "short" }).format(date);
+export const calendarDay = (date) => format(Intl.DateTimeFormat, { dateStyle: "long" }).format(date);
 export const timeOfDay = (date) => format(Intl.DateTimeFormat, { timeStyle: "medium" }).format(date);
 
 const listeners = new Set();
@@ -3186,138 +3450,6 @@ export function startLanguage() {
       for (const listener of listeners) listener();
     });
   }
-}
-
-"""##
-        ),
-        EmbeddedFile(
-name: "tile.js",
-text: ##"""
-// A picture for what has none: an azulejo, the same one for the same SKU wherever it is shown.
-import { s } from "./dom.js";
-
-/** Ground, then the colours of the glaze from the broad strokes to the small ones. */
-const GLAZES = [
-  ["#f5f0e3", "#1d4e9e", "#9db9df", "#d79a2b"],
-  ["#edf2ec", "#1f6a68", "#97c4bb", "#dfae45"],
-  ["#f7ece7", "#8b3046", "#dba9a8", "#c8973c"],
-  ["#f3f1e0", "#5a6a29", "#bcc384", "#c2683a"],
-  ["#eef0f3", "#2c3b57", "#a5b4ca", "#c98a49"],
-  ["#f8ede2", "#b0522b", "#e3b898", "#2e6e8e"],
-  ["#f1eef5", "#57407f", "#b9abd6", "#d9a441"],
-];
-
-/** Numbers from 0 to 1, out of a text: always the same ones. */
-function chance(text) {
-  let state = 0x811c9dc5;
-  for (const byte of new TextEncoder().encode(text)) state = Math.imul(state ^ byte, 0x01000193);
-  // Texts that end alike must not look alike.
-  for (const factor of [0x85ebca6b, 0xc2b2ae35]) state = Math.imul(state ^ (state >>> 15), factor);
-  state ^= state >>> 16;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 4294967296;
-  };
-}
-
-// Shapes are lists of [command, x, y, x, y, …] in a cell of 100 by 100.
-const polygon = (points) => [...points.map(([x, y], index) => [index ? "L" : "M", x, y]), ["Z"]];
-const diamond = (x, y, r) => polygon([[x, y - r], [x + r, y], [x, y + r], [x - r, y]]);
-function disc(x, y, r) {
-  const k = r * 0.5523;
-  return [
-    ["M", x, y - r], ["C", x + k, y - r, x + r, y - k, x + r, y], ["C", x + r, y + k, x + k, y + r, x, y + r],
-    ["C", x - k, y + r, x - r, y + k, x - r, y], ["C", x - r, y - k, x - k, y - r, x, y - r], ["Z"],
-  ];
-}
-function star(x, y, r, points, depth) {
-  return polygon(Array.from({ length: points * 2 }, (_, index) => {
-    const angle = (Math.PI * index) / points;
-    const reach = index % 2 ? r * depth : r;
-    return [x + reach * Math.sin(angle), y - reach * Math.cos(angle)];
-  }));
-}
-/** A petal from one point to another, `width` across. */
-function petal(x1, y1, x2, y2, width) {
-  const length = Math.hypot(x2 - x1, y2 - y1);
-  const [nx, ny] = [(-(y2 - y1) / length) * width, ((x2 - x1) / length) * width];
-  const at = (part, side) => [x1 + (x2 - x1) * part + nx * side, y1 + (y2 - y1) * part + ny * side];
-  return [["M", x1, y1], ["C", ...at(0.3, 1), ...at(0.75, 1), x2, y2], ["C", ...at(0.75, -1), ...at(0.3, -1), x1, y1], ["Z"]];
-}
-
-/** The layers of a cell, drawn for one quarter turn; each is [colour, shapes, shapes cut out of them]. */
-function design(random) {
-  const pick = (...choices) => choices[Math.floor(random() * choices.length)];
-  const between = (low, high) => low + random() * (high - low);
-  const corner = between(24, 36);
-  const layers = [];
-  layers.push(pick(
-    () => [2, [disc(0, 0, corner)], [disc(0, 0, corner * 0.72)]],
-    () => [2, [diamond(0, 0, corner * 1.25)], [diamond(0, 0, corner * 0.85)]],
-    () => [2, [disc(0, 0, corner)], []],
-    () => [2, [petal(50, 50, 0, 0, between(16, 24))], []],
-  )());
-  const reach = between(2, 10);
-  const width = between(11, 19);
-  layers.push(pick(
-    () => [1, [petal(50, 50, 50, reach, width)], [petal(50, 42, 50, reach + 12, width * 0.45)]],
-    () => [1, [petal(50, 46, 34, reach + 4, width * 0.62), petal(50, 46, 66, reach + 4, width * 0.62)], []],
-    () => [1, [petal(50, 50, 50, reach, width * 0.8), petal(50, 50, 22, 22, width * 0.55)], []],
-    () => [1, [diamond(50, 20, between(9, 14)), petal(50, 50, 24, 24, width * 0.8)], [diamond(50, 20, 4.5)]],
-  )());
-  layers.push(pick(
-    () => [1, [disc(0, 0, corner * 0.42)], []],
-    () => [1, [star(0, 0, corner * 0.62, 4, 0.42)], []],
-    () => [1, [diamond(0, 0, corner * 0.5)], []],
-  )());
-  layers.push(pick(
-    () => [3, [disc(50, 50, between(7, 10))], [disc(50, 50, 3.2)]],
-    () => [3, [star(50, 50, between(11, 15), 8, 0.5)], []],
-    () => [3, [diamond(50, 50, between(9, 13))], []],
-  )());
-  layers.push(pick(
-    () => [3, [disc(0, 0, corner * 0.2)], []],
-    () => [3, [disc(25, 25, between(2.4, 3.6))], []],
-    () => [3, [disc(50, 7, 2.6), disc(0, 0, 4)], []],
-  )());
-  return layers;
-}
-
-/** The path of shapes in all four quarter turns of every cell. */
-function path(shapes, cells) {
-  const turns = [[1, 0, 0, 1], [0, -1, 1, 0], [-1, 0, 0, -1], [0, 1, -1, 0]];
-  let text = "";
-  for (let cell = 0; cell < cells * cells; cell += 1) {
-    const [left, top] = [(cell % cells) * 100 + 50, Math.floor(cell / cells) * 100 + 50];
-    for (const [a, b, c, d] of turns) {
-      for (const [command, ...numbers] of shapes.flat()) {
-        text += command;
-        for (let index = 0; index < numbers.length; index += 2) {
-          const [x, y] = [numbers[index] - 50, numbers[index + 1] - 50];
-          text += `${(a * x + b * y + left).toFixed(1)} ${(c * x + d * y + top).toFixed(1)} `;
-        }
-      }
-    }
-  }
-  return text;
-}
-
-/** The picture of a SKU, of `cells` by `cells` repeats; decoration, so nothing is read out. */
-export function tile(sku, cells = 2) {
-  const random = chance(sku);
-  const glaze = GLAZES[Math.floor(random() * GLAZES.length)];
-  const size = cells * 100;
-  const picture = s("svg", { class: "tile", viewBox: `0 0 ${size} ${size}`, "aria-hidden": "true", focusable: "false" },
-    s("rect", { width: size, height: size, fill: glaze[0] }));
-  for (const [colour, shapes, holes] of design(random)) {
-    picture.append(s("path", { d: path(shapes, cells), fill: glaze[colour] }));
-    if (holes.length) picture.append(s("path", { d: path(holes, cells), fill: glaze[0] }));
-  }
-  const joints = Array.from({ length: cells - 1 }, (_, index) => `M${(index + 1) * 100} 0V${size}M0 ${(index + 1) * 100}H${size}`).join("");
-  if (joints) picture.append(s("path", { d: joints, stroke: glaze[2], "stroke-opacity": ".55", "stroke-width": "1", fill: "none" }));
-  return picture;
 }
 
 """##
@@ -5399,12 +5531,12 @@ text: ##"""
 export const words = {
   en: {
     skip: "Skip to the content",
-    search: "Search the shelves",
+    search: "Search",
     language: "Language",
     cart: "Cart",
     freshness: "How fresh the stock is",
-    promise: "Only a hold is a promise. What you see may be a moment old, and says so.",
     operations: "Operations",
+    footer: "What is in your cart is held for you.",
     signIn: "Sign in",
     signInHint: "This node wants to know who asks. Your admin gives you a token.",
     token: "Token",
@@ -5414,9 +5546,8 @@ export const words = {
     signOut: "Sign out",
     storefront: "Storefront",
 
-    asking: "Asking how fresh this is …",
+    asking: "Checking stock …",
     asOf: "Stock as of {age} ago",
-    fromNode: "told by {node}",
     cutOff: "We can’t confirm stock right now. Last known {age} ago.",
     cutOffUnknown: "We can’t confirm stock right now, and don’t know how old this is.",
     recovered: "Stock is confirmed again.",
@@ -5428,11 +5559,22 @@ export const words = {
     more: "Show more",
     clearSearch: "Clear the search",
     nothingFound: "Nothing on the shelves is called that",
-    nothingFoundHint: "Every word must be in the title; the last one may be only its beginning.",
+    nothingFoundHint: "Try fewer words, an article number or a barcode.",
+    nothingFits: "No product fits these filters",
+    categories: "Categories",
+    allCategories: "All",
+    filterAndSort: "Filter and sort",
+    filterAny: "Any",
+    sortBy: "Sort by",
+    sortUsual: "Default",
+    sortNewest: "Newest",
+    sortTitle: "Name",
+    sortCheapest: "Lowest price",
+    sortDearest: "Highest price",
     noItems: "The shelves are empty",
-    noItemsHint: "No item has been put into this ledger yet. Bring a catalogue in as CSV files, and it appears here by itself:",
+    noItemsHint: "There are no products yet. If this is your shop, import them, and they appear here:",
     failed: "The catalogue didn’t come",
-    failedHint: "This node could not be reached or could not read its database. We keep trying.",
+    failedHint: "We can’t reach the shop right now. We keep trying.",
     tryAgain: "Try again",
     loading: "Loading …",
 
@@ -5440,6 +5582,11 @@ export const words = {
     inStockMany: "{count} or more in stock",
     lowStock: { one: "Last one", other: "Last {count}" },
     outOfStock: "Out of stock",
+    outOfStockHere: "Out of stock here",
+    onItsWayTo: "More is on its way to {place}.",
+    expected: "Expected back on {day}.",
+    notExpected: "We don’t know yet when there will be more.",
+    takeFrom: "In stock at {place}",
     backorder: "To order",
     notSold: "No longer sold",
     stockUnknown: "Stock unknown",
@@ -5450,8 +5597,8 @@ export const words = {
     notFoundHint: "It may have been renamed, or it never was.",
     details: "Details",
     skuLabel: "Article number",
-    where: "Where from",
-    anywhere: "Wherever it is",
+    where: "Shop",
+    anywhere: "Any shop",
     anywhereHint: "We choose the shop",
     store: "Store",
     warehouse: "Warehouse",
@@ -5459,7 +5606,7 @@ export const words = {
     less: "One less",
     moreOne: "One more",
     hold: "Hold for 10 minutes",
-    holding: "Asking the ledger …",
+    holding: "Holding it for you …",
     holdNote: "Held for you alone while you decide. Nothing is charged.",
     held: { one: "{count} is held for you.", other: "{count} are held for you." },
     toCart: "To the cart",
@@ -5471,8 +5618,8 @@ export const words = {
     cartEmpty: "Nothing is held for you",
     cartEmptyHint: "Hold something, and it is yours for ten minutes, whatever others do.",
     browse: "Look around",
-    cartLoading: "Asking what is held for you …",
-    cartUnknown: "We can’t reach the ledger",
+    cartLoading: "Loading your cart …",
+    cartUnknown: "We can’t reach the shop",
     cartUnknownHint: "What is held for you stays held until its time is up. We keep asking.",
     timeLeft: "Held for you for another",
     timeLeftLabel: "Time left",
@@ -5491,13 +5638,14 @@ export const words = {
     expiredHint: "The time was up, and the shops have these back. If they are still there, you can hold them again.",
     expiredAnnounce: "Your hold has ended.",
     again: "Try to hold them again",
-    confirmedTitle: "It is yours",
-    confirmedHint: "The ledger has it under order {order}. No one else can get these units now.",
+    confirmedTitle: "Order confirmed",
+    confirmedHint: "Your order is {order}.",
     order: "Order",
     startOver: "Start a new cart",
 
     problemTitle: "That didn’t work",
-    INSUFFICIENT_STOCK: "Someone was faster.",
+    INSUFFICIENT_STOCK: "Out of stock.",
+    someoneFaster: "Someone was faster.",
     notThatMany: "There aren’t that many.",
     insufficientNone: "{title}: none are left.",
     insufficientSome: { one: "{title}: only {count} is left, you asked for {asked}.", other: "{title}: only {count} are left, you asked for {asked}." },
@@ -5512,23 +5660,23 @@ export const words = {
     MAX_TTL_REACHED: "It can’t be held any longer. Check out, or give it back.",
     HOLD_QUOTA_EXCEEDED: "There are too many holds in this cart. Let one go first.",
     TOO_MANY_HOLDS: "Too much is in carts at this moment. Check out or give back what you hold, take fewer, or try again in some minutes.",
-    NO_LEADER: "The shops are being asked who may promise stock. Nothing was held; try again in a moment.",
+    NO_LEADER: "We can’t take that right now. Nothing has changed; try again in a moment.",
     OVERLOADED: "Too many are asking at this moment. Nothing was held; try again.",
     OUTCOME_UNKNOWN: "We didn’t hear back in time, so we don’t know whether it was done. Trying again is safe.",
-    UNREACHABLE: "We couldn’t reach this node, so we don’t know whether it was done. Trying again is safe.",
+    UNREACHABLE: "We couldn’t reach the shop, so we don’t know whether it was done. Trying again is safe.",
     UNAUTHENTICATED: "Sign in first; then it can be done.",
     ROLE: "Your token is for other things. Sign out, and in with one that may do this.",
-    OTHER: "The ledger refused: {detail}",
+    OTHER: "That didn’t work: {detail}",
   },
 
   "pt-BR": {
     skip: "Ir para o conteúdo",
-    search: "Procurar nas prateleiras",
+    search: "Buscar",
     language: "Idioma",
     cart: "Carrinho",
     freshness: "Quão recente é o estoque",
-    promise: "Só uma reserva é uma promessa. O que você vê pode ter um instante de idade, e diz quanto.",
     operations: "Operações",
+    footer: "O que está no seu carrinho fica reservado para você.",
     signIn: "Entrar",
     signInHint: "Este nó quer saber quem pergunta. Quem administra lhe dá um token.",
     token: "Token",
@@ -5538,9 +5686,8 @@ export const words = {
     signOut: "Sair",
     storefront: "Loja",
 
-    asking: "Perguntando quão recente isto é …",
+    asking: "Consultando o estoque …",
     asOf: "Estoque de {age} atrás",
-    fromNode: "segundo {node}",
     cutOff: "Não conseguimos confirmar o estoque agora. Último dado: {age} atrás.",
     cutOffUnknown: "Não conseguimos confirmar o estoque agora, nem sabemos a idade destes dados.",
     recovered: "O estoque está confirmado de novo.",
@@ -5552,11 +5699,22 @@ export const words = {
     more: "Mostrar mais",
     clearSearch: "Limpar a busca",
     nothingFound: "Nada nas prateleiras tem esse nome",
-    nothingFoundHint: "Todas as palavras precisam estar no título; da última basta o começo.",
+    nothingFoundHint: "Tente menos palavras, o código do produto ou o código de barras.",
+    nothingFits: "Nenhum produto atende a esses filtros",
+    categories: "Categorias",
+    allCategories: "Tudo",
+    filterAndSort: "Filtrar e ordenar",
+    filterAny: "Todos",
+    sortBy: "Ordenar por",
+    sortUsual: "Padrão",
+    sortNewest: "Novidades",
+    sortTitle: "Nome",
+    sortCheapest: "Menor preço",
+    sortDearest: "Maior preço",
     noItems: "As prateleiras estão vazias",
-    noItemsHint: "Nenhum item foi posto neste livro ainda. Traga um catálogo em arquivos CSV, e ele aparece aqui sozinho:",
+    noItemsHint: "Ainda não há produtos. Se a loja é sua, importe-os, e eles aparecem aqui:",
     failed: "O catálogo não veio",
-    failedHint: "Este nó não respondeu ou não conseguiu ler seu banco de dados. Continuamos tentando.",
+    failedHint: "Não conseguimos falar com a loja agora. Continuamos tentando.",
     tryAgain: "Tentar de novo",
     loading: "Carregando …",
 
@@ -5564,6 +5722,11 @@ export const words = {
     inStockMany: "{count} ou mais em estoque",
     lowStock: { one: "Última unidade", other: "Últimas {count}" },
     outOfStock: "Esgotado",
+    outOfStockHere: "Esgotado nesta loja",
+    onItsWayTo: "Reposição a caminho de {place}.",
+    expected: "Previsão de chegada: {day}.",
+    notExpected: "Ainda não há previsão de reposição.",
+    takeFrom: "Disponível em {place}",
     backorder: "Sob encomenda",
     notSold: "Fora de linha",
     stockUnknown: "Estoque desconhecido",
@@ -5573,17 +5736,17 @@ export const words = {
     notFoundTitle: "Esse produto não existe",
     notFoundHint: "Pode ter mudado de nome, ou nunca existiu.",
     details: "Detalhes",
-    skuLabel: "Código do artigo",
-    where: "De onde",
-    anywhere: "De onde houver",
+    skuLabel: "Código do produto",
+    where: "Loja",
+    anywhere: "Qualquer loja",
     anywhereHint: "Nós escolhemos a loja",
     store: "Loja",
     warehouse: "Depósito",
-    quantity: "Quantos",
+    quantity: "Quantidade",
     less: "Um a menos",
     moreOne: "Um a mais",
     hold: "Reservar por 10 minutos",
-    holding: "Perguntando ao livro …",
+    holding: "Reservando …",
     holdNote: "Reservado só para você enquanto decide. Nada é cobrado.",
     held: { one: "{count} está reservado para você.", other: "{count} estão reservados para você." },
     toCart: "Ir ao carrinho",
@@ -5595,8 +5758,8 @@ export const words = {
     cartEmpty: "Nada está reservado para você",
     cartEmptyHint: "Reserve algo, e é seu por dez minutos, façam os outros o que fizerem.",
     browse: "Ver os produtos",
-    cartLoading: "Perguntando o que está reservado para você …",
-    cartUnknown: "Não conseguimos falar com o livro",
+    cartLoading: "Carregando seu carrinho …",
+    cartUnknown: "Não conseguimos falar com a loja",
     cartUnknownHint: "O que está reservado para você continua reservado até o prazo acabar. Seguimos perguntando.",
     timeLeft: "Reservado para você por mais",
     timeLeftLabel: "Tempo restante",
@@ -5615,13 +5778,14 @@ export const words = {
     expiredHint: "O prazo passou, e as lojas têm tudo de volta. Se ainda estiver lá, você pode reservar de novo.",
     expiredAnnounce: "Sua reserva acabou.",
     again: "Tentar reservar de novo",
-    confirmedTitle: "É seu",
-    confirmedHint: "O livro registrou o pedido {order}. Ninguém mais consegue estas unidades.",
+    confirmedTitle: "Pedido confirmado",
+    confirmedHint: "Seu pedido é o {order}.",
     order: "Pedido",
     startOver: "Começar outro carrinho",
 
     problemTitle: "Não deu certo",
-    INSUFFICIENT_STOCK: "Alguém foi mais rápido.",
+    INSUFFICIENT_STOCK: "Esgotado.",
+    someoneFaster: "Alguém foi mais rápido.",
     notThatMany: "Não há tantos.",
     insufficientNone: "{title}: não há mais nenhum.",
     insufficientSome: { one: "{title}: só resta {count}, você pediu {asked}.", other: "{title}: só restam {count}, você pediu {asked}." },
@@ -5636,13 +5800,13 @@ export const words = {
     MAX_TTL_REACHED: "Não dá para reservar por mais tempo. Finalize, ou devolva.",
     HOLD_QUOTA_EXCEEDED: "Há reservas demais neste carrinho. Libere uma antes.",
     TOO_MANY_HOLDS: "Há coisas demais nos carrinhos neste momento. Finalize ou devolva o que você reservou, peça menos, ou tente de novo daqui a alguns minutos.",
-    NO_LEADER: "As lojas estão decidindo quem pode prometer estoque. Nada foi reservado; tente daqui a pouco.",
+    NO_LEADER: "Não conseguimos fazer isso agora. Nada mudou; tente daqui a pouco.",
     OVERLOADED: "Há gente demais perguntando agora. Nada foi reservado; tente de novo.",
     OUTCOME_UNKNOWN: "A resposta não chegou a tempo, e não sabemos se foi feito. Tentar de novo é seguro.",
-    UNREACHABLE: "Este nó não respondeu, e não sabemos se foi feito. Tentar de novo é seguro.",
+    UNREACHABLE: "A loja não respondeu, e não sabemos se foi feito. Tentar de novo é seguro.",
     UNAUTHENTICATED: "Entre primeiro; depois dá para fazer.",
     ROLE: "Seu token serve para outras coisas. Saia e entre com um que permita isto.",
-    OTHER: "O livro recusou: {detail}",
+    OTHER: "Não deu certo: {detail}",
   },
 };
 

@@ -1,29 +1,11 @@
 // The cart's page: what is held and for how long, and every end that a hold can have.
-import { get, segment } from "./api.js";
 import { TTL, cart } from "./cart.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
+import { learn, lineList, sum, titleOf } from "./lines.js";
 import { problem } from "./problem.js";
 import { stepper } from "./product.js";
-import { tile } from "./tile.js";
-import { clock, money, t, total } from "./text.js";
-
-/** What items and places are called; asked for once. */
-const items = new Map();
-const places = new Map();
-
-async function learn(lines) {
-  await Promise.all([...new Set(lines.map((line) => line.sku))].filter((sku) => !items.has(sku)).map(async (sku) => {
-    try { items.set(sku, (await get(`/v1/items/${segment(sku)}`)).data); } catch { /* the SKU has to do */ }
-  }));
-  await Promise.all([...new Set(lines.map((line) => line.sku))].map(async (sku) => {
-    if (lines.every((line) => line.sku !== sku || places.has(line.location))) return;
-    try {
-      const { data } = await get(`/v1/items/${segment(sku)}/locations`);
-      for (const place of data.locations) places.set(place.location, place.name || place.location);
-    } catch { /* the id has to do */ }
-  }));
-}
+import { clock, t } from "./text.js";
 
 /** Shows the cart in `root`; returns what ends it. */
 export function basket(root, navigate) {
@@ -33,7 +15,7 @@ export function basket(root, navigate) {
   const bar = h("div", { class: "timer-bar" }, h("span"));
   const result = h("div", { class: "result" });
   const content = h("div");
-  root.replaceChildren(heading, content, result);
+  root.replaceChildren(h("div", { class: "narrow" }, heading, content, result));
   let shown = "";
   let isGone = false;
   let ticking = null;
@@ -47,7 +29,7 @@ export function basket(root, navigate) {
       if (done) announce(done());
     } catch (failure) {
       result.replaceChildren(problem(failure, {
-        titles: new Map([...items].map(([sku, item]) => [sku, item.title])),
+        titleOf,
         retry: failure.isUncertain ? run(work, done) : null,
       }));
       result.firstChild.scrollIntoView({ block: "nearest" });
@@ -57,27 +39,12 @@ export function basket(root, navigate) {
   };
   const button = (kind, key, work) => h("button", { type: "button", class: `button ${kind}`, onclick: work }, t(key));
 
-  function lines() {
-    return h("ul", { class: "lines" }, cart.lines.map((line) => {
-      const item = items.get(line.sku);
-      const title = item?.title || line.sku;
-      const isHeld = cart.phase === "held";
-      const amount = isHeld
-        ? stepper(line.quantity, 99, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node
-        : h("span", { class: "number line-amount" }, `× ${line.quantity}`);
-      return h("li", { class: "line" },
-        h("a", { href: `/item/${segment(line.sku)}`, class: "line-tile", tabindex: "-1", "aria-hidden": "true" }, tile(line.sku, 1)),
-        h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, title),
-          h("p", { class: "muted small" }, t("fromPlace", { place: places.get(line.location) ?? line.location }))),
-        h("div", { class: "line-amounts" }, amount,
-          h("p", { class: "number line-price" }, money(item?.price, line.quantity)),
-          isHeld ? h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")) : null));
-    }));
-  }
-
-  function sum() {
-    const text = total(cart.lines.map((line) => [items.get(line.sku)?.price, line.quantity]));
-    return text ? h("p", { class: "total" }, h("span", {}, t("total")), h("strong", { class: "number" }, text)) : null;
+  function controls(line) {
+    const title = titleOf(line.sku);
+    return [
+      stepper(line.quantity, 99, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
+      h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")),
+    ];
   }
 
   const views = {
@@ -88,19 +55,19 @@ export function basket(root, navigate) {
     held: () => [
       h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
         h("p", { class: "timer-text" }, t("timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
-      lines(), sum(),
+      lineList(cart.lines, controls), sum(cart.lines),
       h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary", "checkOut", run(() => cart.confirm()))),
     ],
     expired: () => [
       h("section", { class: "panel notice", "data-state": "expired" }, h("h2", { tabindex: "-1" }, t("expiredTitle")), h("p", {}, t("expiredHint")),
         h("div", { class: "actions start" }, button("primary", "again", run(() => cart.again())), button("quiet", "startOver", () => cart.forget()))),
-      lines(),
+      lineList(cart.lines),
     ],
     confirmed: () => [
       h("section", { class: "panel done", "data-state": "confirmed" }, h("h2", { tabindex: "-1" }, t("confirmedTitle")),
         h("p", {}, t("confirmedHint", { order: cart.hold.order ?? cart.hold.reservation })),
         h("div", { class: "actions start" }, button("", "startOver", () => { cart.forget(); navigate("/"); }))),
-      lines(), sum(),
+      lineList(cart.lines), sum(cart.lines),
     ],
   };
 

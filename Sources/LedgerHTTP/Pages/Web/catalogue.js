@@ -4,10 +4,12 @@ import { announce, glow, h, say } from "./dom.js";
 import { signIn } from "./signin.js";
 import { availability, canWatch, gathered, shelf, watch } from "./stock.js";
 import { certify, showFreshness } from "./freshness.js";
-import { tile } from "./tile.js";
+import { filters, itemsPath } from "./filters.js";
+import { hasPicture, picture } from "./picture.js";
 import { money, t } from "./text.js";
 
 const PAGE = 24;
+const PAGE_MAX = 500;
 
 /** The line of a product's availability; keeps itself when nothing has changed. */
 export function stockLine(className = "stock") {
@@ -34,8 +36,8 @@ function card(item) {
   const price = h("p", { class: "price number" }, money(item.price) || t("noPrice"));
   const title = h("h2", { class: "card-title" }, item.title || item.sku);
   const node = h("li", { class: "card" },
-    h("a", { href: `/item/${segment(item.sku)}`, class: "card-link" },
-      h("div", { class: "card-tile" }, tile(item.sku)),
+    h("a", { href: `/item/${segment(item.sku)}`, class: "card-link", "data-key": `item ${item.sku}` },
+      picture(item),
       title,
       price,
       stock.node));
@@ -50,11 +52,10 @@ function card(item) {
   };
 }
 
-const ghosts = () => Array.from({ length: 8 }, () => h("li", { class: "card ghost", "aria-hidden": "true" },
-  h("div", { class: "card-tile" }), h("span"), h("span"), h("span")));
-
-/** Shows the shelves for a search in `root`; returns what ends it. */
-export function catalogue(root, text, navigate) {
+/** Shows the shelves that are wished for in `root`, as they were left; returns what ends it. */
+export function catalogue(root, wish, navigate) {
+  const { text } = wish;
+  const left = history.state ?? {};
   const cards = new Map();
   let stop = () => {};
   let retry = null;
@@ -63,12 +64,18 @@ export function catalogue(root, text, navigate) {
 
   const heading = h("h1", { class: "shelf-title" }, text ? t("catalogueFor", { query: text }) : t("catalogue"));
   const count = h("p", { class: "shelf-count muted" });
-  const grid = h("ul", { class: "shelf", "aria-busy": "true" }, ghosts());
+  const grid = h("ul", { class: "shelf", "aria-busy": "true" });
   const more = h("button", { type: "button", class: "button", hidden: true, onclick: () => load() }, t("more"));
   const below = h("div", { class: "shelf-more" }, more);
-  root.replaceChildren(h("div", { class: "shelf-head" }, heading, count), grid, below);
+  const head = h("div", { class: "shelf-head" }, heading, count);
+  // Shelves that are there stay until the next have come: nothing blinks while one types or chooses.
+  const before = root.querySelector(".shelf-head");
+  if (before) before.replaceWith(head);
+  else root.replaceChildren(head, h("p", { class: "muted" }, t("loading")));
+  root.querySelector(".shelf")?.setAttribute("aria-busy", "true");
+  const controls = filters(wish, (path, key) => navigate(path, { replaces: true, state: { key } }));
 
-  const path = () => `/v1/items?page_size=${PAGE}${text ? `&q=${segment(text)}` : ""}${token ? `&page_token=${segment(token)}` : ""}`;
+  const path = (size = PAGE) => `${itemsPath(wish)}&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
 
   let news = null;
   /** One sentence for a rush: a screen reader must not read a whole sale out. */
@@ -97,21 +104,29 @@ export function catalogue(root, text, navigate) {
     more.disabled = true;
     clearTimeout(retry);
     try {
-      const { data, stamp } = await get(path());
+      const isFirst = cards.size === 0;
+      const { data, stamp } = await get(path(isFirst ? Math.min(Math.max(left.count ?? 0, PAGE), PAGE_MAX) : PAGE));
+      const above = await controls;
       if (isGone) return;
       certify(stamp);
       token = data.nextPageToken;
-      if (cards.size === 0) grid.replaceChildren();
-      const first = data.items.map(card);
-      first.forEach((one, index) => { cards.set(data.items[index].sku, one); grid.append(one.node); });
+      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => cards.set(item.sku, card(item)).get(item.sku).node);
+      grid.append(...added);
+      if (isFirst) {
+        grid.classList.toggle("compact", 2 * data.items.filter(hasPicture).length < data.items.length);
+        while (head.nextSibling) head.nextSibling.remove();
+        head.after(above, grid, below);
+      }
       grid.setAttribute("aria-busy", "false");
       more.hidden = !token || !canWatch([...cards.keys(), ...Array(PAGE).fill("x".repeat(64))]);
       more.disabled = false;
       say(count, token ? t("resultsMore", { count: cards.size }) : t("results", { count: cards.size }));
+      if (isFirst) goOn();
+      else added[0]?.firstChild.focus({ preventScroll: true });
       if (cards.size === 0) return nothing();
       showFreshness(true);
       await refresh(data.items.map((item) => item.sku), false).catch(() => {});
-      if (text) announce(count.textContent);
+      if (text || wish.attributes.length) announce(count.textContent);
       stop();
       if (!isGone) stop = watch([...cards.keys()], { told, ask });
     } catch (failure) {
@@ -119,10 +134,20 @@ export function catalogue(root, text, navigate) {
     }
   }
 
+  function goOn() {
+    const chip = root.querySelector(".chip[aria-current]");
+    chip?.parentNode.scrollTo(chip.offsetLeft - chip.offsetWidth, 0);
+    if (left.key) root.querySelector(`[data-key="${CSS.escape(left.key)}"]`)?.focus({ preventScroll: true });
+    if (left.scroll !== undefined) scrollTo(0, left.scroll);
+  }
+
   function nothing() {
     showFreshness(false);
     count.textContent = "";
-    grid.replaceChildren();
+    if (wish.attributes.length) {
+      grid.replaceWith(h("div", { class: "empty" }, h("h2", {}, t("nothingFits")), h("a", { class: "button", href: "/" }, t("back"))));
+      return announce(t("nothingFits"));
+    }
     root.replaceChildren(text
       ? h("div", { class: "empty" }, h("h1", {}, t("nothingFound")), h("p", {}, t("nothingFoundHint")),
         h("button", { type: "button", class: "button", onclick: () => navigate("/") }, t("clearSearch")))
@@ -158,5 +183,6 @@ export function catalogue(root, text, navigate) {
   }
 
   load();
-  return { title: text || null, heading, end() { isGone = true; clearTimeout(retry); stop(); } };
+  const place = () => cards.size > 0 && { count: cards.size, scroll: scrollY };
+  return { title: text || null, heading, place, end() { isGone = true; clearTimeout(retry); stop(); } };
 }

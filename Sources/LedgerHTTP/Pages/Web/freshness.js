@@ -1,4 +1,4 @@
-// The line under the header: how old what is shown may be, counted on from the node's last certificate.
+// The line at the foot: how old what is shown may be, counted on from the node's last certificate.
 import { moment, since } from "./api.js";
 import { announce, say } from "./dom.js";
 import { age, t } from "./text.js";
@@ -8,7 +8,6 @@ const OLD = 4000;
 
 const strip = document.getElementById("certificate");
 const text = document.getElementById("certificate-text");
-const source = document.getElementById("certificate-source");
 
 let certificate = null;
 /** The node answers, but has no certificate: it has just started, or never had a leader. */
@@ -55,7 +54,7 @@ function draw() {
   if (next === "waiting") say(text, t("asking"));
   else if (milliseconds === null) say(text, t("cutOffUnknown"));
   else say(text, next === "old" ? t("cutOff", { age: age(milliseconds) }) : t("asOf", { age: age(milliseconds) }));
-  say(source, certificate?.node ? t("fromNode", { node: certificate.node }) : "");
+  strip.dataset.node = certificate?.node ?? "";
 }
 
 const calm = matchMedia("(prefers-reduced-motion: reduce)");

@@ -8,18 +8,23 @@ const KNOWN = new Set([
   "OVERLOADED", "OUTCOME_UNKNOWN", "UNREACHABLE", "UNAUTHENTICATED", "ROLE",
 ]);
 
-/** A panel about a failure; `retry` and `takeLeft` become buttons where they help. */
-export function problem(failure, { titles = new Map(), retry = null, takeLeft = null } = {}) {
+/**
+ * A panel about a failure; `retry` and `takeLeft` become buttons where they help.
+ *
+ * `added` units were asked for beside what the cart has; `seemedThere`: the page showed that many.
+ */
+export function problem(failure, { titleOf, retry = null, takeLeft = null, added = 0, seemedThere = false }) {
   const short = failure.reason === "INSUFFICIENT_STOCK" ? failure.problem.lines ?? [] : [];
   const lines = short.map((line) => {
-    const title = titles.get(line.sku) || line.sku;
+    const title = titleOf(line.sku);
     return h("li", {}, line.available > 0
       ? t("insufficientSome", { title, count: line.available, asked: line.requested })
       : t("insufficientNone", { title }));
   });
-  const title = short.some((line) => line.available > 0) ? t("notThatMany")
+  const title = short.length && seemedThere ? t("someoneFaster")
+    : short.some((line) => line.available > 0) ? t("notThatMany")
     : KNOWN.has(failure.reason) ? t(failure.reason) : t("OTHER", { detail: failure.message });
-  const left = short.length === 1 ? short[0].available : 0;
+  const left = short.length === 1 ? added - (short[0].requested - short[0].available) : 0;
   return h("div", { class: "problem", role: "alert", "data-reason": failure.reason },
     h("p", { class: "problem-title" }, title),
     lines.length ? h("ul", {}, lines) : null,

@@ -3,8 +3,10 @@ import { basket } from "./basket.js";
 import { cart } from "./cart.js";
 import { catalogue } from "./catalogue.js";
 import { say } from "./dom.js";
+import { shelfPath, wanted } from "./filters.js";
 import { startFreshness } from "./freshness.js";
 import { product } from "./product.js";
+import { entitle } from "./settings.js";
 import { offerSignOut } from "./signin.js";
 import { clock, onLanguage, startLanguage, t } from "./text.js";
 
@@ -20,12 +22,11 @@ function show({ focuses = false } = {}) {
   view?.end();
   shown = address();
   const item = location.pathname.match(/^\/item\/([^/]+)$/);
-  const query = new URLSearchParams(location.search).get("q") ?? "";
-  if (item) view = product(main, decoded(item[1]), navigate);
+  if (item) view = product(main, decoded(item[1]));
   else if (location.pathname === "/cart") view = basket(main, navigate);
-  else view = catalogue(main, query.trim(), navigate);
-  document.title = view.title ? `${view.title} · Estoque` : "Estoque";
-  if (document.activeElement !== search) search.value = item || location.pathname === "/cart" ? "" : query;
+  else view = catalogue(main, wanted(), navigate);
+  entitle(view.title);
+  if (document.activeElement !== search) search.value = wanted().text;
   if (focuses) {
     scrollTo(0, 0);
     // A screen reader goes on where the new page begins.
@@ -38,10 +39,19 @@ function decoded(text) {
   try { return decodeURIComponent(text); } catch { return text; }
 }
 
+// The shelves come too late for the browser to find the place again, so history keeps it for them.
+history.scrollRestoration = "manual";
+function notePlace(key = document.activeElement?.dataset.key) {
+  const place = view.place?.();
+  if (place && address() === shown) history.replaceState({ ...place, key }, "");
+}
+let scrolling = null;
+addEventListener("scroll", () => { clearTimeout(scrolling); scrolling = setTimeout(notePlace, 300); });
+
 /** Goes to a page of this shop without loading it anew. */
-function navigate(path, { replaces = false, focuses = !replaces } = {}) {
-  if (replaces) history.replaceState(null, "", path);
-  else history.pushState(null, "", path);
+function navigate(path, { replaces = false, focuses = !replaces, state = { isAfterShelves: location.pathname === "/" } } = {}) {
+  if (replaces) history.replaceState(state, "", path);
+  else history.pushState(state, "", path);
   show({ focuses });
 }
 
@@ -51,6 +61,8 @@ document.addEventListener("click", (event) => {
   const url = new URL(link.href);
   if (url.origin !== location.origin || !/^\/($|item\/|cart$)/.test(url.pathname) || url.hash) return;
   event.preventDefault();
+  if (link.matches(".trail a") && history.state?.isAfterShelves) return history.back();
+  notePlace(link.dataset.key);
   navigate(url.pathname + url.search);
 });
 // A leap within the page, such as to its content, is told in the same way, and shows nothing new.
@@ -60,8 +72,7 @@ addEventListener("popstate", () => { if (address() !== shown) show(); });
 let typing = null;
 function find() {
   clearTimeout(typing);
-  const text = search.value.trim();
-  const path = text ? `/?q=${encodeURIComponent(text)}` : "/";
+  const path = shelfPath({ text: search.value.trim(), sort: wanted().sort });
   if (address() === path) return;
   navigate(path, { replaces: location.pathname === "/", focuses: false });
 }

@@ -1,0 +1,76 @@
+// Where a product is: the picker of shops, and what is said when the chosen one has none.
+import { get, segment } from "./api.js";
+import { stockLine } from "./catalogue.js";
+import { h, say } from "./dom.js";
+import { certify } from "./freshness.js";
+import { silentSince } from "./silence.js";
+import { calendarDay, t, time } from "./text.js";
+
+/** Shops that a note names; the picker has all. */
+const NAMED = 3;
+
+export const nameOf = (place) => place.name || place.location;
+
+export async function locationsOf(sku) {
+  const { data, stamp } = await get(`/v1/items/${segment(sku)}/locations?page_size=500`);
+  certify(stamp);
+  return data.locations;
+}
+
+/** What is said of a store that doesn't report: what is still promised is out of its reach. */
+function silence(place) {
+  const then = silentSince(place.location);
+  if (!then) return "";
+  return t(place.availableCapped ? "notReportingMany" : "notReporting", { time: time(then), count: place.available });
+}
+
+/** A choice of where the units come from: any shop, which is "", or one. */
+export function picker(choose) {
+  const rows = new Map();
+  const chosen = h("strong", {}, t("anywhere"));
+  const list = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
+  const node = h("details", { class: "picker" }, h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), list);
+  function row(id, name, hint) {
+    const stock = stockLine("stock place-stock");
+    const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
+    const note = h("span", { class: "place-silent" });
+    // A finger has chosen, and the button is near again; arrow keys only pass by.
+    const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
+    list.append(h("label", { class: "place", onclick }, radio,
+      h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint), note), stock.node));
+    rows.set(id, { radio, stock, note });
+    return rows.get(id);
+  }
+  row("", t("anywhere"), t("anywhereHint"));
+  return {
+    node,
+    select(id) { rows.get(id).radio.click(); },
+    /** One place, as an event tells it. */
+    told(place) { rows.get(place.location)?.stock.show(place, true); },
+    show(total, locations, isLive) {
+      rows.get("").stock.show(total, isLive);
+      for (const place of locations) {
+        const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
+        one.stock.show(place, isLive);
+        say(one.note, silence(place));
+      }
+    },
+  };
+}
+
+/** The day that a `restock` attribute names; one that has passed promises nothing. */
+function comingDay(text) {
+  const end = new Date(`${text}T23:59:59`);
+  return /^\d{4}-\d\d-\d\d$/.test(text) && end >= new Date() ? calendarDay(end) : null;
+}
+
+/** Where there is some, and where and when there will be. */
+export function prospects(item, locations, select) {
+  const coming = locations.filter((place) => place.incoming).slice(0, NAMED).map((place) => t("onItsWayTo", { place: nameOf(place) }));
+  const day = comingDay(item.attributes?.restock);
+  if (day) coming.push(t("expected", { day }));
+  return h("div", { class: "prospects" },
+    (coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),
+    locations.filter((place) => place.available > 0).slice(0, NAMED).map((place) => (
+      h("button", { type: "button", class: "button", onclick: () => select(place.location) }, t("takeFrom", { place: nameOf(place) })))));
+}
