@@ -69,9 +69,12 @@ public struct Confirm: Equatable, Sendable {
     public var reservation: ReservationID
     /// The order it is promised to.
     public var order: Reference?
-    public init(reservation: ReservationID, order: Reference? = nil) {
+    /// With one, the ledger gives a number to an order that has none.
+    public var recipient: Recipient?
+    public init(reservation: ReservationID, order: Reference? = nil, recipient: Recipient? = nil) {
         self.reservation = reservation
         self.order = order
+        self.recipient = recipient
     }
 }
 

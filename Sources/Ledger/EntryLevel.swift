@@ -11,7 +11,7 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     case access = 2
     case barcodes = 3
     case images = 4
-    /// Payments, codes of cases, and bounds on quantities.
+    /// Payments, codes of cases, bounds on quantities, and recipients of orders.
     case shops = 5
 
     /// The greatest that this program understands.
@@ -30,6 +30,7 @@ extension Command {
         var ofNames: EntryLevel { namesArticlesFreely ? .articleNames : .first }
         return switch self {
         case .setAccess: .access
+        case .confirm(let command) where command.recipient != nil: .shops
         case .upsertItem(let edit): edit.addsCodes ? .shops : max(edit.level, ofNames)
         case .upsertLocation(let edit): edit.level
         case .batch(let batch): batch.commands.map(\.level).max() ?? .first

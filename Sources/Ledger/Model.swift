@@ -97,6 +97,8 @@ public struct Reservation: Equatable, Sendable {
     public var maxExpireTime: LogTime
     /// The order it was confirmed for.
     public var orderReference: Reference?
+    /// Clients get it in the journal and in lists, not in answers or by the reservation's id.
+    public var recipient: Recipient?
     /// 1 at creation, one more with each change.
     public var version: UInt64
 

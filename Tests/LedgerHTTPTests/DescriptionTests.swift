@@ -138,6 +138,17 @@ import Testing
             #expect((200...201).contains(response.status))
             check.check(try parse(response.body), by: "HoldAnswer")
         }
+        let order = HoldTests.body(
+            #","recipient":{"name":"Ana","contact":"a@b.pt","address":"Rua 1"}"#
+        )
+        check.check(try parse(order), by: "HoldChange")
+        var ordered = HoldTests.held()
+        ordered.recipient = Recipient(name: "Ana", contact: "a@b.pt")
+        node.with { [ordered] in
+            $0.submitResult = .answered(HoldTests.answer(.reservation(ordered)))
+        }
+        let confirmed = try await post(extend.replacing("extend", with: "confirm"), order)
+        check.check(try parse(confirmed.body), by: "HoldAnswer")
         for one in HoldRefusalTests.refusals {
             node.with { $0.submitResult = .answered(HoldTests.answer(.refused(one.refusal))) }
             check.check(try parse(try await post("/v1/holds", take).body), by: "Problem")

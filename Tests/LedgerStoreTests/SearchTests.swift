@@ -18,12 +18,20 @@ struct SearchTests {
             writer = try file.openWriter()
         }
 
-        mutating func put(_ sku: String, _ title: String, archived: Bool = false) throws {
+        mutating func put(
+            _ sku: String,
+            _ title: String,
+            archived: Bool = false,
+            price: Int64 = 0,
+            more: [Attribute] = []
+        ) throws {
             position += 1
             let command = UpsertItem(
                 sku: SKU(unchecked: sku),
                 title: title,
-                attributes: [Attribute(name: "a", value: title)],
+                attributes: [Attribute(name: "a", value: title)] + more,
+                price: price,
+                currency: price == 0 ? "" : "EUR",
                 state: archived ? .archived : .active
             )
             let request = Request(
@@ -95,6 +103,69 @@ struct SearchTests {
         for pageSize in [1, 2, 100] {
             #expect(try shop.find(ItemSearch(text: text, pageSize: pageSize)) == expected)
         }
+    }
+
+    private func market(_ directory: TemporaryDirectory) throws -> Shop {
+        var shop = try Shop(directory)
+        let (food, tool) = (
+            Attribute(name: "kind", value: "food"), Attribute(name: "kind", value: "tool")
+        )
+        try shop.put("KN-21", "bread knife", price: 900, more: [tool])
+        try shop.put("p1", "Pão de limão", price: 300, more: [food])
+        try shop.put("p2", "Água mineral", price: 300, more: [food])
+        try shop.put("p3", "Broad beans", more: [food])
+        try shop.put("p4", "Copper kettle 1500", price: 100, more: [tool])
+        try shop.put("p5", "Bread", archived: true, more: [Attribute(name: "kind", value: "old")])
+        try shop.commit()
+        return shop
+    }
+
+    @Test(arguments: [
+        ("knives", ["KN-21"]), ("PÃES limoes", ["p1"]), ("aguas minerais", ["p2"]),
+        ("bean broad", ["p3"]), ("kn-2", ["KN-21"]), ("P3", ["p3"]), ("k", ["KN-21", "p4"]),
+        ("ketle", ["p4"]), ("kettlle", ["p4"]), ("coppre kattle", ["p4"]), ("bread", ["KN-21"]),
+        ("braad", ["KN-21", "p3"]), ("katle", []), ("1600", []), ("p5", []), ("\" OR (", []),
+    ])
+    func `a forgiving search finds what was meant and no more`(
+        text: String,
+        expected: [String]
+    ) throws {
+        let directory = try TemporaryDirectory()
+        var query = ItemSearch(text: text, pageSize: 1)
+        query.isForgiving = true
+        #expect(try market(directory).find(query) == expected)
+    }
+
+    @Test(arguments: [
+        (ItemSearch.Sort.newest, ["p4", "p3", "p2", "p1", "KN-21"]),
+        (.title, ["p2", "KN-21", "p3", "p4", "p1"]), (.price, ["p4", "p1", "p2", "KN-21", "p3"]),
+        (.priceDescending, ["KN-21", "p1", "p2", "p4", "p3"]),
+    ])
+    func `orders and filters hold over pages`(sort: ItemSearch.Sort, expected: [String]) throws {
+        let directory = try TemporaryDirectory()
+        let shop = try market(directory)
+        var query = ItemSearch(pageSize: 1)
+        query.sort = sort
+        #expect(try shop.find(query) == expected)
+        query.text = "br"
+        #expect(try shop.find(query) == expected.filter { $0 == "KN-21" || $0 == "p3" })
+        query.attributes = ["kind:food"]
+        #expect(try shop.find(query) == ["p3"])
+        query.attributes.append("a:bread knife")
+        #expect(try shop.find(query) == [])
+    }
+
+    @Test func `facets are of all that is found, without attributes of too many values`() throws {
+        let directory = try TemporaryDirectory()
+        var shop = try market(directory)
+        for number in 0..<100 { try shop.put("n\(number)", "Nail \(number)") }
+        try shop.commit()
+        let reader = try shop.file.openReader()
+        var query = ItemSearch(pageSize: 1)
+        query.wantsFacets = true
+        #expect(try reader.search(query).page.facets?.map(\.value) == ["food", "tool"])
+        query.text = "knife"
+        #expect(try reader.search(query).page.facets?.map(\.value) == ["bread knife", "tool"])
     }
 
     @Test func `SKUs are found by their beginning, in their order`() throws {

@@ -78,6 +78,7 @@ extension Command {
         case .confirm(let command):
             bytes.append(identifier: command.reservation)
             bytes.append(identifierIfAny: command.order)
+            if let recipient = command.recipient { bytes.append(recipient: recipient) }
         case .fulfill(let command):
             bytes.append(identifier: command.reservation)
             bytes.append(stockLines: command.lines)
@@ -118,6 +119,7 @@ extension Command {
         case .upsertLocation(let command): command.hasOptions
         case .sell(let command): command.sale != nil
         case .reserve(let command): command.hasOptions
+        case .confirm(let command): command.recipient != nil
         case .setOffer(let command): command.basePrice != nil
         default: isMeant == true
         }
@@ -144,6 +146,7 @@ extension Command {
         case .upsertLocation: return .upsertLocation(try .read(&cursor, bytes, options: options))
         case .sell: return .sell(try .read(&cursor, bytes, options: options))
         case .reserve: return .reserve(try .read(&cursor, bytes, options: options))
+        case .confirm: return .confirm(try .read(&cursor, bytes, options: options))
         case .setOffer: return .setOffer(try .read(&cursor, bytes, options: options))
         case .receive: return .receive(try .read(&cursor, bytes, really: options))
         case .adjust: return .adjust(try .read(&cursor, bytes, really: options))
@@ -167,7 +170,6 @@ extension Command {
     ) throws(LedgerCodecError) -> Command {
         switch kind {
         case .extend: .extend(try .read(&cursor, bytes))
-        case .confirm: .confirm(try .read(&cursor, bytes))
         case .fulfill: .fulfill(try .read(&cursor, bytes))
         case .release: .release(try .read(&cursor, bytes))
         case .markUnavailable: .markUnavailable(try .read(&cursor, bytes))
@@ -189,7 +191,8 @@ extension Command {
         case .setAccess: .setAccess(try .read(&cursor, bytes))
         case .returnAllotment:
             .returnAllotment(ReturnAllotment(lines: try cursor.stockLines(bytes)))
-        case .upsertItem, .upsertLocation, .sell, .reserve, .setOffer, .receive, .adjust, .count,
+        case .upsertItem, .upsertLocation, .sell, .reserve, .confirm, .setOffer, .receive, .adjust,
+            .count,
             .expire, .setAsideFact:
             throw .unknownKind(kind.rawValue)
         }

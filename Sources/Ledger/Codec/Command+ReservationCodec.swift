@@ -60,11 +60,13 @@ extension Extend {
 extension Confirm {
     static func read(
         _ cursor: inout ByteCursor,
-        _ bytes: RawSpan
+        _ bytes: RawSpan,
+        options: Bool
     ) throws(LedgerCodecError) -> Confirm {
         Confirm(
             reservation: try cursor.identifier(bytes),
-            order: try cursor.identifierIfAny(bytes)
+            order: try cursor.identifierIfAny(bytes),
+            recipient: options ? try cursor.recipient(bytes) : nil
         )
     }
 }

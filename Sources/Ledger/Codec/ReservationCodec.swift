@@ -2,16 +2,20 @@ import Bytes
 
 /// Set in a reservation's state when units came back: then every line tells how many.
 private let returnsFlag: UInt8 = 0x80
+/// Set there when a recipient follows.
+private let recipientFlag: UInt8 = 0x40
 
 /// Reservations; their times are written as distances, which are shorter than dates.
 extension [UInt8] {
     mutating func append(reservation: Reservation, at time: LogTime) {
         let hasReturns = reservation.lines.contains { $0.returned != 0 }
+        let flags =
+            (hasReturns ? returnsFlag : 0) | (reservation.recipient == nil ? 0 : recipientFlag)
         // Only what is used is captured: the closures would copy the whole reservation.
         append(addingCapacity: FieldBytes.reservationHead) {
             [
                 id = reservation.id, owner = reservation.owner,
-                state = reservation.state.rawValue | (hasReturns ? returnsFlag : 0),
+                state = reservation.state.rawValue | flags,
                 count = reservation.lines.count
             ] in
             $0.append(identifier: id)
@@ -39,6 +43,11 @@ extension [UInt8] {
             $0.append(identifierIfAny: order)
             $0.append(varint: version)
         }
+        if let recipient = reservation.recipient { append(recipient: recipient) }
+    }
+
+    mutating func append(recipient: Recipient) {
+        for text in [recipient.name, recipient.contact, recipient.address] { append(text: text) }
     }
 
     mutating func append(distanceFrom start: LogTime, to end: LogTime) {
@@ -67,7 +76,8 @@ extension ByteCursor {
         let id: ReservationID = try identifier(bytes)
         let owner = try owner(bytes)
         let flaggedState = try byte(bytes)
-        guard let state = Reservation.State(rawValue: flaggedState & ~returnsFlag) else {
+        guard let state = Reservation.State(rawValue: flaggedState & ~(returnsFlag | recipientFlag))
+        else {
             throw .unknownKind(flaggedState)
         }
         let hasReturns = flaggedState & returnsFlag != 0
@@ -76,7 +86,7 @@ extension ByteCursor {
             throw .notCanonical
         }
         let expireTime = try self.time(bytes, after: time)
-        return Reservation(
+        var reservation = Reservation(
             id: id,
             owner: owner,
             state: state,
@@ -86,6 +96,12 @@ extension ByteCursor {
             orderReference: try identifierIfAny(bytes),
             version: try varint(bytes)
         )
+        if flaggedState & recipientFlag != 0 { reservation.recipient = try recipient(bytes) }
+        return reservation
+    }
+
+    mutating func recipient(_ bytes: RawSpan) throws(LedgerCodecError) -> Recipient {
+        Recipient(name: try text(bytes), contact: try text(bytes), address: try text(bytes))
     }
 
     mutating func time(

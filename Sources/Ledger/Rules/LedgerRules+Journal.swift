@@ -8,12 +8,16 @@ extension LedgerRules {
         movements: consuming [Movement],
         _ state: inout State
     ) {
+        var document = command.document
+        if case .confirm = command, case .reservation(let order) = outcome {
+            document = order.orderReference
+        }
         append(
             kind: command.kind,
             cause: origin.cause(outcome),
             movements: movements,
             reason: command.reason,
-            document: command.document,
+            document: document,
             sale: outcome.isRefusal ? nil : command.sale,
             &state
         )

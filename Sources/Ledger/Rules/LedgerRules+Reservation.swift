@@ -46,6 +46,11 @@ extension LedgerRules {
         var confirmed = previous
         confirmed.state = .confirmed
         confirmed.orderReference = command.order
+        confirmed.recipient = command.recipient
+        if command.recipient != nil, command.order == nil {
+            // The number of its row in the journal: no other order gets it, and no counter is needed.
+            confirmed.orderReference = Reference(unchecked: "W\(state.header.journalSequence + 1)")
+        }
         confirmed.version += 1
         state.setReservation(confirmed, previous: previous)
         return .reservation(confirmed)

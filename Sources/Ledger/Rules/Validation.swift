@@ -53,7 +53,8 @@ struct Validation {
         case .sell(let command): check(some: command.lines)
         case .reserve(let command): check(command)
         case .extend(let command): check(ttl: command.ttl)
-        case .confirm, .cancelTransfer: break
+        case .confirm(let command): if let recipient = command.recipient { check(recipient) }
+        case .cancelTransfer: break
         case .fulfill(let command): check(any: command.lines)
         case .release(let command): check(any: command.lines)
         case .markUnavailable(let command): check(adjustments: command.lines)
@@ -165,6 +166,16 @@ struct Validation {
             field,
             "must have at most \(LedgerLimits.titleBytesMax) bytes, none of control"
         )
+    }
+
+    private mutating func check(_ recipient: Recipient) {
+        for (text, field) in [
+            (recipient.name, "recipient.name"), (recipient.contact, "recipient.contact"),
+        ] {
+            require(text.utf8.contains { $0 != 0x20 }, field, "must not be empty")
+            check(name: text, field)
+        }
+        check(name: recipient.address, "recipient.address")
     }
 
     mutating func check(ttl: Milliseconds) {

@@ -343,11 +343,23 @@ package nonisolated struct ProtoConfirmRequest: Sendable {
   /// May be empty.
   package var orderReference: String = String()
 
+  /// With one, the ledger gives a number to an order that has no order_reference.
+  package var recipient: ProtoRecipient {
+    get {_recipient ?? ProtoRecipient()}
+    set {_recipient = newValue}
+  }
+  /// Returns true if `recipient` has been explicitly set.
+  package var hasRecipient: Bool {self._recipient != nil}
+  /// Clears the value of `recipient`. Subsequent reads from it will return its default value.
+  package mutating func clearRecipient() {self._recipient = nil}
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+
+  fileprivate var _recipient: ProtoRecipient? = nil
 }
 
 /// The goods left.
@@ -1988,7 +2000,7 @@ nonisolated extension ProtoExtendRequest: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".ConfirmRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}order_reference\0\u{4}\u{b}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}order_reference\0\u{1}recipient\0\u{4}\u{a}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2000,6 +2012,7 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
       case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
       case 4: try { try decoder.decodeSingularStringField(value: &self.orderReference) }()
+      case 5: try { try decoder.decodeSingularMessageField(value: &self._recipient) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2007,6 +2020,10 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.requestID.isEmpty {
       try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
     }
@@ -2019,6 +2036,9 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if !self.orderReference.isEmpty {
       try visitor.visitSingularStringField(value: self.orderReference, fieldNumber: 4)
     }
+    try { if let v = self._recipient {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 5)
+    } }()
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2030,6 +2050,7 @@ nonisolated extension ProtoConfirmRequest: SwiftProtobuf.Message, SwiftProtobuf.
     if lhs.actor != rhs.actor {return false}
     if lhs.reservationID != rhs.reservationID {return false}
     if lhs.orderReference != rhs.orderReference {return false}
+    if lhs._recipient != rhs._recipient {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true

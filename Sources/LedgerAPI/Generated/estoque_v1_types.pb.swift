@@ -378,6 +378,16 @@ package nonisolated struct ProtoReservation: Sendable {
 
   package var version: UInt64 = 0
 
+  /// In the journal and in lists only; not in answers to commands, nor in GetReservation.
+  package var recipient: ProtoRecipient {
+    get {_recipient ?? ProtoRecipient()}
+    set {_recipient = newValue}
+  }
+  /// Returns true if `recipient` has been explicitly set.
+  package var hasRecipient: Bool {self._recipient != nil}
+  /// Clears the value of `recipient`. Subsequent reads from it will return its default value.
+  package mutating func clearRecipient() {self._recipient = nil}
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -437,6 +447,26 @@ package nonisolated struct ProtoReservation: Sendable {
   package init() {}
 
   fileprivate var _owner: ProtoOwner? = nil
+  fileprivate var _recipient: ProtoRecipient? = nil
+}
+
+/// Who gets an order, and how.
+package nonisolated struct ProtoRecipient: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var name: String = String()
+
+  /// A telephone number or an e-mail address.
+  package var contact: String = String()
+
+  /// Where it is delivered; empty when it is picked up.
+  package var address: String = String()
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
 }
 
 /// An amount of money.
@@ -1000,7 +1030,7 @@ nonisolated extension ProtoReservationLine: SwiftProtobuf.Message, SwiftProtobuf
 
 nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Reservation"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}reservation_id\0\u{1}owner\0\u{1}state\0\u{1}lines\0\u{3}expire_time_us\0\u{3}max_expire_time_us\0\u{3}order_reference\0\u{1}version\0\u{1}recipient\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1016,6 +1046,7 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.maxExpireTimeUs) }()
       case 7: try { try decoder.decodeSingularStringField(value: &self.orderReference) }()
       case 8: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 9: try { try decoder.decodeSingularMessageField(value: &self._recipient) }()
       default: break
       }
     }
@@ -1050,6 +1081,9 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
     if self.version != 0 {
       try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 8)
     }
+    try { if let v = self._recipient {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1062,6 +1096,7 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
     if lhs.maxExpireTimeUs != rhs.maxExpireTimeUs {return false}
     if lhs.orderReference != rhs.orderReference {return false}
     if lhs.version != rhs.version {return false}
+    if lhs._recipient != rhs._recipient {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -1069,6 +1104,46 @@ nonisolated extension ProtoReservation: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension ProtoReservation.State: SwiftProtobuf._ProtoNameProviding {
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STATE_UNSPECIFIED\0\u{1}STATE_HELD\0\u{1}STATE_CONFIRMED\0\u{1}STATE_FULFILLED\0\u{1}STATE_RELEASED\0\u{1}STATE_EXPIRED\0")
+}
+
+nonisolated extension ProtoRecipient: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".Recipient"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}contact\0\u{1}address\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.contact) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.address) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.contact.isEmpty {
+      try visitor.visitSingularStringField(value: self.contact, fieldNumber: 2)
+    }
+    if !self.address.isEmpty {
+      try visitor.visitSingularStringField(value: self.address, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoRecipient, rhs: ProtoRecipient) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.contact != rhs.contact {return false}
+    if lhs.address != rhs.address {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
 }
 
 nonisolated extension ProtoMoney: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

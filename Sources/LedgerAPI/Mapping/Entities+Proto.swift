@@ -53,6 +53,7 @@ extension Reservation {
             orderReference: order,
             version: proto.version
         )
+        if proto.hasRecipient { recipient = proto.recipient.value }
     }
 }
 

@@ -67,7 +67,8 @@ extension ProtoConfirmRequest: CommandMessage {
         .confirm(
             Confirm(
                 reservation: reader.identifier(reservationID, "reservation_id"),
-                order: reader.optionalIdentifier(orderReference, "order_reference")
+                order: reader.optionalIdentifier(orderReference, "order_reference"),
+                recipient: hasRecipient ? recipient.value : nil
             )
         )
     }
@@ -76,6 +77,7 @@ extension ProtoConfirmRequest: CommandMessage {
         self.init()
         reservationID = command.reservation.text
         orderReference = command.order?.text ?? ""
+        if let value = command.recipient { recipient = ProtoRecipient(value) }
     }
 }
 

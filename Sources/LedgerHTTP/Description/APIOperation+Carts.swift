@@ -33,7 +33,7 @@ extension APIOperation {
             id: "changeHold",
             summary: "Extends, confirms or gives back a hold",
             description: """
-                The path ends in `:extend` (which takes `ttlMs`), `:confirm` (which takes `order`, and takes what \
+                The path ends in `:extend` (which takes `ttlMs`), `:confirm` (which takes `order` or `recipient`, and takes what \
                 has expired again if it is still there) or `:release`.
                 """,
             example: "/v1/holds/2c80e766-d348-43e6-847c-fe45112c746e:extend",
@@ -79,7 +79,8 @@ extension APIOperation {
             group: .pages,
             id: "getPage",
             summary: "The storefront",
-            description: "So are `/item/{sku}` and `/cart`; `/ops` is the operations page.",
+            description:
+                "So are `/item/{sku}`, `/order/{reservation}` and `/cart`; `/ops` is the operations page.",
             example: "/",
             content: .other("text/html")
         ),

@@ -58,8 +58,19 @@ extension OpenAPI {
     )
 
     private static let change: JSONValue = closed(
-        ["requestId": uuid, "cart": secret, "ttlMs": ttl, "order": ref("Identifier")],
-        optional: ["ttlMs", "order"]
+        [
+            "requestId": uuid, "cart": secret, "ttlMs": ttl, "order": ref("Identifier"),
+            "recipient": recipient,
+        ],
+        optional: ["ttlMs", "order", "recipient"]
+    )
+
+    private static let recipient: JSONValue = closed(
+        [
+            "name": ["type": "string"], "contact": ["type": "string"],
+            "address": ["type": "string", "description": "Left out when it is picked up."],
+        ],
+        optional: ["address"]
     )
 
     private static let answer: JSONValue = closed([

@@ -47,21 +47,25 @@ extension OpenAPI {
         "version": ref("Version"),
     ])
 
-    private static let reservation: JSONValue = closed([
-        "reservation": ref("Identifier"),
-        "owner": closed([
-            "kind": oneOf(["CUSTOMER", "STORE", "ORDER"]), "reference": ref("Identifier"),
-        ]),
-        "state": oneOf(["HELD", "CONFIRMED", "FULFILLED", "RELEASED", "EXPIRED"]),
-        "lines": [
-            "type": "array",
-            "items": amounts(place, ["requested", "fulfilled", "released", "returned"]),
+    private static let reservation: JSONValue = closed(
+        [
+            "reservation": ref("Identifier"),
+            "owner": closed([
+                "kind": oneOf(["CUSTOMER", "STORE", "ORDER"]), "reference": ref("Identifier"),
+            ]),
+            "state": oneOf(["HELD", "CONFIRMED", "FULFILLED", "RELEASED", "EXPIRED"]),
+            "lines": [
+                "type": "array",
+                "items": amounts(place, ["requested", "fulfilled", "released", "returned"]),
+            ],
+            "expireTime": ref("Time"),
+            "maxExpireTime": ref("Time"),
+            "order": optionalText,
+            "handover": oneOf(["PICKUP", "DELIVERY"]),
+            "version": ref("Version"),
         ],
-        "expireTime": ref("Time"),
-        "maxExpireTime": ref("Time"),
-        "order": optionalText,
-        "version": ref("Version"),
-    ])
+        optional: ["handover"]
+    )
 
     private static let transfer: JSONValue = closed([
         "transfer": ref("Identifier"),

@@ -16,7 +16,7 @@ enum HoldAction: String, Sendable {
         switch self {
         case .take: ["requestId", "cart", "reservation", "replaces", "lines", "ttlMs"]
         case .extend: ["requestId", "cart", "ttlMs"]
-        case .confirm: ["requestId", "cart", "order"]
+        case .confirm: ["requestId", "cart", "order", "recipient"]
         case .release: ["requestId", "cart"]
         }
     }

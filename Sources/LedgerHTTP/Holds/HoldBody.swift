@@ -1,3 +1,4 @@
+import Ledger
 import NIOCore
 
 /// The body of a write to a hold, read as strictly as a query: an unknown member is refused by name.
@@ -16,6 +17,7 @@ struct HoldBody {
     let lines: [Line]
     let ttlMs: UInt64?
     let order: String?
+    let recipient: Recipient?
 
     static let notAUUID = "must be a UUID in lower case"
 
@@ -32,6 +34,21 @@ struct HoldBody {
         reservation = try members.text(ifAny: "reservation")
         replaces = try members.text(ifAny: "replaces")
         order = try members.text(ifAny: "order")
+        recipient = try members.object(ifAny: "recipient", knows: ["name", "contact", "address"])
+            .map { given throws(Problem) in
+                Recipient(
+                    name: try given.text("name"),
+                    contact: try given.text("contact"),
+                    address: try given.text(ifAny: "address") ?? ""
+                )
+            }
+        // Else a visitor could order under the number that somebody else has paid for.
+        guard recipient == nil || order == nil else {
+            throw members.wrong(
+                "order",
+                "must be left out with a recipient: the ledger gives the number"
+            )
+        }
         let time = try members.whole(ifAny: "ttlMs")
         if let time, time < 0 { throw members.wrong("ttlMs", "must be a whole number above 0") }
         ttlMs = time.map { UInt64($0) }

@@ -33,6 +33,7 @@ enum HoldCommand {
             var message = ProtoConfirmRequest()
             message.reservationID = reservation?.text ?? ""
             message.orderReference = body.order ?? ""
+            if let recipient = body.recipient { message.recipient = ProtoRecipient(recipient) }
             command.command = .confirm(stamped(message, body))
         case .release:
             var message = ProtoReleaseRequest()

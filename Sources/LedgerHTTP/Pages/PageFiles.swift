@@ -41,10 +41,11 @@ struct PageFiles: Sendable {
     static func page(at path: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
         if path.elementsEqual("/".utf8) || path.elementsEqual("/cart".utf8) { return store[...] }
         if path.elementsEqual("/ops".utf8) { return operations[...] }
-        let items = "/item/".utf8
-        guard path.starts(with: items) else { return nil }
-        let sku = path.dropFirst(items.count)
-        return sku.isEmpty || sku.contains(UInt8(ascii: "/")) ? nil : store[...]
+        guard let start = ["/item/", "/order/"].first(where: { path.starts(with: $0.utf8) }) else {
+            return nil
+        }
+        let name = path.dropFirst(start.utf8.count)
+        return name.isEmpty || name.contains(UInt8(ascii: "/")) ? nil : store[...]
     }
 
     private static func contentType(of name: String) -> String {

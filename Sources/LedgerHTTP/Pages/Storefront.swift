@@ -28,7 +28,10 @@ package struct Storefront: Sendable {
         do throws(Problem) {
             let settings = try BodyMembers(
                 value,
-                knows: ["name", "logo", "colours", "texts", "imageHosts", "category", "filters"]
+                knows: [
+                    "name", "logo", "colours", "texts", "imageHosts", "category", "filters",
+                    "delivery", "paymentUrl",
+                ]
             )
             name = try settings.text(ifAny: "name") ?? name
             guard (1...60).contains(name.count) else {
@@ -91,6 +94,16 @@ package struct Storefront: Sendable {
         add("imageHosts", .list(imageHosts.map(JSONValue.text)))
         add("category", try settings.text(ifAny: "category").map(JSONValue.text))
         add("filters", try settings.texts(ifAny: "filters").map { .list($0.map(JSONValue.text)) })
+        switch settings.value("delivery") {
+        case nil: break
+        case .bool(let delivers): add("delivery", .bool(delivers))
+        default: throw settings.wrong("delivery", "must be true or false")
+        }
+        let payment = try settings.text(ifAny: "paymentUrl")
+        guard payment?.hasPrefix("https://") ?? true else {
+            throw settings.wrong("paymentUrl", "must begin with https://")
+        }
+        add("paymentUrl", payment.map(JSONValue.text))
         let keys = Self.text(of: "words.js").matches(of: #/\n {4}(\w+): /#).map { String($0.1) }
         add("texts", try Self.table(settings, "texts", of: ["en", "pt-BR"], Set(keys)))
         var body = ByteBuffer(string: "export const brand = ")

@@ -5,7 +5,8 @@ import NIOCore
 
 /// Documents as JSON objects; no line's end, since they stand in entries of history too.
 extension ByteBuffer {
-    mutating func writeReservation(_ reservation: Reservation) {
+    /// Only tills are told who gets it: a node's HTTP port may be open to the public.
+    mutating func writeReservation(_ reservation: Reservation, namesRecipient: Bool = false) {
         writeText("{\"reservation\":", reservation.id.text)
         writeText(",\"owner\":{\"kind\":", reservation.owner.kind.word)
         writeText(",\"reference\":", reservation.owner.reference.text)
@@ -22,6 +23,15 @@ extension ByteBuffer {
         writeText(",\"expireTime\":", reservation.expireTime.rfc3339)
         writeText(",\"maxExpireTime\":", reservation.maxExpireTime.rfc3339)
         writeText(",\"order\":", reservation.orderReference?.text)
+        if let recipient = reservation.recipient {
+            writeText(",\"handover\":", recipient.address.isEmpty ? "PICKUP" : "DELIVERY")
+            if namesRecipient {
+                writeText(",\"recipient\":{\"name\":", recipient.name)
+                writeText(",\"contact\":", recipient.contact)
+                writeText(",\"address\":", recipient.address)
+                writeStaticString("}")
+            }
+        }
         writeVersion(reservation.version)
     }
 

@@ -44,7 +44,7 @@ extension TillResponder {
             body.writeStaticString("}\n")
         case .pickUps:
             let found = try await desk.pickUps(after: asked.after, limit: asked.limit)
-            body.writeList("{\"pickups\":", found) { $0.writeReservation($1) }
+            body.writeList("{\"pickups\":", found) { $0.writeReservation($1, namesRecipient: true) }
             body.writeText(",\"nextAfter\":", asked.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
         case .transfers:

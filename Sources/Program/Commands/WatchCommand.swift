@@ -51,10 +51,16 @@ struct WatchCommand: AsyncParsableCommand {
     )
     var limit: Int?
 
+    @Flag(
+        name: .long,
+        help: "Only what becomes of orders with a recipient, such as the storefront's."
+    )
+    var orders = false
+
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let filter = WatchFilter(skus: Set(sku), locations: Set(location))
+        let filter = WatchFilter(skus: Set(sku), locations: Set(location), isOfOrders: orders)
         let printer = WatchPrinter(
             output: connection.output,
             colour: connection.output == .table && Terminal.outIsTerminal
@@ -82,17 +88,26 @@ struct WatchCommand: AsyncParsableCommand {
 struct WatchFilter: Sendable {
     var skus: Set<SKU>
     var locations: Set<LocationID>
+    var isOfOrders = false
 
     /// The row with those movements that are wanted; nil when it is about something else.
     func part(of entry: JournalEntry) -> JournalEntry? {
+        if isOfOrders {
+            // By its lines, since a confirmation moves nothing.
+            guard case .done(.reservation(let order)) = entry.result, order.recipient != nil else {
+                return nil
+            }
+            return order.lines.contains { wants($0.sku, at: $0.location) } ? entry : nil
+        }
         guard !skus.isEmpty || !locations.isEmpty else { return entry }
         if entry.movements.isEmpty { return isEdit(entry) ? entry : nil }
         var part = entry
-        part.movements = entry.movements.filter { movement in
-            (skus.isEmpty || skus.contains(movement.sku))
-                && (locations.isEmpty || locations.contains(movement.location))
-        }
+        part.movements = entry.movements.filter { wants($0.sku, at: $0.location) }
         return part.movements.isEmpty ? nil : part
+    }
+
+    private func wants(_ sku: SKU, at location: LocationID) -> Bool {
+        (skus.isEmpty || skus.contains(sku)) && (locations.isEmpty || locations.contains(location))
     }
 
     /// An edit of a wanted item or location, which the journal names as the row's document.

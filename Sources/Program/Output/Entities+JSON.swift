@@ -25,7 +25,7 @@ extension LevelView {
 
 extension Reservation {
     var json: JSONValue {
-        [
+        let plain: JSONValue = [
             "id": .string(id.text),
             "owner": .string("\(owner.kind.word.lowercased()):\(owner.reference)"),
             "state": .string(state.word),
@@ -35,6 +35,12 @@ extension Reservation {
             "lines": .array(lines.map(\.json)),
             "version": .number(version),
         ]
+        guard let recipient, case .object(let members) = plain else { return plain }
+        let who: JSONValue = [
+            "name": .string(recipient.name), "contact": .string(recipient.contact),
+            "address": .string(recipient.address),
+        ]
+        return .object(members + [.init(key: "recipient", value: who)])
     }
 }
 

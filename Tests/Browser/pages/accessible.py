@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 from checks import asking
 from checks.runner import check
 from estoque.v1 import commands_pb2
-from pages.carts import hold
+from pages.carts import check_out, hold
 from pages.shop import ready
 
 #: Every text that is seen, against what is behind it: WCAG 2.2, 1.4.3.
@@ -113,7 +113,7 @@ def every_page_has_contrast_names_and_an_outline_in_light_and_dark(shop):
                 expect(page.locator(".timer")).to_be_visible()
                 assert_accessible(page, f"cart {where}")
                 narrow_enough(page, f"cart {where}")
-                page.get_by_role("button", name="Check out").click()
+                check_out(page)
                 expect(page.locator(".done")).to_be_visible()
                 assert_accessible(page, f"order {where}")
                 page = visitor.go("/ops")

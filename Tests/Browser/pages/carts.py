@@ -17,15 +17,28 @@ def hold(page, quantity=None):
     page.get_by_role("button", name="Hold for 10 minutes").click()
 
 
+def check_out(page, address=None):
+    """Orders what is in the cart; the order's number."""
+    page.get_by_role("button", name="Check out").click()
+    page.get_by_label("Name", exact=True).fill("Ana <b>Lima</b>")
+    page.get_by_label("E-mail or phone").fill("ana@example.com")
+    if address:
+        page.get_by_label("Delivery").check()
+        page.get_by_label("Address").fill(address)
+    page.get_by_role("button", name="Place order").click()
+    expect(page.get_by_role("heading", name="Order confirmed")).to_be_focused()
+    return page.locator(".order-number").inner_text()
+
+
 def kept(page):
     """What the browser keeps of the cart."""
     return json.loads(page.evaluate("localStorage.getItem('estoque.cart')"))
 
 
 def reservation(shop, page):
-    """The hold of the cart, as the ledger has it."""
+    """The hold of the cart, or else its last order, as the ledger has it."""
     request = reads_pb2.GetReservationRequest(
-        reservation_id=kept(page)["hold"],
+        reservation_id=kept(page)["hold"] or kept(page)["orders"][0]["id"],
         consistency=reads_pb2.Consistency(level=reads_pb2.Consistency.LEVEL_LINEARIZABLE))
     return shop.node.stock.GetReservation(request, timeout=10).reservation
 
@@ -46,13 +59,10 @@ def a_hold_is_taken_kept_longer_and_checked_out(shop):
         assert kept(page)["secret"] not in before.owner.reference
         page.get_by_role("button", name="Keep 10 minutes longer").click()
         eventually(lambda: reservation(shop, page).version > before.version, 10, "extended")
-        page.get_by_role("button", name="Check out").click()
-        expect(page.get_by_role("heading", name="Order confirmed")).to_be_focused()
-        after = reservation(shop, page)
-        assert after.order_reference == f"web-{after.reservation_id[:8]}"
+        assert check_out(page) == reservation(shop, page).order_reference
         page.reload()
         expect(page.get_by_role("heading", name="Order confirmed")).to_be_visible()
-        page.get_by_role("button", name="Start a new cart").click()
+        page.get_by_role("link", name="Keep shopping").click()
         expect(page.locator(".card").first).to_be_visible()
         assert kept(page)["hold"] is None
 

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from checks.cluster import listens, reserve_ports
 from checks.runner import check, eventually
-from pages.carts import hold, reservation
+from pages.carts import check_out, hold, reservation
 from pages.faults import CANT_CONFIRM
 from pages.shop import ready, stock_of
 
@@ -70,9 +70,7 @@ def buys_follows_and_sees_true_ages(shop, name, more=""):
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh", timeout=20_000)
         hold(page, 2)
         page.get_by_role("link", name="To the cart").click()
-        page.get_by_role("button", name="Check out").click()
-        expect(page.get_by_role("heading", name="Order confirmed")).to_be_visible()
-        assert reservation(shop, page).order_reference.startswith("web-")
+        assert check_out(page) == reservation(shop, page).order_reference
 
 
 @check

@@ -302,6 +302,7 @@ button, input, select { font: inherit; color: inherit; }
 .button.quiet { border-color: transparent; background: none; color: var(--accent); padding-inline: .75rem; }
 .button.quiet:hover { background: var(--accent-soft); }
 .button[disabled], .button[aria-disabled="true"] { cursor: not-allowed; color: var(--muted); background: var(--raised); border-color: var(--line); filter: none; }
+.news { min-height: 26px; margin-block: -4px; padding: 0 .75rem; border: 0; border-radius: 999px; background: var(--accent); color: var(--accent-ink); font-weight: 600; cursor: pointer; }
 .panel { background: var(--surface); border: 1px solid var(--line); border-radius: 14px; padding: clamp(1rem, 3vw, 1.5rem); }
 .foot { border-top: 1px solid var(--line); padding: 1.25rem max(clamp(1rem, 4vw, 2.5rem), calc((100% - 76rem) / 2 + 2.5rem)); display: flex; flex-wrap: wrap; gap: .5rem 2rem; justify-content: space-between; color: var(--muted); font-size: .9rem;}
 .foot a { display: inline-block; padding: .6rem 0; margin: -.6rem 0; }
@@ -327,6 +328,7 @@ name: "basket.js",
 text: ##"""
 // The cart's page: what is held and for how long, and every end that a hold can have.
 import { TTL, cart } from "./cart.js";
+import { checkout } from "./checkout.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
 import { learn, lineList, sum, titleOf } from "./lines.js";
@@ -342,7 +344,9 @@ export function basket(root, navigate) {
   const bar = h("div", { class: "timer-bar" }, h("span"));
   const result = h("div", { class: "result" });
   const content = h("div");
-  root.replaceChildren(h("div", { class: "narrow" }, heading, content, result));
+  const form = checkout((work) => run(work)());
+  root.replaceChildren(h("div", { class: "narrow" }, heading, content, form.node, result));
+  const { ordered } = cart;
   let shown = "";
   let isGone = false;
   let ticking = null;
@@ -375,7 +379,7 @@ export function basket(root, navigate) {
   }
 
   const views = {
-    loading: () => h("p", { class: "empty" }, t("cartLoading")),
+    loading: () => h("p", { class: "muted" }, t("cartLoading")),
     unknown: () => h("div", { class: "panel notice" }, h("h2", {}, t("cartUnknown")), h("p", {}, t("cartUnknownHint"))),
     empty: () => h("div", { class: "empty" }, h("h2", {}, t("cartEmpty")), h("p", {}, t("cartEmptyHint")),
       h("a", { class: "button primary", href: "/" }, t("browse"))),
@@ -383,29 +387,29 @@ export function basket(root, navigate) {
       h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
         h("p", { class: "timer-text" }, t("timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
       lineList(cart.lines, controls), sum(cart.lines),
-      h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary", "checkOut", run(() => cart.confirm()))),
+      h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary check-out", "checkOut", form.open)),
     ],
     expired: () => [
       h("section", { class: "panel notice", "data-state": "expired" }, h("h2", { tabindex: "-1" }, t("expiredTitle")), h("p", {}, t("expiredHint")),
         h("div", { class: "actions start" }, button("primary", "again", run(() => cart.again())), button("quiet", "startOver", () => cart.forget()))),
       lineList(cart.lines),
     ],
-    confirmed: () => [
-      h("section", { class: "panel done", "data-state": "confirmed" }, h("h2", { tabindex: "-1" }, t("confirmedTitle")),
-        h("p", {}, t("confirmedHint", { order: cart.hold.order ?? cart.hold.reservation })),
-        h("div", { class: "actions start" }, button("", "startOver", () => { cart.forget(); navigate("/"); }))),
-      lineList(cart.lines), sum(cart.lines),
-    ],
   };
 
+  const orders = () => cart.orders.length > 0 && h("section", { class: "orders" }, h("h2", {}, t("yourOrders")),
+    h("div", { class: "actions start" }, cart.orders.map(({ id, number }) => h("a", { class: "button", href: `/order/${id}` }, number))));
+
   async function draw() {
+    if (cart.ordered !== ordered) return navigate(`/order/${cart.ordered.reservation}`, { replaces: true, focuses: true });
     const state = JSON.stringify([cart.phase, cart.lines, cart.hold?.reservation]);
-    content.setAttribute("aria-busy", String(cart.isBusy));
+    content.parentNode.setAttribute("aria-busy", String(cart.isBusy));
     if (state === shown) return;
     shown = state;
     if (cart.hold) await learn(cart.lines);
     if (isGone || state !== shown) return;
-    content.replaceChildren(...[views[cart.phase]()].flat().filter(Boolean));
+    content.replaceChildren(...[views[cart.phase](), cart.phase !== "loading" && orders()].flat().filter(Boolean));
+    if (cart.phase !== "held") form.node.hidden = true;
+    else if (!form.node.hidden) form.refresh();
     if (cart.phase === "expired" && wasHeld) { result.replaceChildren(); announce(t("expiredAnnounce")); }
     if (cart.phase !== "held" && wasHeld) content.querySelector("h2[tabindex]")?.focus();
     wasHeld = cart.phase === "held";
@@ -458,6 +462,7 @@ import { Failure, command, get, segment, since, uuid } from "./api.js";
 const KEY = "estoque.cart";
 /** How long a hold lasts, and is extended by. */
 export const TTL = 10 * 60 * 1000;
+const ORDERS_KEPT = 20;
 
 function secret() {
   const bytes = crypto.getRandomValues(new Uint8Array(24));
@@ -465,13 +470,15 @@ function secret() {
 }
 
 class Cart extends EventTarget {
-  /** `secret` and the ids of the hold that stands and of the one that may have been taken. */
-  #kept = { secret: secret(), hold: null, pending: null };
+  /** `secret`, the ids of the hold that stands and of the one that may have been taken, and those of orders. */
+  #kept = { secret: secret(), hold: null, pending: null, orders: [] };
   #timer = null;
 
   /** The reservation as the ledger last told, or null. */
   hold = null;
-  /** empty, loading, held, expired, confirmed, or unknown while nobody can say. */
+  /** The hold that last became an order while this page was open. */
+  ordered = null;
+  /** empty, loading, held, expired, or unknown while nobody can say. */
   phase = "loading";
   isBusy = false;
   #endsIn = 0;
@@ -489,7 +496,7 @@ class Cart extends EventTarget {
   #restore() {
     try {
       const kept = JSON.parse(localStorage.getItem(KEY));
-      if (kept?.secret) this.#kept = { secret: kept.secret, hold: kept.hold ?? null, pending: kept.pending ?? null };
+      if (kept?.secret) this.#kept = { secret: kept.secret, hold: kept.hold ?? null, pending: kept.pending ?? null, orders: kept.orders ?? [] };
     } catch { /* a cart of its own, as long as the page lasts */ }
   }
 
@@ -508,6 +515,8 @@ class Cart extends EventTarget {
       .filter((line) => line.quantity > 0);
   }
 
+  get orders() { return this.#kept.orders; }
+
   get count() { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + line.quantity, 0) : 0; }
 
   #become(phase) {
@@ -522,7 +531,12 @@ class Cart extends EventTarget {
     this.hold = hold;
     this.#endsIn = hold.expireTime ? Date.parse(hold.expireTime) - now : 0;
     this.#toldAt = at;
-    const phases = { HELD: "held", EXPIRED: "expired", CONFIRMED: "confirmed", FULFILLED: "confirmed" };
+    if (hold.order) {
+      this.ordered = hold;
+      const others = this.orders.filter(({ id }) => id !== hold.reservation);
+      this.#keep({ orders: [{ id: hold.reservation, number: hold.order }, ...others].slice(0, ORDERS_KEPT) });
+    }
+    const phases = { HELD: "held", EXPIRED: "expired" };
     this.#become(phases[hold.state] ?? "empty");
     if (this.phase === "empty") this.forget();
   }
@@ -612,11 +626,16 @@ class Cart extends EventTarget {
     return lines.length ? this.#replace(lines) : this.release();
   }
 
+  /** Holds everything at one place. */
+  async moveTo(location) {
+    if (this.lines.some((line) => line.location !== location)) await this.#replace(this.#wanted().map((line) => ({ ...line, location })));
+  }
+
   /** Takes the lines of a hold that has ended again. */
   again() { return this.#replace(this.#wanted()); }
 
   extend() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:extend`, { ttlMs: TTL })); }
-  confirm() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:confirm`, { order: `web-${this.#kept.hold.slice(0, 8)}` })); }
+  confirm(recipient) { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:confirm`, { recipient })); }
   release() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:release`, {})); }
 }
 
@@ -887,6 +906,79 @@ export function chart({ id, format, least = 1 }) {
       draw(describe);
     },
   };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "checkout.js",
+text: ##"""
+// Who gets the order, and how: picked up at a shop that has all of it, or delivered.
+import { cart } from "./cart.js";
+import { h } from "./dom.js";
+import { placesOf } from "./lines.js";
+import { noteRecipient } from "./order.js";
+import { locationsOf, nameOf } from "./places.js";
+import { settings } from "./settings.js";
+import { t } from "./text.js";
+
+/** Stores that have everything, with what the cart holds there already. */
+async function storesFor(lines) {
+  const lists = await Promise.all([...new Set(lines.map((line) => line.sku))].map(async (sku) => {
+    const missing = (place) => lines.filter((line) => line.sku === sku && line.location !== place.location).reduce((sum, line) => sum + line.quantity, 0);
+    return (await locationsOf(sku)).filter((place) => place.kind === "STORE" && place.available >= missing(place));
+  }));
+  return lists.reduce((all, list) => all.filter((place) => list.some((one) => one.location === place.location)));
+}
+
+const isContact = (text) => /^\S+@\S+\.\S+$/.test(text) || (/^[\d\s()+./-]+$/.test(text) && text.replace(/\D/g, "").length >= 6);
+
+/** The form, hidden at first; `run(work)` does what it asks for and tells what went wrong. */
+export function checkout(run) {
+  const input = (id, autocomplete, maxlength) => h("input", { id, autocomplete, maxlength, required: true, pattern: ".*\\S.*" });
+  const field = (key, control) => h("div", { class: "field" }, h("label", { for: control.id }, t(key)), control);
+  const name = input("name", "name", 80);
+  const contact = input("contact", "email", 120);
+  const address = input("address", "street-address", 200);
+  const store = h("select", { id: "store" });
+  const text = (control) => control.value.replace(/\s+/g, " ").trim();
+  contact.addEventListener("input", () => contact.setCustomValidity(isContact(text(contact)) ? "" : t("contactWrong")));
+
+  function use(chosen) {
+    for (const control of [store, address]) control.disabled = control.parentNode.hidden = control !== chosen;
+  }
+  const way = (key, control) => h("label", { class: "place" },
+    h("input", { type: "radio", name: "way", checked: control === store, onchange: () => use(control) }), t(key));
+
+  async function order() {
+    const recipient = { name: text(name), contact: text(contact), address: address.disabled ? "" : text(address) };
+    if (!store.disabled && store.value) await cart.moveTo(store.value);
+    noteRecipient(cart.hold.reservation, recipient);
+    await cart.confirm(recipient);
+  }
+
+  const node = h("form", { class: "panel checkout", hidden: true, onsubmit: (event) => { event.preventDefault(); run(order); } },
+    h("h2", {}, t("yourDetails")), field("yourName", name), field("yourContact", contact),
+    settings.delivery && h("div", { class: "ways", role: "radiogroup", "aria-label": t("handover") }, way("pickUp", store), way("deliver", address)),
+    field("pickUpAt", store), field("deliverTo", address),
+    h("p", { class: "muted small" }, t("checkoutNote")), h("button", { type: "submit", class: "button primary" }, t("placeOrder")));
+  use(store);
+
+  /** Offers the stores that fit the cart as it is now; without any, its parts wait where they are. */
+  async function refresh() {
+    const { lines } = cart;
+    const stores = await storesFor(lines).catch(() => []);
+    const chosen = store.value || lines[0]?.location;
+    store.replaceChildren(...(stores.length ? stores : [{ location: "", name: placesOf(lines) }])
+      .map((place) => h("option", { value: place.location, selected: place.location === chosen }, nameOf(place))));
+  }
+
+  return { node, refresh, async open() {
+    await refresh();
+    node.hidden = false;
+    name.focus({ preventScroll: true });
+    node.scrollIntoView();
+  } };
 }
 
 """##
@@ -2275,6 +2367,96 @@ Object.assign(words["pt-BR"], {
 """##
         ),
         EmbeddedFile(
+name: "order.js",
+text: ##"""
+// How an order stands. Its address has the reservation's random id; the node tells nobody who has ordered.
+import { get, segment } from "./api.js";
+import { cart } from "./cart.js";
+import { announce, h, say } from "./dom.js";
+import { showFreshness } from "./freshness.js";
+import { learn, lineList, placesOf, sum } from "./lines.js";
+import { settings } from "./settings.js";
+import { t } from "./text.js";
+
+const EVERY = 3000;
+const KEY = "estoque.recipient";
+
+/** What was typed is shown again in this tab, and ends with it. */
+export function noteRecipient(id, recipient) {
+  try { sessionStorage.setItem(KEY, JSON.stringify({ [id]: recipient })); } catch { /* the page does without */ }
+}
+
+function recipientOf(id) {
+  try { return Object.values(JSON.parse(sessionStorage.getItem(KEY))[id]).filter(Boolean).join(" · "); } catch { return null; }
+}
+
+const openLines = (hold) => hold.lines.filter((line) => line.requested > line.fulfilled + line.released);
+
+/** The keys of its title and of what that means. */
+function standing(hold) {
+  const isSent = hold.handover === "DELIVERY";
+  const hasLeft = hold.lines.some((line) => line.fulfilled > 0);
+  if (openLines(hold).length) return [hasLeft ? "partlyTitle" : "confirmedTitle", isSent ? "toBeSent" : "toBePickedUp"];
+  return hasLeft ? [isSent ? "sentTitle" : "pickedUpTitle", "thanks"] : ["cancelledTitle", "cancelledHint"];
+}
+
+function details(hold, hint) {
+  const lines = (count) => hold.lines.map((line) => ({ ...line, quantity: count(line) })).filter((line) => line.quantity > 0);
+  const [kept, cancelled] = [lines((line) => line.requested - line.released), lines((line) => line.released)];
+  const recipient = recipientOf(hold.reservation);
+  const payment = hold.state === "CONFIRMED" && settings.paymentUrl?.replace(/\{(order|reservation)\}/g, (_, name) => segment(hold[name]));
+  return h("div", {},
+    h("section", { class: "panel done", "data-state": hold.state },
+      h("h2", {}, t("order"), " ", h("span", { class: "order-number number" }, hold.order)),
+      h("p", {}, t(hint, { place: placesOf(openLines(hold)) })),
+      recipient && h("p", {}, recipient),
+      h("p", { class: "muted small" }, t("keepPage")),
+      h("div", { class: "actions start" }, payment && h("a", { class: "button primary", href: payment }, t("pay")),
+        h("a", { class: "button", href: "/" }, t("keepShopping")))),
+    lineList(kept), sum(kept, t("totalToday")),
+    cancelled.length > 0 && [h("h2", {}, t("cancelledLines")), lineList(cancelled)]);
+}
+
+/** Shows an order in `root`; returns what ends it. */
+export function order(root, id) {
+  showFreshness(false);
+  const heading = h("h1", {}, t("loading"));
+  const content = h("div");
+  const trouble = h("p", { class: "muted", role: "status" });
+  root.replaceChildren(h("div", { class: "narrow" }, heading, trouble, content));
+  let version = 0;
+  let isGone = false;
+
+  async function draw(hold) {
+    // A node that is behind takes nothing back.
+    if (!hold?.order || hold.version <= version) return;
+    await learn(hold.lines);
+    const [title, hint] = standing(hold);
+    if (version && !isGone) announce(t(title));
+    version = hold.version;
+    say(heading, t(title));
+    content.replaceChildren(details(hold, hint));
+  }
+
+  async function ask() {
+    if (isGone) return;
+    try {
+      if (!document.hidden || !version) await draw((await get(`/v1/reservations/${segment(id)}`)).data);
+      say(trouble, "");
+    } catch (failure) {
+      say(trouble, [400, 404].includes(failure.status) ? "" : t(failure.status === 401 ? "UNAUTHENTICATED" : "failedHint"));
+    }
+    if (!version) say(heading, t(trouble.textContent ? "order" : "noOrder"));
+    setTimeout(ask, EVERY);
+  }
+
+  draw(cart.ordered?.reservation === id ? cart.ordered : null).then(ask);
+  return { title: t("order"), heading, end() { isGone = true; } };
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "picture.js",
 text: ##"""
 // A product's picture, or its initial where it has none. The title stands beside it, so nothing is read out.
@@ -2931,9 +3113,11 @@ text: ##"""
 /* The foot is out of sight until the page has come, so that it doesn't jump. */
 main { flex: 1 0 auto; min-height: calc(100vh - 4rem); }
 html { scroll-padding-bottom: 5rem; }
+.bar-inner { flex-wrap: nowrap; }
+.cart-link, .signout { flex: none; }
 .narrow { max-width: 48rem; margin: 0 auto; }
 .brand img { width: auto; max-width: 8rem; object-fit: contain; }
-.search { position: relative; flex: 1 1 11rem; max-width: 34rem; }
+.search { position: relative; flex: 1 0 8rem; max-width: 34rem; }
 .search input { width: 100%; min-height: 44px; padding: .5rem 2.6rem; border: 1px solid var(--field); border-radius: 999px; background: var(--paper); }
 .search input::placeholder { color: var(--muted); opacity: 1; }
 .search input::-webkit-search-cancel-button { cursor: pointer; }
@@ -3016,7 +3200,7 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .places { border-top: 1px solid var(--line); border-radius: 0 0 12px 12px; max-height: 24rem; overflow-y: auto; }
 .prospects { display: grid; gap: .5rem; justify-items: start; padding: .9rem 1.1rem; border-radius: 10px; background: var(--raised); }
 .product-stock { justify-self: start; }
-.place { display: flex; align-items: center; gap: .1rem .8rem; padding: .75rem 1rem; min-height: 56px; cursor: pointer; flex-wrap: wrap; }
+.place { display: flex; align-items: center; gap: .3rem .8rem; padding: .75rem 1rem; min-height: 56px; cursor: pointer; flex-wrap: wrap; }
 .place + .place { border-top: 1px solid var(--line); }
 .place:hover { background: var(--raised); }
 .place:has(:checked) { background: var(--accent-soft); }
@@ -3068,6 +3252,11 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .total strong { font-size: 1.4rem; }
 .actions { display: flex; flex-wrap: wrap; justify-content: flex-end; gap: .75rem; margin-top: .5rem; }
 .actions.start { justify-content: flex-start; margin-top: 1.1rem; }
+.checkout { display: grid; gap: 1rem; margin-top: 1.25rem; scroll-margin-top: 1rem; }
+.narrow:has(.checkout:not([hidden])) :is(.check-out, .orders) { display: none; }
+.ways { border: 1px solid var(--field); border-radius: 12px; overflow: hidden; }
+.orders { margin-top: 2rem; }
+.done p + p { margin-top: .5rem; }
 .notice { background: var(--warn-soft); border-color: var(--warn); margin: 1.25rem 0; }
 .done { background: var(--accent-soft); border-color: var(--accent); margin: 1.25rem 0; }
 .notice h2, .done h2 { font-size: 1.5rem; margin-bottom: .5rem; outline: none; }
@@ -3085,21 +3274,23 @@ h1:focus { outline: none; }
   .line { grid-template-columns: 3.5rem minmax(0, 1fr) auto; }
   .line-amounts { grid-column: auto; flex-wrap: nowrap; }
 }
+@media (max-width: 56rem) {
+  .bar-inner { gap: .5rem .75rem; }
+  .cart-word, .search-key { display: none; }
+  .search input { padding-right: .75rem; }
+}
 @media (max-width: 40rem) {
   .chips { flex-wrap: nowrap; overflow-x: auto; margin: -6px -1rem; padding: 6px 1rem; }
   .brand { flex: 1 1 calc(100% - 7rem); }
-  .bar-inner { gap: .5rem .75rem; }
+  .bar-inner { flex-wrap: wrap; }
   .brand span { font-size: 1.2rem; }
   .cart-link { padding: 0 .85rem; }
-  .cart-word { display: none; }
   .place-stock { flex-basis: 100%; padding-left: 1.95rem; }
   .search { order: 3; flex: 1 1 8rem; max-width: none; }
-  .search input { padding-right: .75rem; }
   .cart-link { order: 4; }
   .cart-count { display: none; }
   .line-amounts { gap: .5rem; }
   .line-amounts .button { padding-inline: .25rem; font-size: .875rem; }
-  .search-key { display: none; }
   .actions .button { flex: 1 1 auto; }
 }
 @media (prefers-reduced-motion: no-preference) {
@@ -3146,6 +3337,8 @@ text: ##"""
 <link rel="modulepreload" href="/assets/silence.js">
 <link rel="modulepreload" href="/assets/product.js">
 <link rel="modulepreload" href="/assets/basket.js">
+<link rel="modulepreload" href="/assets/checkout.js">
+<link rel="modulepreload" href="/assets/order.js">
 <script type="module" src="/assets/store.js"></script>
 </head>
 <body>
@@ -3191,6 +3384,7 @@ import { catalogue } from "./catalogue.js";
 import { say } from "./dom.js";
 import { shelfPath, wanted } from "./filters.js";
 import { startFreshness } from "./freshness.js";
+import { order } from "./order.js";
 import { product } from "./product.js";
 import { entitle } from "./settings.js";
 import { offerSignOut } from "./signin.js";
@@ -3207,8 +3401,8 @@ const address = () => location.pathname + location.search;
 function show({ focuses = false } = {}) {
   view?.end();
   shown = address();
-  const item = location.pathname.match(/^\/item\/([^/]+)$/);
-  if (item) view = product(main, decoded(item[1]));
+  const [, kind, name] = location.pathname.match(/^\/(item|order)\/([^/]+)$/) ?? [];
+  if (kind) view = (kind === "item" ? product : order)(main, decoded(name));
   else if (location.pathname === "/cart") view = basket(main, navigate);
   else view = catalogue(main, wanted(), navigate);
   entitle(view.title);
@@ -3245,7 +3439,7 @@ document.addEventListener("click", (event) => {
   const link = event.target.closest?.("a[href]");
   if (!link || event.defaultPrevented || event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return;
   const url = new URL(link.href);
-  if (url.origin !== location.origin || !/^\/($|item\/|cart$)/.test(url.pathname) || url.hash) return;
+  if (url.origin !== location.origin || !/^\/($|item\/|order\/|cart$)/.test(url.pathname) || url.hash) return;
   event.preventDefault();
   if (link.matches(".trail a") && history.state?.isAfterShelves) return history.back();
   notePlace(link.dataset.key);
@@ -4411,6 +4605,45 @@ export async function askPrice(line) {
 """##
         ),
         EmbeddedFile(
+name: "tillnews.js",
+text: ##"""
+// Tells the till of orders that nobody there has looked at, without taking the focus from a sale.
+import { announce, h, say } from "./dom.js";
+import { onLanguage, t } from "./text.js";
+
+const KEY = "estoque.till.seen";
+let seen = new Set();
+try { seen = new Set(JSON.parse(localStorage.getItem(KEY))); } catch { /* all are new then */ }
+let unseen = [];
+
+const button = h("button", { type: "button", class: "news", hidden: true, onclick: () => document.querySelector('.mode[data-mode="pickups"]').click() });
+document.querySelector(".standing-inner").append(button);
+
+function draw() {
+  button.hidden = unseen.length === 0;
+  say(button, button.hidden ? "" : t("newOrders", { count: unseen.length, order: unseen[0].title }));
+}
+onLanguage(draw);
+
+/** Takes the orders that wait now. */
+export function tellOrders(cards) {
+  const before = new Set(unseen.map((card) => card.id));
+  unseen = cards.filter((card) => !seen.has(card.id));
+  draw();
+  if (unseen.some((card) => !before.has(card.id))) announce(button.textContent);
+}
+
+/** Their list is on the screen. */
+export function seeOrders(cards) {
+  if (unseen.length === 0) return;
+  seen = new Set(cards.map((card) => card.id));
+  try { localStorage.setItem(KEY, JSON.stringify([...seen])); } catch { /* it lasts as long as the page then */ }
+  tellOrders(cards);
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "tillpaper.js",
 text: ##"""
 // Receipts, on the screen and on a roll of 58 or 80 mm.
@@ -5076,6 +5309,7 @@ import { get, post, segment, uuid } from "./api.js";
 import { announce, h } from "./dom.js";
 import { number, t } from "./text.js";
 import { done, failed, isUnknown } from "./tillanswer.js";
+import { seeOrders, tellOrders } from "./tillnews.js";
 import { known, look } from "./tillshelf.js";
 import { agent } from "./tillstatus.js";
 
@@ -5121,7 +5355,7 @@ const filled = (lines) => lines.filter((line) => line.quantity > 0);
 function pickUp(found, place) {
   const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
     { sku: line.sku, quantity: line.requested - line.fulfilled - line.released })));
-  return { act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines };
+  return { act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines, recipient: found.recipient };
 }
 
 function delivery(found, place) {
@@ -5145,6 +5379,7 @@ export async function askWaiting() {
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
     };
+    tellOrders(cards.pickups);
     const unseen = Object.values(cards).flat().flatMap((card) => card.lines).map((line) => line.sku).filter((sku) => !known.has(sku));
     await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
     redraw();
@@ -5182,11 +5417,16 @@ async function act(list, card) {
 }
 
 function cardView(list, card) {
-  const { go } = ACTS[card.act];
+  const { recipient } = card;
+  const { go } = ACTS[recipient?.address ? "ship" : card.act];
   const isSending = sending === pending(card.act, card.id);
   const heading = `${t(card.about)} ${card.title}`;
   return h("li", { class: "waiting", "data-id": card.id, "data-act": card.act },
     h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)),
+    recipient && [
+      h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
+      h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
+    ],
     h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, number(line.quantity)), ` × ${known.get(line.sku)?.title || line.sku}`))),
     h("button", {
       type: "button", class: "button primary", "data-key": `act ${card.id}`, disabled: sending !== null,
@@ -5196,6 +5436,7 @@ function cardView(list, card) {
 
 /** A list as it is now, for the place where a slip is else. */
 export function drawWaiting(list) {
+  if (list === "pickups") seeOrders(cards.pickups);
   return cards[list].length === 0
     ? h("p", { class: "slip-hint" }, t(list === "pickups" ? "tillNoPickups" : "tillNoDeliveries"))
     : h("ul", { class: "waitings" }, cards[list].map((card) => cardView(list, card)));
@@ -5639,8 +5880,36 @@ export const words = {
     expiredAnnounce: "Your hold has ended.",
     again: "Try to hold them again",
     confirmedTitle: "Order confirmed",
-    confirmedHint: "Your order is {order}.",
     order: "Order",
+    yourDetails: "Your details",
+    yourName: "Name",
+    yourContact: "E-mail or phone",
+    contactWrong: "Enter an e-mail address or a phone number.",
+    handover: "How you get it",
+    pickUp: "Pick up at a shop",
+    deliver: "Delivery",
+    pickUpAt: "Where to pick it up",
+    deliverTo: "Address, with town and postcode",
+    checkoutNote: "The shop keeps these details with your order. Nothing is charged at this step.",
+    placeOrder: "Place order",
+    toBePickedUp: "It is kept for you at {place}. Give this number at the till.",
+    toBeSent: "It will be sent to you from {place}.",
+    partlyTitle: "Order partly completed",
+    sentTitle: "Order sent",
+    pickedUpTitle: "Order picked up",
+    thanks: "Thank you for shopping with us.",
+    cancelledTitle: "Order cancelled",
+    cancelledHint: "If you didn’t expect this, ask the shop, with this number.",
+    cancelledLines: "Cancelled",
+    keepPage: "Keep the link to this page: it shows how your order stands.",
+    pay: "Go to payment",
+    keepShopping: "Keep shopping",
+    totalToday: "Total at today’s prices",
+    noOrder: "We can’t find this order",
+    yourOrders: "Your orders",
+    sendTo: "Deliver to {address}",
+    comesBy: "Picks it up here",
+    newOrders: { one: "New order {order}", other: "{count} new orders" },
     startOver: "Start a new cart",
 
     problemTitle: "That didn’t work",
@@ -5779,8 +6048,36 @@ export const words = {
     expiredAnnounce: "Sua reserva acabou.",
     again: "Tentar reservar de novo",
     confirmedTitle: "Pedido confirmado",
-    confirmedHint: "Seu pedido é o {order}.",
     order: "Pedido",
+    yourDetails: "Seus dados",
+    yourName: "Nome",
+    yourContact: "E-mail ou telefone",
+    contactWrong: "Informe um e-mail ou um número de telefone.",
+    handover: "Como você recebe",
+    pickUp: "Retirar na loja",
+    deliver: "Entrega",
+    pickUpAt: "Local de retirada",
+    deliverTo: "Endereço, com cidade e CEP",
+    checkoutNote: "A loja guarda estes dados com o seu pedido. Nada é cobrado nesta etapa.",
+    placeOrder: "Fazer pedido",
+    toBePickedUp: "Está reservado para você em {place}. Informe este número no caixa.",
+    toBeSent: "Será enviado para você de {place}.",
+    partlyTitle: "Pedido parcialmente atendido",
+    sentTitle: "Pedido enviado",
+    pickedUpTitle: "Pedido retirado",
+    thanks: "Agradecemos a sua compra.",
+    cancelledTitle: "Pedido cancelado",
+    cancelledHint: "Se você não esperava por isso, fale com a loja e informe este número.",
+    cancelledLines: "Cancelados",
+    keepPage: "Guarde o link desta página para acompanhar o pedido.",
+    pay: "Ir para o pagamento",
+    keepShopping: "Continuar comprando",
+    totalToday: "Total aos preços de hoje",
+    noOrder: "Não encontramos este pedido",
+    yourOrders: "Seus pedidos",
+    sendTo: "Entregar em {address}",
+    comesBy: "Retira na loja",
+    newOrders: { one: "Novo pedido {order}", other: "{count} novos pedidos" },
     startOver: "Começar outro carrinho",
 
     problemTitle: "Não deu certo",

@@ -1,5 +1,6 @@
 // The cart's page: what is held and for how long, and every end that a hold can have.
 import { TTL, cart } from "./cart.js";
+import { checkout } from "./checkout.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
 import { learn, lineList, sum, titleOf } from "./lines.js";
@@ -15,7 +16,9 @@ export function basket(root, navigate) {
   const bar = h("div", { class: "timer-bar" }, h("span"));
   const result = h("div", { class: "result" });
   const content = h("div");
-  root.replaceChildren(h("div", { class: "narrow" }, heading, content, result));
+  const form = checkout((work) => run(work)());
+  root.replaceChildren(h("div", { class: "narrow" }, heading, content, form.node, result));
+  const { ordered } = cart;
   let shown = "";
   let isGone = false;
   let ticking = null;
@@ -48,7 +51,7 @@ export function basket(root, navigate) {
   }
 
   const views = {
-    loading: () => h("p", { class: "empty" }, t("cartLoading")),
+    loading: () => h("p", { class: "muted" }, t("cartLoading")),
     unknown: () => h("div", { class: "panel notice" }, h("h2", {}, t("cartUnknown")), h("p", {}, t("cartUnknownHint"))),
     empty: () => h("div", { class: "empty" }, h("h2", {}, t("cartEmpty")), h("p", {}, t("cartEmptyHint")),
       h("a", { class: "button primary", href: "/" }, t("browse"))),
@@ -56,29 +59,29 @@ export function basket(root, navigate) {
       h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
         h("p", { class: "timer-text" }, t("timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
       lineList(cart.lines, controls), sum(cart.lines),
-      h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary", "checkOut", run(() => cart.confirm()))),
+      h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary check-out", "checkOut", form.open)),
     ],
     expired: () => [
       h("section", { class: "panel notice", "data-state": "expired" }, h("h2", { tabindex: "-1" }, t("expiredTitle")), h("p", {}, t("expiredHint")),
         h("div", { class: "actions start" }, button("primary", "again", run(() => cart.again())), button("quiet", "startOver", () => cart.forget()))),
       lineList(cart.lines),
     ],
-    confirmed: () => [
-      h("section", { class: "panel done", "data-state": "confirmed" }, h("h2", { tabindex: "-1" }, t("confirmedTitle")),
-        h("p", {}, t("confirmedHint", { order: cart.hold.order ?? cart.hold.reservation })),
-        h("div", { class: "actions start" }, button("", "startOver", () => { cart.forget(); navigate("/"); }))),
-      lineList(cart.lines), sum(cart.lines),
-    ],
   };
 
+  const orders = () => cart.orders.length > 0 && h("section", { class: "orders" }, h("h2", {}, t("yourOrders")),
+    h("div", { class: "actions start" }, cart.orders.map(({ id, number }) => h("a", { class: "button", href: `/order/${id}` }, number))));
+
   async function draw() {
+    if (cart.ordered !== ordered) return navigate(`/order/${cart.ordered.reservation}`, { replaces: true, focuses: true });
     const state = JSON.stringify([cart.phase, cart.lines, cart.hold?.reservation]);
-    content.setAttribute("aria-busy", String(cart.isBusy));
+    content.parentNode.setAttribute("aria-busy", String(cart.isBusy));
     if (state === shown) return;
     shown = state;
     if (cart.hold) await learn(cart.lines);
     if (isGone || state !== shown) return;
-    content.replaceChildren(...[views[cart.phase]()].flat().filter(Boolean));
+    content.replaceChildren(...[views[cart.phase](), cart.phase !== "loading" && orders()].flat().filter(Boolean));
+    if (cart.phase !== "held") form.node.hidden = true;
+    else if (!form.node.hidden) form.refresh();
     if (cart.phase === "expired" && wasHeld) { result.replaceChildren(); announce(t("expiredAnnounce")); }
     if (cart.phase !== "held" && wasHeld) content.querySelector("h2[tabindex]")?.focus();
     wasHeld = cart.phase === "held";

@@ -6,6 +6,7 @@ import { Failure, command, get, segment, since, uuid } from "./api.js";
 const KEY = "estoque.cart";
 /** How long a hold lasts, and is extended by. */
 export const TTL = 10 * 60 * 1000;
+const ORDERS_KEPT = 20;
 
 function secret() {
   const bytes = crypto.getRandomValues(new Uint8Array(24));
@@ -13,13 +14,15 @@ function secret() {
 }
 
 class Cart extends EventTarget {
-  /** `secret` and the ids of the hold that stands and of the one that may have been taken. */
-  #kept = { secret: secret(), hold: null, pending: null };
+  /** `secret`, the ids of the hold that stands and of the one that may have been taken, and those of orders. */
+  #kept = { secret: secret(), hold: null, pending: null, orders: [] };
   #timer = null;
 
   /** The reservation as the ledger last told, or null. */
   hold = null;
-  /** empty, loading, held, expired, confirmed, or unknown while nobody can say. */
+  /** The hold that last became an order while this page was open. */
+  ordered = null;
+  /** empty, loading, held, expired, or unknown while nobody can say. */
   phase = "loading";
   isBusy = false;
   #endsIn = 0;
@@ -37,7 +40,7 @@ class Cart extends EventTarget {
   #restore() {
     try {
       const kept = JSON.parse(localStorage.getItem(KEY));
-      if (kept?.secret) this.#kept = { secret: kept.secret, hold: kept.hold ?? null, pending: kept.pending ?? null };
+      if (kept?.secret) this.#kept = { secret: kept.secret, hold: kept.hold ?? null, pending: kept.pending ?? null, orders: kept.orders ?? [] };
     } catch { /* a cart of its own, as long as the page lasts */ }
   }
 
@@ -56,6 +59,8 @@ class Cart extends EventTarget {
       .filter((line) => line.quantity > 0);
   }
 
+  get orders() { return this.#kept.orders; }
+
   get count() { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + line.quantity, 0) : 0; }
 
   #become(phase) {
@@ -70,7 +75,12 @@ class Cart extends EventTarget {
     this.hold = hold;
     this.#endsIn = hold.expireTime ? Date.parse(hold.expireTime) - now : 0;
     this.#toldAt = at;
-    const phases = { HELD: "held", EXPIRED: "expired", CONFIRMED: "confirmed", FULFILLED: "confirmed" };
+    if (hold.order) {
+      this.ordered = hold;
+      const others = this.orders.filter(({ id }) => id !== hold.reservation);
+      this.#keep({ orders: [{ id: hold.reservation, number: hold.order }, ...others].slice(0, ORDERS_KEPT) });
+    }
+    const phases = { HELD: "held", EXPIRED: "expired" };
     this.#become(phases[hold.state] ?? "empty");
     if (this.phase === "empty") this.forget();
   }
@@ -160,11 +170,16 @@ class Cart extends EventTarget {
     return lines.length ? this.#replace(lines) : this.release();
   }
 
+  /** Holds everything at one place. */
+  async moveTo(location) {
+    if (this.lines.some((line) => line.location !== location)) await this.#replace(this.#wanted().map((line) => ({ ...line, location })));
+  }
+
   /** Takes the lines of a hold that has ended again. */
   again() { return this.#replace(this.#wanted()); }
 
   extend() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:extend`, { ttlMs: TTL })); }
-  confirm() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:confirm`, { order: `web-${this.#kept.hold.slice(0, 8)}` })); }
+  confirm(recipient) { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:confirm`, { recipient })); }
   release() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:release`, {})); }
 }
 

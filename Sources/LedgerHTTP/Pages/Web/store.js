@@ -5,6 +5,7 @@ import { catalogue } from "./catalogue.js";
 import { say } from "./dom.js";
 import { shelfPath, wanted } from "./filters.js";
 import { startFreshness } from "./freshness.js";
+import { order } from "./order.js";
 import { product } from "./product.js";
 import { entitle } from "./settings.js";
 import { offerSignOut } from "./signin.js";
@@ -21,8 +22,8 @@ const address = () => location.pathname + location.search;
 function show({ focuses = false } = {}) {
   view?.end();
   shown = address();
-  const item = location.pathname.match(/^\/item\/([^/]+)$/);
-  if (item) view = product(main, decoded(item[1]));
+  const [, kind, name] = location.pathname.match(/^\/(item|order)\/([^/]+)$/) ?? [];
+  if (kind) view = (kind === "item" ? product : order)(main, decoded(name));
   else if (location.pathname === "/cart") view = basket(main, navigate);
   else view = catalogue(main, wanted(), navigate);
   entitle(view.title);
@@ -59,7 +60,7 @@ document.addEventListener("click", (event) => {
   const link = event.target.closest?.("a[href]");
   if (!link || event.defaultPrevented || event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return;
   const url = new URL(link.href);
-  if (url.origin !== location.origin || !/^\/($|item\/|cart$)/.test(url.pathname) || url.hash) return;
+  if (url.origin !== location.origin || !/^\/($|item\/|order\/|cart$)/.test(url.pathname) || url.hash) return;
   event.preventDefault();
   if (link.matches(".trail a") && history.state?.isAfterShelves) return history.back();
   notePlace(link.dataset.key);

@@ -3,6 +3,7 @@ import { get, post, segment, uuid } from "./api.js";
 import { announce, h } from "./dom.js";
 import { number, t } from "./text.js";
 import { done, failed, isUnknown } from "./tillanswer.js";
+import { seeOrders, tellOrders } from "./tillnews.js";
 import { known, look } from "./tillshelf.js";
 import { agent } from "./tillstatus.js";
 
@@ -48,7 +49,7 @@ const filled = (lines) => lines.filter((line) => line.quantity > 0);
 function pickUp(found, place) {
   const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
     { sku: line.sku, quantity: line.requested - line.fulfilled - line.released })));
-  return { act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines };
+  return { act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines, recipient: found.recipient };
 }
 
 function delivery(found, place) {
@@ -72,6 +73,7 @@ export async function askWaiting() {
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
     };
+    tellOrders(cards.pickups);
     const unseen = Object.values(cards).flat().flatMap((card) => card.lines).map((line) => line.sku).filter((sku) => !known.has(sku));
     await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
     redraw();
@@ -109,11 +111,16 @@ async function act(list, card) {
 }
 
 function cardView(list, card) {
-  const { go } = ACTS[card.act];
+  const { recipient } = card;
+  const { go } = ACTS[recipient?.address ? "ship" : card.act];
   const isSending = sending === pending(card.act, card.id);
   const heading = `${t(card.about)} ${card.title}`;
   return h("li", { class: "waiting", "data-id": card.id, "data-act": card.act },
     h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)),
+    recipient && [
+      h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
+      h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
+    ],
     h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, number(line.quantity)), ` × ${known.get(line.sku)?.title || line.sku}`))),
     h("button", {
       type: "button", class: "button primary", "data-key": `act ${card.id}`, disabled: sending !== null,
@@ -123,6 +130,7 @@ function cardView(list, card) {
 
 /** A list as it is now, for the place where a slip is else. */
 export function drawWaiting(list) {
+  if (list === "pickups") seeOrders(cards.pickups);
   return cards[list].length === 0
     ? h("p", { class: "slip-hint" }, t(list === "pickups" ? "tillNoPickups" : "tillNoDeliveries"))
     : h("ul", { class: "waitings" }, cards[list].map((card) => cardView(list, card)));

@@ -1,0 +1,21 @@
+package import Ledger
+
+extension ProtoRecipient {
+    package init(_ recipient: Recipient) {
+        self.init()
+        name = recipient.name
+        contact = recipient.contact
+        address = recipient.address
+    }
+
+    var value: Recipient { Recipient(name: name, contact: contact, address: address) }
+}
+
+extension ProtoReservation {
+    /// With its recipient, for those who may read the books; visitors without a name may get the other form.
+    package static func inBooks(_ reservation: Reservation) -> Self {
+        var proto = Self(reservation)
+        if let recipient = reservation.recipient { proto.recipient = ProtoRecipient(recipient) }
+        return proto
+    }
+}
