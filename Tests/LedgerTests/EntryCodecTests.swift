@@ -175,11 +175,11 @@ import Testing
         named.command = .sell(as: .sale, .line(4))
         let withName = bytes(.request(named, stamp: LogTime(microseconds: 1)))
         #expect(withName == encoded + [6] + Array("sale-1".utf8))
-        var confirm = sale
-        confirm.command = .confirm(.first)
-        var plain = bytes(.request(confirm, stamp: LogTime(microseconds: 1)))
+        var extend = sale
+        extend.command = .extend(.first, ttl: 1_000)
+        var plain = bytes(.request(extend, stamp: LogTime(microseconds: 1)))
         plain[tag] |= 0x80
-        #expect(throws: LedgerCodecError.unknownKind(0x88)) { try decode(plain) }
+        #expect(throws: LedgerCodecError.unknownKind(0x87)) { try decode(plain) }
     }
 
     @Test func `options that say nothing are no other form of none`() throws {
