@@ -176,6 +176,9 @@ function stamp(headers, asked) {
   };
 }
 
+/** The path of a read that must include a position of the log, if there is one; no cache answers it. */
+export const including = (position, path) => (position ? `${path}${path.includes("?") ? "&" : "?"}consistency=session&min_position=${position}` : path);
+
 export const get = (path, patience = 4000) => ask(path, {}, patience);
 
 export const post = (path, body, patience = 8000, headers = {}) => ask(path, {
@@ -2485,7 +2488,7 @@ export function picture(item) {
 name: "places.js",
 text: ##"""
 // Where a product is: the picker of shops, and what is said when the chosen one has none.
-import { get, segment } from "./api.js";
+import { get, including, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
 import { certify } from "./freshness.js";
@@ -2497,8 +2500,8 @@ const NAMED = 3;
 
 export const nameOf = (place) => place.name || place.location;
 
-export async function locationsOf(sku) {
-  const { data, stamp } = await get(`/v1/items/${segment(sku)}/locations?page_size=500`);
+export async function locationsOf(sku, position) {
+  const { data, stamp } = await get(including(position, `/v1/items/${segment(sku)}/locations?page_size=500`));
   certify(stamp);
   return data.locations;
 }
@@ -2606,7 +2609,7 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
 name: "product.js",
 text: ##"""
 // One product: its picture, price and details, where it is, and a hold on it.
-import { get, segment } from "./api.js";
+import { get, including, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "./dom.js";
@@ -2646,6 +2649,8 @@ export function product(root, sku) {
   let isGone = false;
   let retry = null;
   let listener = null;
+  /** Of the last event: an answer from before it, out of a cache, would bring back what was sold. */
+  let position = 0;
   const heading = h("h1", { class: "product-title" }, t("loading"));
   const body = h("div", { class: "product" }, heading);
   root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))), body);
@@ -2654,7 +2659,8 @@ export function product(root, sku) {
   /** All at once, so that nothing jumps when a part comes later. */
   async function look() {
     const [{ data, stamp }, total, locations] = await Promise.all([
-      get(`/v1/items/${segment(sku)}`), availability([sku]), locationsOf(sku), askSilence().catch(() => {})]);
+      get(including(position, `/v1/items/${segment(sku)}`)), availability([sku], position), locationsOf(sku, position),
+      askSilence().catch(() => {})]);
     certify(stamp);
     return { item: data, entry: total.get(sku), locations };
   }
@@ -2707,6 +2713,7 @@ export function product(root, sku) {
     // What is nowhere in an event, such as the sum over all places, is asked for; a rush makes few questions.
     const ask = gathered(async () => draw(await look(), true), 300);
     const told = (kind, data) => {
+      position = Math.max(position, data.position);
       if (kind === "availability" && data.location) order.told(data);
       ask();
     };
@@ -2986,7 +2993,7 @@ export function silentSince(location) {
 name: "stock.js",
 text: ##"""
 // What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
-import { get, moment, segment } from "./api.js";
+import { get, including, moment, segment } from "./api.js";
 import { certify } from "./freshness.js";
 
 /** SKUs in one question; the node takes no more. */
@@ -2996,10 +3003,10 @@ const POLL = 2000;
 const query = (skus) => skus.map((sku) => `sku=${segment(sku)}`).join("&");
 
 /** The availability of SKUs, by SKU. */
-export async function availability(skus) {
+export async function availability(skus, position) {
   const found = new Map();
   for (let start = 0; start < skus.length; start += BATCH) {
-    const { data, stamp } = await get(`/v1/availability?${query(skus.slice(start, start + BATCH))}`);
+    const { data, stamp } = await get(including(position, `/v1/availability?${query(skus.slice(start, start + BATCH))}`));
     for (const entry of data.items) found.set(entry.sku, entry);
     certify(stamp);
   }

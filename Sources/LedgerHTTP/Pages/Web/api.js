@@ -74,6 +74,9 @@ function stamp(headers, asked) {
   };
 }
 
+/** The path of a read that must include a position of the log, if there is one; no cache answers it. */
+export const including = (position, path) => (position ? `${path}${path.includes("?") ? "&" : "?"}consistency=session&min_position=${position}` : path);
+
 export const get = (path, patience = 4000) => ask(path, {}, patience);
 
 export const post = (path, body, patience = 8000, headers = {}) => ask(path, {

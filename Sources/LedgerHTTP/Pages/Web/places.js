@@ -1,5 +1,5 @@
 // Where a product is: the picker of shops, and what is said when the chosen one has none.
-import { get, segment } from "./api.js";
+import { get, including, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
 import { certify } from "./freshness.js";
@@ -11,8 +11,8 @@ const NAMED = 3;
 
 export const nameOf = (place) => place.name || place.location;
 
-export async function locationsOf(sku) {
-  const { data, stamp } = await get(`/v1/items/${segment(sku)}/locations?page_size=500`);
+export async function locationsOf(sku, position) {
+  const { data, stamp } = await get(including(position, `/v1/items/${segment(sku)}/locations?page_size=500`));
   certify(stamp);
   return data.locations;
 }

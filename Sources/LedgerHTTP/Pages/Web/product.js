@@ -1,5 +1,5 @@
 // One product: its picture, price and details, where it is, and a hold on it.
-import { get, segment } from "./api.js";
+import { get, including, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "./dom.js";
@@ -39,6 +39,8 @@ export function product(root, sku) {
   let isGone = false;
   let retry = null;
   let listener = null;
+  /** Of the last event: an answer from before it, out of a cache, would bring back what was sold. */
+  let position = 0;
   const heading = h("h1", { class: "product-title" }, t("loading"));
   const body = h("div", { class: "product" }, heading);
   root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))), body);
@@ -47,7 +49,8 @@ export function product(root, sku) {
   /** All at once, so that nothing jumps when a part comes later. */
   async function look() {
     const [{ data, stamp }, total, locations] = await Promise.all([
-      get(`/v1/items/${segment(sku)}`), availability([sku]), locationsOf(sku), askSilence().catch(() => {})]);
+      get(including(position, `/v1/items/${segment(sku)}`)), availability([sku], position), locationsOf(sku, position),
+      askSilence().catch(() => {})]);
     certify(stamp);
     return { item: data, entry: total.get(sku), locations };
   }
@@ -100,6 +103,7 @@ export function product(root, sku) {
     // What is nowhere in an event, such as the sum over all places, is asked for; a rush makes few questions.
     const ask = gathered(async () => draw(await look(), true), 300);
     const told = (kind, data) => {
+      position = Math.max(position, data.position);
       if (kind === "availability" && data.location) order.told(data);
       ask();
     };

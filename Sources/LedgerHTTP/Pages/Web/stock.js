@@ -1,5 +1,5 @@
 // What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
-import { get, moment, segment } from "./api.js";
+import { get, including, moment, segment } from "./api.js";
 import { certify } from "./freshness.js";
 
 /** SKUs in one question; the node takes no more. */
@@ -9,10 +9,10 @@ const POLL = 2000;
 const query = (skus) => skus.map((sku) => `sku=${segment(sku)}`).join("&");
 
 /** The availability of SKUs, by SKU. */
-export async function availability(skus) {
+export async function availability(skus, position) {
   const found = new Map();
   for (let start = 0; start < skus.length; start += BATCH) {
-    const { data, stamp } = await get(`/v1/availability?${query(skus.slice(start, start + BATCH))}`);
+    const { data, stamp } = await get(including(position, `/v1/availability?${query(skus.slice(start, start + BATCH))}`));
     for (const entry of data.items) found.set(entry.sku, entry);
     certify(stamp);
   }
