@@ -306,6 +306,7 @@ button, input, select { font: inherit; color: inherit; }
 .button.quiet:hover { background: var(--accent-soft); }
 .button[disabled], .button[aria-disabled="true"] { cursor: not-allowed; color: var(--muted); background: var(--raised); border-color: var(--line); filter: none; }
 .news { min-height: 26px; margin-block: -4px; padding: 0 .75rem; border: 0; border-radius: 999px; background: var(--accent); color: var(--accent-ink); font-weight: 600; cursor: pointer; }
+.standing-inner:has(.news:not([hidden])) { row-gap: .6rem; }
 .panel { background: var(--surface); border: 1px solid var(--line); border-radius: 14px; padding: clamp(1rem, 3vw, 1.5rem); }
 .foot { border-top: 1px solid var(--line); padding: 1.25rem max(clamp(1rem, 4vw, 2.5rem), calc((100% - 76rem) / 2 + 2.5rem)); display: flex; flex-wrap: wrap; gap: .5rem 2rem; justify-content: space-between; color: var(--muted); font-size: .9rem;}
 .foot a { display: inline-block; padding: .6rem 0; margin: -.6rem 0; }
