@@ -8,28 +8,44 @@ import Testing
 struct DiskMarkTests {
     @Test func `rule 27: a log that ends before what had settled in it has forgotten`() {
         let remembered = DiskMark(starts: 1, lot: 5, settled: 40)
-        #expect(DiskMark(starts: 2).hasForgotten(remembered, last: 39))
-        #expect(!DiskMark(starts: 2).hasForgotten(remembered, last: 40))
+        var marks = DiskMarks()
+        for lot: UInt64 in [5, 6] { marks.countStart(of: "n1", lot: lot) }
+        #expect(marks.hasForgotten(remembered, of: "n1", last: 39))
+        #expect(!marks.hasForgotten(remembered, of: "n1", last: 40))
+    }
+
+    @Test func `a disk is in order for those who remember none of its starts, or one long ago`() {
+        var marks = DiskMarks()
+        for lot in 1...UInt64(DiskMarks.lotsMax + 2) {
+            marks.countStart(of: "n1", lot: lot)
+            #expect(!marks.hasForgotten(DiskMark(), of: "n1", last: 0))
+            #expect(!marks.hasForgotten(DiskMark(starts: 1, lot: 1), of: "n1", last: 0))
+        }
     }
 
     @Test func `rule 27: a copy is told from its original once that has started again`() throws {
         let folder = try TemporaryDirectory()
-        func start() throws -> DiskMark {
-            try DiskMarks(starting: "n1", in: DataDirectory(path: folder.path))["n1"]
+        func start() throws -> DiskMarks {
+            try DiskMarks(starting: "n1", in: DataDirectory(path: folder.path))
         }
-        var remembered = try start()
+        var remembered = try start()["n1"]
+        func hasForgotten(_ marks: DiskMarks) -> Bool {
+            marks.hasForgotten(remembered, of: "n1", last: 0)
+        }
         let file = URL(filePath: folder.path("marks"))
         let copy = try Data(contentsOf: file)
         let second = try start()
-        #expect(!second.hasForgotten(remembered, last: 0))
-        remembered.advance(to: second)
-        #expect(!second.hasForgotten(remembered, last: 0))
+        #expect(!hasForgotten(second))
+        remembered.advance(to: second["n1"])
+        #expect(!hasForgotten(second))
+        for _ in 1...20 { #expect(!hasForgotten(try start())) }
 
         try copy.write(to: file)
         let rewound = try start()
         // What it says of itself makes nobody forget.
-        remembered.advance(to: rewound)
-        #expect(rewound.hasForgotten(remembered, last: 0))
+        remembered.advance(to: rewound["n1"])
+        #expect(hasForgotten(rewound))
+        for _ in 1...20 { #expect(hasForgotten(try start())) }
 
         try copy.dropLast().write(to: file)
         #expect(throws: NodeStartError.self) { try start() }

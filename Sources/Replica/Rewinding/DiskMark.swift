@@ -10,12 +10,6 @@ package struct DiskMark: Equatable, Sendable {
     /// Durable in its log, and committed: no leader cuts that off.
     var settled: LogIndex = 0
 
-    /// Whether a disk at this mark, whose log ends at `last`, lacks something that it had at the other.
-    package func hasForgotten(_ other: DiskMark, last: LogIndex) -> Bool {
-        last < other.settled || starts < other.starts
-            || (starts == other.starts && lot != other.lot)
-    }
-
     /// Takes what is further in another mark, and nothing that is behind.
     package mutating func advance(to other: DiskMark) {
         settled = max(settled, other.settled)

@@ -5,6 +5,9 @@ import RaftLog
 /// The marks of a node's own disk and of its neighbours', as a file keeps them.
 package struct DiskMarks: Equatable, Sendable {
     private var marks: [NodeID: DiskMark] = [:]
+    /// Of the own disk's last starts, the present one at the end.
+    private var lots: [UInt64] = []
+    static let lotsMax = 1_024
     /// "MRK1".
     private static let magic: UInt32 = 0x314B_524D
 
@@ -21,6 +24,17 @@ package struct DiskMarks: Equatable, Sendable {
     package mutating func countStart(of node: NodeID, lot: UInt64) {
         self[node].starts += 1
         self[node].lot = lot
+        lots = lots.suffix(Self.lotsMax - 1) + [lot]
+    }
+
+    /// Whether the own disk, whose log ends at `last`, lacks something that a neighbour remembers of it.
+    ///
+    /// More starts prove nothing: a copy gets there by being started often enough. It must have had that very start.
+    package func hasForgotten(_ remembered: DiskMark, of node: NodeID, last: LogIndex) -> Bool {
+        let starts = self[node].starts
+        guard last >= remembered.settled, starts >= remembered.starts else { return true }
+        let lot = lots.dropLast(Int(starts - remembered.starts)).last
+        return lot != nil && lot != remembered.lot
     }
 
     /// Takes in what consensus has settled: here, and on a leader at its peers.
@@ -48,16 +62,23 @@ package struct DiskMarks: Equatable, Sendable {
                         "it is damaged; let a new node take this one's place (`estoque cluster replace`)"
                 )
             }
-            marks = found
+            marks = Dictionary(found) { _, later in later }
+            lots = found.filter { $0.0 == node && $0.1.starts > 0 }.map(\.1.lot)
         }
         var next = self
         next.countStart(of: node, lot: .random(in: .min ... .max))
         // A node starts on a full disk too; then it tells nobody of a start that it might forget.
-        if (try? next.save(in: directory)) != nil { self = next }
+        if (try? next.save(of: node, in: directory)) != nil { self = next }
     }
 
-    func save(in directory: DataDirectory) throws(FileSystemError) {
+    /// The own earlier starts come first, as marks that the last one of that name overrides.
+    func save(of own: NodeID, in directory: DataDirectory) throws(FileSystemError) {
         var payload: [UInt8] = []
+        for (index, lot) in lots.dropLast().enumerated() {
+            payload.appendText(own.name)
+            DiskMark(starts: self[own].starts - UInt64(lots.count - 1 - index), lot: lot)
+                .encode(into: &payload)
+        }
         for (node, mark) in marks {
             payload.appendText(node.name)
             mark.encode(into: &payload)
@@ -66,14 +87,14 @@ package struct DiskMarks: Equatable, Sendable {
         try PosixFileSystem().replace(directory.marks, in: directory.path, with: bytes)
     }
 
-    private static func decode(_ bytes: [UInt8]) -> [NodeID: DiskMark]? {
+    private static func decode(_ bytes: [UInt8]) -> [(NodeID, DiskMark)]? {
         guard let payload = CheckedRecord.decode(magic, bytes) else { return nil }
         var reader = ByteReader(payload.span.bytes)
-        var marks: [NodeID: DiskMark] = [:]
+        var marks: [(NodeID, DiskMark)] = []
         while !reader.isAtEnd {
             guard let node = reader.text().flatMap({ NodeID($0) }), let mark = reader.diskMark()
             else { return nil }
-            marks[node] = mark
+            marks.append((node, mark))
         }
         return marks
     }

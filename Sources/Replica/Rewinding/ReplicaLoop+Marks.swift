@@ -9,6 +9,8 @@ struct Neighbours {
     var versions: [NodeID: String]
     /// Being dialled: the marks are the first that they are sent.
     var untold: Set<NodeID> = []
+    /// Those whose reminder it has stood since it started. Only they are told its mark, which replaces what they remember.
+    var agreeing: Set<NodeID> = []
     /// As they were when they were last told and saved.
     var kept: DiskMarks?
     var lookedAt = NodeInstant(nanoseconds: 0)
@@ -44,8 +46,8 @@ extension ReplicaLoop {
             counters.malformedFrames += 1
             return
         }
-        let (own, last) = (neighbours.marks[core.id], core.raftStatus.last.index)
-        guard !own.hasForgotten(frame.yours, last: last) else {
+        let last = core.raftStatus.last.index
+        guard !neighbours.marks.hasForgotten(frame.yours, of: core.id, last: last) else {
             let remembered = "start \(frame.yours.starts) and position \(frame.yours.settled)"
             return stopAfter(
                 .wentBackInTime(
@@ -59,6 +61,7 @@ extension ReplicaLoop {
         let hasStarted = frame.own.starts > neighbours.marks[peer].starts
         neighbours.marks[peer].advance(to: frame.own)
         if hasStarted { saveMarks() }
+        if neighbours.agreeing.insert(peer).inserted { remind(peer) }
     }
 
     /// The programs of this node and of those that it is connected to, as far as they tell.
@@ -77,7 +80,7 @@ extension ReplicaLoop {
     private func remind(_ peer: NodeID) {
         guard takesMarks(peer) else { return }
         let frame = MarksFrame(
-            own: neighbours.marks[core.id],
+            own: neighbours.agreeing.contains(peer) ? neighbours.marks[core.id] : DiskMark(),
             yours: neighbours.marks[peer],
             version: neighbours.versions[core.id] ?? ""
         )
@@ -87,8 +90,8 @@ extension ReplicaLoop {
 
     /// What a full disk doesn't take is in the next attempt.
     func saveMarks() {
-        log.aside { [marks = neighbours.marks, directory = peers.directory] in
-            try? marks.save(in: directory)
+        log.aside { [marks = neighbours.marks, id = core.id, directory = peers.directory] in
+            try? marks.save(of: id, in: directory)
         }
     }
 }

@@ -14,6 +14,11 @@ import Testing
         check(SimulationOptions(seed: seed, steps: 60_000))
     }
 
+    @Test(arguments: [22_161, 23_664] as [UInt64])
+    func `an old copy of a disk is started often before it meets anybody`(seed: UInt64) {
+        check(SimulationOptions(seed: seed, steps: 60_000))
+    }
+
     @Test(arguments: [3, 5])
     func `a cluster of so many`(nodes: Int) {
         check(SimulationOptions(seed: 77, nodes: nodes, operations: 120))

@@ -43,7 +43,7 @@ extension World {
         }
         let last = max(copy.status.last.index, copy.record.durable.log.lastIndex)
         let isKnown = neighbours.allSatisfy {
-            copy.marks[node.id].hasForgotten($0.savedMarks[node.id], last: last)
+            copy.marks.hasForgotten($0.savedMarks[node.id], of: node.id, last: last)
         }
         guard isKnown else { return }
         note(.rewind, [node.slot])
@@ -61,7 +61,7 @@ extension World {
         node.marks = node.savedMarks
     }
 
-    /// Saves the marks, and tells them to the members that can be reached.
+    /// Saves the marks, and tells them to the members that can be reached and remember no more.
     func keepMarks(_ node: SimulatedNode) {
         guard plan.faults.contains(.rewind),
             now > node.marksKeptAt.advanced(by: DiskMarks.interval),
@@ -72,6 +72,9 @@ extension World {
         node.savedMarks = node.marks
         for other in members
         where other.phase == .running && network.isOpen(from: node.slot, to: other.slot) {
+            guard
+                !node.marks.hasForgotten(other.marks[node.id], of: node.id, last: status.last.index)
+            else { continue }
             other.marks[node.id].advance(to: node.marks[node.id])
         }
     }
@@ -79,7 +82,7 @@ extension World {
     /// What a connection begins with; false if the node has halted over it.
     func remind(_ node: SimulatedNode, by sender: SimulatedNode) throws(Violation) -> Bool {
         guard plan.faults.contains(.rewind), heedsReminders, let last = node.core?.raftStatus.last,
-            node.marks[node.id].hasForgotten(sender.marks[node.id], last: last.index)
+            node.marks.hasForgotten(sender.marks[node.id], of: node.id, last: last.index)
         else { return true }
         try halted(node, .wentBackInTime("\(sender.id) remembers more"))
         node.phase = .lost
