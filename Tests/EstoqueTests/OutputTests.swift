@@ -1,3 +1,4 @@
+import ArgumentParser
 import Ledger
 import LedgerAPI
 import LedgerClient
@@ -84,6 +85,10 @@ import Testing
                 try await format.reportingFailures { throw CommandFailure("failed") }
             }
             #expect(failure?.isForPrograms == (format == .json))
+            let ofFile = await #expect(throws: CommandFailure.self) {
+                try await ImportItems.parse(["/dev/null", "--output", format.rawValue]).run()
+            }
+            #expect(ofFile?.isForPrograms == (format == .json))
         }
     }
 

@@ -149,7 +149,7 @@ struct ImportOnlineRetail: AsyncParsableCommand {
     @OptionGroup var options: ImportOptions
 
     func run() async throws {
-        try await ImportJob.reportingFailures {
+        try await ImportJob.reportingFailures(as: options.connection.output) {
             let (path, sheet) = (options.file, options.sheet)
             let file = try await ImportJob.onThread { try TableFile(path, sheet: sheet) }
             let wishes = try options.wishes()

@@ -33,7 +33,7 @@ struct ImportJob {
 
     /// Imports a file of one kind.
     static func run<Rows: RowMapping>(_ rows: Rows.Type, _ options: ImportOptions) async throws {
-        try await reportingFailures {
+        try await reportingFailures(as: options.connection.output) {
             let (path, sheet) = (options.file, options.sheet)
             let file = try await onThread { try TableFile(path, sheet: sheet) }
             let wishes = try options.wishes()
@@ -205,13 +205,16 @@ struct ImportJob {
     }
 
     /// Gives the failures of files the command line's form.
-    static func reportingFailures(_ body: () async throws -> Void) async throws {
+    static func reportingFailures(
+        as format: OutputFormat? = nil,
+        _ body: () async throws -> Void
+    ) async throws {
         do {
             try await body()
-        } catch let error as ByteSourceError {
-            throw CommandFailure(error.description)
-        } catch let error as ImportFileError {
-            throw CommandFailure(error.description)
+        } catch let error where error is ByteSourceError || error is ImportFileError {
+            var failure = CommandFailure("\(error)")
+            failure.isForPrograms = format == .json
+            throw failure
         }
     }
 }

@@ -315,8 +315,10 @@ actor ImportShelf: ImportDesk {
             members.append(.init(key: "message", value: .string(Self.message(errors))))
         }
         var rendered = JSONValue.object(members).rendered
-        // The report is an object already, on one line.
-        if running[id] == nil, let report = text("said", id), report.hasPrefix("{") {
+        // The report is an object already, on one line; a failure in its place is in the message.
+        if running[id] == nil, let report = text("said", id), report.hasPrefix("{"),
+            !report.hasPrefix(#"{"outcome":"#)
+        {
             rendered.removeLast()
             rendered += ",\"report\":\(report.split(separator: "\n").first ?? "{}")}"
         }
