@@ -24,6 +24,8 @@ package struct NodeSettings: Sendable {
     package var limits = NodeLimits()
     /// Of the program, as others are told it.
     package var version = "unknown"
+    /// Where it serves HTTP, for links from the other nodes' pages.
+    package var url: String?
     /// Somebody takes its entries by ``ReplicaNode/entriesToArchive(after:)``.
     package var isArchived = false
     /// What secures the connections to other nodes; nil: nothing.

@@ -127,7 +127,11 @@ extension ReplicaNode {
             store: files.store,
             snapshots: files.snapshots,
             peers: peers,
-            neighbours: Neighbours(marks: marks, versions: [settings.id: settings.version]),
+            neighbours: Neighbours(
+                marks: marks,
+                versions: [settings.id: settings.version],
+                urls: settings.url.map { [settings.id: $0] } ?? [:]
+            ),
             core: core,
             cluster: files.found.clusterID.description,
             onHalt: { halt in

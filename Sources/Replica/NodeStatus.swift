@@ -42,6 +42,8 @@ package struct NodeStatus: Sendable {
     package var ports = PortStatus()
     /// The programs that nodes run, as the node that is asked knows them.
     package var versions: [NodeID: String] = [:]
+    /// Where nodes serve HTTP, as they have told this one.
+    package var urls: [NodeID: String] = [:]
 
     package init(
         id: NodeID,

@@ -93,6 +93,7 @@ extension ReplicaLoop {
         )
         status.cluster = cluster
         status.versions = versions
+        status.urls = neighbours.urls
         status.clocks = clockStatus
         noteClocks(status.clocks)
         status.configurationIndex = Position(raft.configuration.index.rawValue)

@@ -345,4 +345,5 @@ enum FrameKinds {
     static let contactsSince: UInt16 = 3
     static let marks: UInt8 = 5
     static let marksSince: UInt16 = 6
+    static let urlsSince: UInt16 = 10
 }

@@ -237,8 +237,9 @@ import Testing
             for schema in OpenAPI.schemas.members {
                 #expect(page.body.contains("id=\"schema-\(schema.name)\""))
             }
+            let own = #"<script type="module" blocking="render" src="/assets/docs.js"></script>"#
             for word in ["<script", "http://", "https://", "style=", "<img"] {
-                #expect(!page.body.contains(word), "\(word)")
+                #expect(!page.body.replacing(own, with: "").contains(word), "\(word)")
             }
         }
     }

@@ -14,7 +14,7 @@ extension Route {
             .pickUp, .newTransfer, .shipment, .arrival, .itemUpsert, .locationUpsert:
             .commands
         case .movements, .transfer, .sale, .stores, .store, .conflicts: .books
-        case .cluster, .metrics: .operations
+        case .cluster, .clusterHistory, .metrics: .operations
         // Pages have nothing in them but what they ask for; probes come from machines.
         case .page, .pageFile, .openAPI, .docs, .docsStyle, .live, .ready, .readyForWrites,
             .session, .other:

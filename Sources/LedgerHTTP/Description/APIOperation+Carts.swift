@@ -55,6 +55,16 @@ extension APIOperation {
             content: .json("Cluster")
         ),
         APIOperation(
+            route: .clusterHistory,
+            path: "/v1/cluster/history",
+            group: .operations,
+            id: "getClusterHistory",
+            summary: "The node's last hour, a point a second",
+            description: "It is kept in memory, so it begins anew with each start.",
+            example: "/v1/cluster/history",
+            content: .json("ClusterHistory")
+        ),
+        APIOperation(
             route: .session,
             path: "/v1/session",
             method: "post",

@@ -1,6 +1,6 @@
 import LedgerAPI
 
-/// The description of the API as a page: plain HTML, written by the node itself, without scripts.
+/// The description of the API as a page, whole without scripts; `docs.js` translates it, searches it and runs its examples.
 struct DocsPage {
     private(set) var html = ""
 
@@ -12,63 +12,87 @@ struct DocsPage {
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <title>Estoque: HTTP API</title>
+            <link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
+            <link rel="stylesheet" href="/assets/base.css">
             <link rel="stylesheet" href="/docs/style.css">
+            \(Self.script)
             </head>
             <body>
-            <header>
-            <h1>Estoque: HTTP API</h1>
-            <p>\(Self.prose(OpenAPI.introduction))</p>
-            <p>The same for programs: <a href="/openapi.json">openapi.json</a>.</p>
-            </header>
-            <nav aria-label="Resources">
+            <a class="skip" href="#main" data-text="skip">Skip to the content</a>
+            <header class="bar"><div class="bar-inner">
+            <a class="brand" href="/docs">Estoque</a>
+            <a class="elsewhere" href="/ops">\(Self.words("Operations"))</a>
+            <div class="language" role="group" aria-label="Language" data-label="language">
+            <button type="button" lang="en" data-language="en" aria-label="English">EN</button>
+            <button type="button" lang="pt-BR" data-language="pt-BR" aria-label="Português">PT</button>
+            </div></div></header>
+            <div class="manual">
+            <nav aria-labelledby="title">
+            <label class="find">\(Self.words("Search"))<input type="search" id="find"></label>
+            <div class="contents">
 
             """
         for group in APIOperation.Group.allCases { contents(group) }
-        html += "</nav>\n<main>\n"
+        html += """
+            </div></nav>
+            <main id="main" tabindex="-1">
+            <h1 id="title">\(Self.words("HTTP API"))</h1>
+            <p class="introduction">\(Self.words(OpenAPI.introduction))</p>
+            <p>\(Self.words("The same for programs")): <a href="/openapi.json">openapi.json</a>.</p>
+            <p id="found" role="status"></p>
+
+            """
         for group in APIOperation.Group.allCases { section(group) }
         schemas()
-        html += "</main>\n</body>\n</html>\n"
+        html += "</main>\n</div>\n</body>\n</html>\n"
+    }
+
+    /// It runs before anything is drawn, so that nothing jumps when the language changes.
+    private static let script =
+        #"<script type="module" blocking="render" src="/assets/docs.js"></script>"#
+
+    private static func name(_ operation: APIOperation) -> String {
+        "<span class=\"method \(operation.method)\">\(operation.method.uppercased())</span> \(text(operation.path))"
     }
 
     private mutating func contents(_ group: APIOperation.Group) {
-        html += "<h2>\(group.rawValue)</h2>\n<ul>\n"
+        html += "<div><p>\(Self.words(group.rawValue))</p>\n<ul>\n"
         for operation in APIOperation.all where operation.group == group {
-            html += """
-                <li><a href="#\(operation.id)">\(operation.method.uppercased()) \
-                \(Self.text(operation.path))</a></li>
-
-                """
+            html += "<li><a href=\"#\(operation.id)\">\(Self.name(operation))</a></li>\n"
         }
-        html += "</ul>\n"
+        html += "</ul></div>\n"
     }
 
     private mutating func section(_ group: APIOperation.Group) {
-        html += "<section>\n<h2>\(group.rawValue)</h2>\n<p>\(Self.prose(group.description))</p>\n"
+        html +=
+            "<section>\n<h2>\(Self.words(group.rawValue))</h2>\n<p>\(Self.words(group.description))</p>\n"
         for operation in APIOperation.all where operation.group == group { article(operation) }
         html += "</section>\n"
     }
 
     private mutating func article(_ operation: APIOperation) {
         html += """
-            <article id="\(operation.id)">
-            <h3><code>\(operation.method.uppercased()) \(Self.text(operation.path))</code></h3>
-            <p><strong>\(Self.prose(operation.summary)).</strong> \
-            \(Self.prose(operation.description))</p>
+            <article class="panel" id="\(operation.id)" data-example="\(Self.text(operation.example))" \
+            data-body="\(operation.body ?? "")"\(operation.route.isWrite ? " data-writes" : "")>
+            <h3>\(Self.name(operation))</h3>
+            <p><strong>\(Self.words(operation.summary)).</strong> \
+            \(Self.words(operation.description))</p>
 
             """
         let described = OpenAPI.document["paths"]?[operation.path]?[operation.method]
         parameters(described?["parameters"]?.elements ?? [])
         if operation.method == "get" {
             let example = Self.text(operation.example)
-            html += "<p>For example: <a href=\"\(example)\"><code>\(example)</code></a></p>\n"
+            html +=
+                "<noscript><p>For example: <a href=\"\(example)\">\(example)</a></p></noscript>\n"
         }
         if let body = operation.body {
-            html += "<p>Takes <a href=\"#schema-\(body)\">\(body)</a>.</p>\n"
+            html += "<p>\(Self.words("Takes")) <a href=\"#schema-\(body)\">\(body)</a>.</p>\n"
         }
         switch operation.content {
         case .json(let schema), .textOrJSON(let schema):
-            html += "<p>Gives <a href=\"#schema-\(schema)\">\(schema)</a>.</p>\n"
-        case .other(let type): html += "<p>Gives <code>\(type)</code>.</p>\n"
+            html += "<p>\(Self.words("Gives")) <a href=\"#schema-\(schema)\">\(schema)</a>.</p>\n"
+        case .other(let type): html += "<p>\(Self.words("Gives")) <code>\(type)</code>.</p>\n"
         }
         problems(operation)
         html += "</article>\n"
@@ -76,38 +100,39 @@ struct DocsPage {
 
     private mutating func parameters(_ parameters: [JSONValue]) {
         guard !parameters.isEmpty else { return }
-        html += "<table>\n<thead><tr><th scope=\"col\">Parameter</th><th scope=\"col\">In</th>"
-        html += "<th scope=\"col\">Meaning</th></tr></thead>\n<tbody>\n"
+        html += "<dl>\n"
         for parameter in parameters {
             let name = Self.text(parameter["name"]?.text ?? "")
-            html += "<tr><th scope=\"row\"><code>\(name)</code></th>"
-            html += "<td>\(Self.text(parameter["in"]?.text ?? ""))</td>"
-            html += "<td>\(Self.prose(parameter["description"]?.text ?? ""))"
+            html +=
+                "<dt><code>\(name)</code> <small>\(Self.words(parameter["in"]?.text ?? ""))</small></dt>"
+            html += "<dd>\(Self.words(parameter["description"]?.text ?? ""))"
             let words = (parameter["schema"]?["enum"]?.elements ?? []).compactMap(\.text)
             if !words.isEmpty {
                 html +=
-                    " One of " + words.map { "<code>\($0)</code>" }.joined(separator: ", ") + "."
+                    " \(Self.words("One of")) "
+                    + words.map { "<code>\($0)</code>" }.joined(separator: ", ") + "."
             }
-            html += "</td></tr>\n"
+            html += "</dd>\n"
         }
-        html += "</tbody>\n</table>\n"
+        html += "</dl>\n"
     }
 
     private mutating func problems(_ operation: APIOperation) {
-        html += "<details><summary>Problems</summary>\n<dl>\n"
+        html += "<details><summary>\(Self.words("Problems"))</summary>\n<dl>\n"
         for reason in OpenAPI.problems(of: operation) {
             html += "<dt>\(reason.status) <code>\(reason.httpWord)</code></dt>"
-            html += "<dd>\(Self.prose(reason.title)).</dd>\n"
+            html += "<dd>\(Self.words(reason.title)).</dd>\n"
         }
         html += "</dl>\n</details>\n"
     }
 
     private mutating func schemas() {
-        html += "<section>\n<h2>Schemas</h2>\n"
+        html += "<section>\n<h2>\(Self.words("Schemas"))</h2>\n"
         for schema in OpenAPI.schemas.members {
-            html += "<article id=\"schema-\(schema.name)\">\n<h3>\(schema.name)</h3>\n"
+            html +=
+                "<article class=\"panel\" id=\"schema-\(schema.name)\">\n<h3>\(schema.name)</h3>\n"
             if let meaning = schema.value["description"]?.text {
-                html += "<p>\(Self.prose(meaning))</p>\n"
+                html += "<p>\(Self.words(meaning))</p>\n"
             }
             let properties = schema.value["properties"]?.members ?? []
             if properties.isEmpty {
@@ -123,9 +148,10 @@ struct DocsPage {
     private mutating func members(_ properties: [JSONValue.Member]) {
         html += "<dl>\n"
         for property in properties {
-            html += "<dt><code>\(property.name)</code></dt><dd>\(Self.type(property.value))"
+            html +=
+                "<dt><code>\(property.name)</code></dt><dd><small>\(Self.type(property.value))</small>"
             if let meaning = property.value["description"]?.text {
-                html += " \(Self.prose(meaning))"
+                html += " \(Self.words(meaning))"
             }
             let inner = property.value["properties"]?.members ?? []
             if !inner.isEmpty {
@@ -143,13 +169,18 @@ struct DocsPage {
             let name = reference.split(separator: "/").last.map(String.init) ?? ""
             return "<a href=\"#schema-\(name)\">\(name)</a>"
         }
-        if let items = schema["items"] { return "list of \(type(items))" }
+        if let items = schema["items"] { return "\(Self.words("list of")) \(type(items))" }
         let words = (schema["enum"]?.elements ?? []).compactMap(\.text)
         if !words.isEmpty {
             return words.map { "<code>\(text($0))</code>" }.joined(separator: ", ")
         }
         if let one = schema["type"]?.text { return one }
-        return (schema["type"]?.elements ?? []).compactMap(\.text).joined(separator: " or ")
+        return (schema["type"]?.elements ?? []).compactMap(\.text).joined(separator: " | ")
+    }
+
+    /// Prose that `docswords.js` has in the other language.
+    private static func words(_ text: String) -> String {
+        text.isEmpty ? "" : "<span data-words>\(prose(text))</span>"
     }
 
     /// Text between tags, and in attributes.

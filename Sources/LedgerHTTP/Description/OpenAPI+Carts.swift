@@ -11,6 +11,8 @@ extension OpenAPI {
         .init(name: "Ports", value: ports),
         .init(name: "Member", value: member),
         .init(name: "Durations", value: durations),
+        .init(name: "ClusterHistory", value: closed(["points": list(of: "Vitals")])),
+        .init(name: "Vitals", value: vitals),
     ]
 
     /// What was asked for and what there is, line by line.
@@ -92,6 +94,11 @@ extension OpenAPI {
         "transferTarget": optionalText,
         "members": list(of: "Member"),
         "ports": ref("Ports"),
+        "uptimeMs": ["type": "integer"],
+        "clocksDisputed": [
+            "type": "boolean", "description": "No majority of the voters' clocks agrees.",
+        ],
+        "recent": list(of: "Vitals"),
         "counters": [
             "type": "object", "additionalProperties": ["type": "number"],
             "description": "The node's own, by their names in `/metrics`.",
@@ -162,7 +169,23 @@ extension OpenAPI {
             "type": ["integer", "null"],
             "description": "So long this node has asked it in vain.",
         ],
+        "disconnectedMs": [
+            "type": ["integer", "null"],
+            "description": "So long this node has had no connection to it.",
+        ],
+        "clockAheadMs": [
+            "type": "integer",
+            "description": "Ahead of the others' clocks, below 0 behind; 0 within a second.",
+        ],
+        "url": optionalText,
     ])
+
+    private static let vitals = closed(
+        (["uptimeMs": ["type": "integer"]] as JSONValue)
+            .adding(
+                Vitals.measures.map { .init(name: $0.name, value: ["type": ["integer", "null"]]) }
+            )
+    )
 
     private static let durations: JSONValue = closed([
         "boundsSeconds": [

@@ -104,6 +104,7 @@ extension OpenAPI {
             ],
             "actor": optionalText,
             "refused": ["type": "boolean"],
+            "refusal": ref("Problem"),
             "reason": optionalText,
             "document": optionalText,
             "movements": list(of: "Movement"),
@@ -115,7 +116,7 @@ extension OpenAPI {
             "curedBy": ref("FactMark"),
         ],
         optional: [
-            "batchIndex", "reservation", "sale", "transfer", "offer", "fact", "curedBy",
+            "batchIndex", "refusal", "reservation", "sale", "transfer", "offer", "fact", "curedBy",
         ]
     )
 

@@ -26,12 +26,14 @@ enum StaticPages {
         return reply
     }()
 
-    private static let style = page("text/css; charset=utf-8", ByteBuffer(string: sheet))
+    private static let style = PageFiles.shared.files["docs.css"].map {
+        page($0.contentType, $0.body)
+    }
 
-    /// Nothing but the page's own style is loaded, and nobody frames it.
+    /// Nothing is loaded or asked but from this node, and nobody frames the page.
     private static let policy =
-        "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'none'; "
-        + "frame-ancestors 'none'"
+        "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self'; "
+        + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
     private static func page(_ type: String, _ body: ByteBuffer) -> Reply {
         var reply = Reply(status: 200, contentType: type, body: body)
@@ -41,15 +43,4 @@ enum StaticPages {
         reply.fields = [("x-content-type-options", "nosniff")]
         return reply
     }
-
-    private static let sheet = """
-        :root { color-scheme: light dark; }
-        body { font: 1rem/1.5 system-ui, sans-serif; margin: 0 auto; max-width: 60rem; padding: 1rem; }
-        code { font-family: ui-monospace, monospace; }
-        article { border-top: 1px solid; margin-top: 2rem; }
-        table { border-collapse: collapse; width: 100%; }
-        th, td { border-bottom: 1px solid; padding: .25rem .5rem; text-align: left; vertical-align: top; }
-        dd dl { margin-left: 1rem; }
-
-        """
 }

@@ -12,9 +12,10 @@ struct ClusterBody {
     /// When this is told: ages are as of then.
     var now: NIODeadline
     var samples: [NodeMetrics.Sample]
-    /// How long the node's requests took, and those over HTTP by route.
-    var requests: [NodeMetrics.Histogram]
-    var routes: [NodeMetrics.Histogram]
+    /// How long the node's requests took, and those over HTTP.
+    var requests: Durations
+    var routes: Durations
+    var vitals: Vitals
 
     /// One JSON object.
     var json: ByteBuffer {
@@ -34,13 +35,30 @@ struct ClusterBody {
         body.writeText(",\"transferTarget\":", seen.transferTarget?.name)
         body.writeList(",\"members\":", seen.members) {
             $0.writeMember($1, status(of: $1.id), lag: lag(of: $1, leader), silence(of: $1.id))
+            writeSeenFromHere($1.id, &$0)
+            $0.writeStaticString("}")
         }
         body.writePorts(node.ports)
+        body.writePosition(",\"uptimeMs\":", (now - vitals.startedAt).millisecondsRoundedUp)
+        body.writeStaticString(",\"clocksDisputed\":")
+        body.writeJSONBool(node.clocks.isDisputed)
+        body.writeStaticString(",\"recent\":")
+        body.writeJSON(vitals.json(last: 5))
         writeCounters(&body)
         Self.write("requests", of: requests, into: &body)
         Self.write("http", of: routes, into: &body)
         body.writeStaticString("}\n")
         return body
+    }
+
+    private func writeSeenFromHere(_ member: NodeID, _ body: inout ByteBuffer) {
+        let away = vitals.disconnectedSince[member].map {
+            max(now - $0, .zero).millisecondsRoundedUp
+        }
+        body.writePosition(",\"disconnectedMs\":", away)
+        let ahead = node.clocks.wrong.first { $0.node == member }?.microsecondsAhead ?? 0
+        body.writeNumber("clockAheadMs", ahead / 1_000)
+        body.writeText(",\"url\":", node.urls[member])
     }
 
     /// Whom the node follows, if that one answers and leads; nil else.
@@ -81,25 +99,19 @@ struct ClusterBody {
         body.writeStaticString("}")
     }
 
-    /// Histograms of one family, which have the same bounds, all together.
     private static func write(
         _ name: StaticString,
-        of histograms: [NodeMetrics.Histogram],
+        of durations: Durations,
         into body: inout ByteBuffer
     ) {
-        let bounds = histograms.first?.bounds ?? []
-        var counts = [UInt64](repeating: 0, count: bounds.count + 1)
-        for histogram in histograms {
-            for (index, count) in histogram.counts.enumerated() { counts[index] += count }
-        }
         body.writeStaticString(",\"")
         body.writeStaticString(name)
-        body.writeList("\":{\"boundsSeconds\":", bounds) {
+        body.writeList("\":{\"boundsSeconds\":", durations.bounds) {
             $0.writeString(PrometheusText.number($1))
         }
-        body.writeList(",\"counts\":", counts) { $0.writeDecimal($1) }
+        body.writeList(",\"counts\":", durations.counts) { $0.writeDecimal($1) }
         body.writeStaticString(",\"sumSeconds\":")
-        body.writeString(PrometheusText.number(histograms.reduce(0) { $0 + $1.sum }))
+        body.writeString(PrometheusText.number(durations.sum))
         body.writeStaticString("}")
     }
 
@@ -146,7 +158,6 @@ extension ByteBuffer {
         writeStatus(status)
         writePosition(",\"unansweredMs\":", unanswered?.millisecondsRoundedUp)
         writeText(",\"version\":", status?.versions[member.id])
-        writeStaticString("}")
     }
 
     fileprivate mutating func writePorts(_ ports: PortStatus) {
@@ -159,7 +170,7 @@ extension ByteBuffer {
         writeStaticString("}")
     }
 
-    private mutating func writePosition(_ name: StaticString, _ number: UInt64?) {
+    fileprivate mutating func writePosition(_ name: StaticString, _ number: UInt64?) {
         writeStaticString(name)
         if let number { writeDecimal(number) } else { writeStaticString("null") }
     }

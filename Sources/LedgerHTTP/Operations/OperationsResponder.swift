@@ -14,6 +14,7 @@ struct OperationsResponder: HTTPResponder {
     let node: any LedgerNode
     let metrics: HTTPMetrics
     let feed: Feed
+    private let watch: VitalsWatch
     private let cluster: ClusterWatch
     private let stores: StoreWatch
     /// Of those beside this server.
@@ -27,6 +28,7 @@ struct OperationsResponder: HTTPResponder {
         node: any LedgerNode,
         metrics: HTTPMetrics,
         feed: Feed,
+        watch: VitalsWatch,
         limits: HTTPLimits,
         session: SessionResponder,
         pages: PageResponder,
@@ -39,6 +41,7 @@ struct OperationsResponder: HTTPResponder {
         self.pages = pages
         self.metrics = metrics
         self.feed = feed
+        self.watch = watch
         cluster = ClusterWatch(node: node, limits: limits)
         stores = StoreWatch(
             node: node,
@@ -91,14 +94,9 @@ struct OperationsResponder: HTTPResponder {
             others: report,
             now: .now(),
             samples: ofNode.samples,
-            requests: ofNode.histograms,
-            // Those who follow the feed wait for changes, those who look here for other nodes, and neither
-            // for this one.
-            routes: metrics.histograms.filter { histogram in
-                !Route.allCases.contains {
-                    ($0.isFeed || $0 == .cluster) && $0.label == histogram.labels.first?.value
-                }
-            }
+            requests: Durations(ofNode.histograms),
+            routes: metrics.ownDurations,
+            vitals: watch.vitals
         )
         return Reply(status: 200, contentType: Self.json, body: body.json)
     }
@@ -124,6 +122,10 @@ struct OperationsResponder: HTTPResponder {
                     body: .init(staticString: "{\"live\":true}\n")
                 )
                 : Reply(status: 200, contentType: Self.text, body: .init(staticString: "ok\n"))
+        case .clusterHistory:
+            var body = ByteBuffer()
+            body.writeJSON(["points": watch.vitals.json()])
+            return Reply(status: 200, contentType: Self.json, body: body)
         case .ready: return health(wantsJSON) { $0.isReady ? nil : Problem(.notReady) }
         case .readyForWrites: return health(wantsJSON, unless: Self.problemWithWrites)
         default:

@@ -36,6 +36,10 @@ extension ByteBuffer {
         }
         writeStaticString(",\"refused\":")
         writeJSONBool(row.outcome?.isRefusal ?? false)
+        if case .refused(let refusal)? = row.outcome {
+            writeStaticString(",\"refusal\":")
+            Problem(refusal).encode(into: &self)
+        }
         writeText(",\"reason\":", row.reason?.text)
         writeText(",\"document\":", row.document?.text)
         writeList(",\"movements\":", entry.movements) { $0.writeMovement($1) }

@@ -67,7 +67,7 @@ struct Problem: Error, Equatable, Sendable {
             buffer.writeStaticString(",")
             Self.write(member, into: &buffer)
         }
-        buffer.writeStaticString("}\n")
+        buffer.writeStaticString("}")
     }
 
     private static func write(_ member: Member, into buffer: inout ByteBuffer) {
@@ -94,6 +94,7 @@ struct Problem: Error, Equatable, Sendable {
     var reply: Reply {
         var body = ByteBuffer()
         encode(into: &body)
+        body.writeStaticString("\n")
         var reply = Reply(
             status: reason.status,
             contentType: "application/problem+json",

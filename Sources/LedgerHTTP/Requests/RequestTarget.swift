@@ -37,6 +37,7 @@ struct RequestTarget {
         if rest.elementsEqual("items".utf8) { return (.items, []) }
         if rest.elementsEqual("holds".utf8) { return (.holds, []) }
         if rest.elementsEqual("cluster".utf8) { return (.cluster, []) }
+        if rest.elementsEqual("cluster/history".utf8) { return (.clusterHistory, []) }
         if rest.elementsEqual("session".utf8) { return (.session, []) }
         if rest.elementsEqual("locations".utf8) { return (.locations, []) }
         if rest.elementsEqual("movements".utf8) { return (.movements, []) }

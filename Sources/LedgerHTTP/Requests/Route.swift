@@ -35,6 +35,7 @@ enum Route: Int, CaseIterable, Sendable {
     case itemUpsert
     case locationUpsert
     case cluster
+    case clusterHistory
     case session
     case page
     case pageFile
@@ -86,6 +87,7 @@ enum Route: Int, CaseIterable, Sendable {
         case .itemUpsert: "item_upsert"
         case .locationUpsert: "location_upsert"
         case .cluster: "cluster"
+        case .clusterHistory: "cluster_history"
         case .session: "session"
         case .page: "page"
         case .pageFile: "page_file"

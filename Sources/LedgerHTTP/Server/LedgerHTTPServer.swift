@@ -12,6 +12,7 @@ import ServiceLifecycle
 package struct LedgerHTTPServer: Service {
     private let application: Application<OperationsResponder>
     private let feed: Feed
+    private let vitals: VitalsWatch
     /// Where the feed's source lives.
     private let feedLoop: any EventLoop
 
@@ -31,12 +32,14 @@ package struct LedgerHTTPServer: Service {
         let limits = configuration.limits
         feed = Feed(node: node, limits: limits.feed, logger: logger)
         feedLoop = eventLoopGroup.next()
+        vitals = VitalsWatch(node: node, http: metrics, samples: samples)
         let service = ReadService(node: node, configuration: configuration)
         application = Application(
             responder: OperationsResponder(
                 node: node,
                 metrics: metrics,
                 feed: feed,
+                watch: vitals,
                 limits: limits,
                 session: SessionResponder(
                     doorkeeper: configuration.doorkeeper,
@@ -75,6 +78,7 @@ package struct LedgerHTTPServer: Service {
     package func run() async throws {
         feed.start(on: feedLoop)
         defer { feed.stop(on: feedLoop) }
+        async let _ = vitals.run()
         try await application.run()
     }
 }

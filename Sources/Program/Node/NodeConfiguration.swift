@@ -133,6 +133,11 @@ struct NodeConfiguration {
         case let other: throw ValidationError("--log-format '\(other)' is neither text nor json")
         }
         node.ports = ports
+        let reached = PeerAddress(
+            host: http.isWildcard ? (node.peerAddress ?? node.peerListen).host : http.host,
+            port: http.port
+        )
+        node.url = "\(wire == nil ? "http" : "https")://\(reached)"
     }
 
     /// One port speaks gRPC and HTTP.

@@ -116,6 +116,7 @@ struct NodeProcess {
                 samples: { [wire = configuration.wire] in
                     let optional = [
                         doorkeeper?.samples, archive?.samples, wire.map { [$0.expirySample] },
+                        MachineSamples.read(disk: data.path),
                     ]
                     return services.samples + optional.flatMap { $0 ?? [] } + [Self.versionSample]
                 }

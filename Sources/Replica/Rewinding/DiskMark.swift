@@ -1,5 +1,5 @@
 import Bytes
-package import Raft
+import Raft
 
 /// How far a node's disk has come, in measures that never fall unless the disk goes back in time.
 package struct DiskMark: Equatable, Sendable {
@@ -37,11 +37,14 @@ struct MarksFrame: Equatable {
     var yours: DiskMark
     /// Of its program.
     var version: String
+    /// Where it serves HTTP; left out for peers that wouldn't read it.
+    var url: String?
 
     func encode(into bytes: inout [UInt8]) {
         own.encode(into: &bytes)
         yours.encode(into: &bytes)
         bytes.appendText(version)
+        if let url { bytes.appendText(url) }
     }
 }
 
@@ -49,9 +52,12 @@ extension MarksFrame {
     init?(decoding bytes: RawSpan) {
         var reader = ByteReader(bytes)
         guard let own = reader.diskMark(), let yours = reader.diskMark(),
-            let version = reader.text(), reader.isAtEnd
+            let version = reader.text()
         else { return nil }
         // It is shown in terminals.
         self.init(own: own, yours: yours, version: version.filter { (" "..."~").contains($0) })
+        guard !reader.isAtEnd else { return }
+        url = reader.text()
+        guard url != nil, reader.isAtEnd else { return nil }
     }
 }

@@ -7,9 +7,10 @@ struct Neighbours {
     var marks: DiskMarks
     /// Of the programs, this node's among them.
     var versions: [NodeID: String]
+    var urls: [NodeID: String]
     /// Being dialled: the marks are the first that they are sent.
     var untold: Set<NodeID> = []
-    /// Those whose reminder it has stood since it started. Only they are told its mark, which replaces what they remember.
+    /// Those whose reminder it has stood since it started: only they are told its mark, which replaces what they remember.
     var agreeing: Set<NodeID> = []
     /// As they were when they were last told and saved.
     var kept: DiskMarks?
@@ -58,6 +59,7 @@ extension ReplicaLoop {
             )
         }
         neighbours.versions[peer] = frame.version
+        neighbours.urls[peer] = frame.url
         let hasStarted = frame.own.starts > neighbours.marks[peer].starts
         neighbours.marks[peer].advance(to: frame.own)
         if hasStarted { saveMarks() }
@@ -82,7 +84,9 @@ extension ReplicaLoop {
         let frame = MarksFrame(
             own: neighbours.agreeing.contains(peer) ? neighbours.marks[core.id] : DiskMark(),
             yours: neighbours.marks[peer],
-            version: neighbours.versions[core.id] ?? ""
+            version: neighbours.versions[core.id] ?? "",
+            url: network.version(of: peer) ?? 0 >= FrameKinds.urlsSince
+                ? neighbours.urls[core.id] : nil
         )
         network.sendEncoded(kind: FrameKinds.marks, to: peer, frame.encode)
         network.flush()

@@ -8,7 +8,8 @@ from checks import runner
 from checks.cluster import Cluster
 from pages.shop import Shop
 # In this order: the empty shop, then the ordinary, then the faults.
-from pages import shelves, carts, language, accessible, operations, stores, till, tillday, signin, imports, window, orders, faults, proxies, shots  # noqa: F401
+from pages import (shelves, carts, language, accessible, operations, description, stores, till, tillday,  # noqa: F401
+                   signin, imports, window, orders, faults, proxies, shots)
 
 
 def main():

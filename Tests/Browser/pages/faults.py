@@ -63,6 +63,8 @@ def a_node_that_is_killed_is_noticed_and_its_return_too(shop):
         expect(elsewhere.locator(f'#nodes tr[data-node="{here.name}"]')).to_contain_text("silent for")
         expect(elsewhere.locator("#verdict")).to_have_text(
             f"2 of 3 nodes are up: one more failure stops writes. Start {here.name} again, or replace it.")
+        expect(elsewhere.locator("#since")).to_contain_text("Since ")
+        expect(elsewhere.locator("#members")).not_to_contain_text("finding its place")
         others = [node for node in shop.cluster.nodes if node is not here]
         asking.ask(others[0], "Sell", lines=[asking.line(sku, lisboa, 4)])
         here.channel.close()

@@ -1,5 +1,6 @@
 """The operations page: what the node and its leader know, as it happens."""
 import re
+import time
 
 import grpc
 from playwright.sync_api import expect
@@ -84,6 +85,57 @@ def the_journal_can_be_held_still(shop):
         expect(first.locator(".effect")).to_contain_text(sku)
         page.get_by_role("button", name="Go on").click()
         expect(first.locator(".effect")).to_contain_text(other)
+
+
+@check
+def the_charts_have_what_happened_before_anybody_looked_and_tell_it_under_the_pointer(shop):
+    sku, place = shop.item("Old news", Lisboa=40)
+    asking.batch(shop.node, [_sale(sku, place) for _ in range(30)])
+    # Longer than the few points that come with each state.
+    time.sleep(7)
+    with shop.visitor() as visitor:
+        page = visitor.go("/ops")
+        page.get_by_label("Time shown").select_option("1 h")
+        writes = page.locator("figure", has_text="Writes")
+        expect(writes.locator("svg")).to_have_attribute("aria-label", SOME_A_SECOND)
+        expect(writes.locator(".chart-values span").last).to_have_text("0 / s")
+        writes.locator("svg").hover()
+        expect(writes.locator(".chart-picked")).to_have_text(re.compile(r"^\d\d:\d\d:\d\d: "))
+        memory = page.locator("figure", has_text="Memory")
+        memory.locator("svg").press("ArrowLeft")
+        expect(memory.locator(".chart-picked")).to_have_text(re.compile(r": [1-9][\d.]*\s[MG]B$"))
+        expect(page.locator("#now-disk")).to_have_text(re.compile(r"^[1-9][\d.,]*\s[MG]B$"))
+        expect(page.locator("#machine")).to_have_text(re.compile(r"version \w.* up for \d.* its clock \d"))
+
+
+@check
+def the_operations_page_leads_to_the_other_nodes_and_to_the_description(shop):
+    leader = shop.cluster.leader()
+    with shop.visitor() as visitor:
+        page = visitor.go("/ops")
+        page.get_by_role("link", name=leader.name).click()
+        expect(page).to_have_url(f"http://127.0.0.1:{leader.http_port}/ops")
+        page.get_by_role("link", name="API").click()
+        expect(page.get_by_role("heading", level=1)).to_have_text("HTTP API")
+
+
+@check
+def a_refused_row_of_the_journal_says_what_and_why_and_is_found_far_back(shop):
+    sku, place = shop.item("Rare vase", Lisboa=0)
+    other, there = shop.item("Common cup", Porto=600)
+    _refused(shop, sku, place)
+    asking.batch(shop.node, [_sale(other, there) for _ in range(520)])
+    with shop.visitor() as visitor:
+        page = visitor.go("/ops")
+        rows = page.locator("#journal tbody tr")
+        expect(rows.first).to_contain_text(other)
+        page.get_by_role("searchbox").fill(other)
+        expect(rows).to_have_count(500)
+        page.get_by_role("searchbox").fill(sku)
+        page.get_by_label("Only refused").check()
+        expect(page.locator("#journal")).to_have_text("Nothing like that at these positions.")
+        page.get_by_role("button", name="Older").click()
+        expect(rows.locator(".effect")).to_have_text([f"INSUFFICIENT_STOCK {sku} @ {place}: 1 asked for, 0 to be had"])
 
 
 def _number(locator):

@@ -844,72 +844,94 @@ export function catalogue(root, wish, navigate) {
         EmbeddedFile(
 name: "chart.js",
 text: ##"""
-// A line over the last two minutes, drawn by hand in SVG.
+// Lines over time in SVG, with axes; the pointer and the arrow keys read values off them.
 import { h, s, say } from "./dom.js";
+import { t, time, timeOfDay } from "./text.js";
 
-/** One point a second. */
-const POINTS = 120;
 const WIDTH = 480;
 const HEIGHT = 96;
+/** Points further apart than this aren't joined: no line is drawn through what wasn't seen. */
+const GAP = 3000;
 
 /** The next round number above: 1, 2 or 5 times a power of ten. */
 function ceiling(value) {
-  const power = 10 ** Math.floor(Math.log10(Math.max(value, 1e-9)));
+  const power = 10 ** Math.floor(Math.log10(value));
   return [1, 2, 5, 10].map((step) => step * power).find((step) => step >= value) ?? value;
 }
 
-/** A chart with a name and what it is of; `format` makes text of a value, `least` is the smallest scale. */
-export function chart({ id, format, least = 1 }) {
-  const values = [];
-  const area = s("path", { class: "chart-area" });
-  const line = s("path", { class: "chart-line", "vector-effect": "non-scaling-stroke" });
-  const grid = s("path", { class: "chart-grid", d: `M0 .5H${WIDTH}M0 ${HEIGHT / 2}H${WIDTH}M0 ${HEIGHT - 0.5}H${WIDTH}`, "vector-effect": "non-scaling-stroke" });
-  const picture = s("svg", { class: "chart-picture", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", role: "img" }, grid, area, line);
-  const name = h("h3", { class: "chart-name" });
-  const hint = h("p", { class: "muted small chart-hint" });
-  const now = h("p", { class: "chart-now number", id });
-  const scale = h("p", { class: "chart-scale muted number", "aria-hidden": "true" });
-  const node = h("figure", { class: "panel chart" }, h("figcaption", {}, name, now), hint, h("div", { class: "chart-box" }, picture, scale));
+function path(points, key, x, y) {
+  return points.map((point, index) => {
+    if (point[key] === null) return "";
+    const before = points[index - 1];
+    const place = `${x(point.time).toFixed(1)} ${y(point[key]).toFixed(1)}`;
+    // A line of no length is a dot.
+    return before && before[key] !== null && point.time - before.time < GAP ? `L${place}` : `M${place}L${place}`;
+  }).join("");
+}
 
-  function draw(describe) {
-    const known = values.filter((value) => value !== null);
-    const top = ceiling(Math.max(least, ...known));
-    const x = (index) => WIDTH - ((values.length - 1 - index) * WIDTH) / (POINTS - 1);
-    const y = (value) => HEIGHT - 1 - (value / top) * (HEIGHT - 2);
-    // A second of which nothing is known leaves a gap: no line is drawn through what wasn't seen.
-    let path = "";
-    let below = "";
-    let start = null;
-    for (let index = 0; index <= values.length; index += 1) {
-      const value = values[index];
-      if (value === null || value === undefined) {
-        if (start !== null) below += `L${x(index - 1).toFixed(1)} ${HEIGHT}L${x(start).toFixed(1)} ${HEIGHT}Z`;
-        start = null;
-        continue;
-      }
-      const point = `${start === null ? "M" : "L"}${x(index).toFixed(1)} ${y(value).toFixed(1)}`;
-      path += point;
-      below += point;
-      start ??= index;
-    }
-    line.setAttribute("d", path);
-    area.setAttribute("d", below);
-    say(scale, format(top));
-    const last = values.at(-1);
-    say(now, last === null || last === undefined ? "–" : format(last));
-    picture.setAttribute("aria-label", describe(name.textContent, now.textContent, format(Math.max(0, ...known))));
+/** A chart of the points' `keys`, named by the words `name` and `nameHint`; `least` is the smallest scale. */
+export function chart({ name, keys, format, least }) {
+  const stroke = (className, d) => s("path", { class: className, d, "vector-effect": "non-scaling-stroke" });
+  const lines = keys.map((_, index) => stroke(index ? "chart-line second" : "chart-line"));
+  const cursor = stroke("chart-cursor");
+  const picture = s("svg", {
+    class: "chart-picture", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", role: "img", tabindex: 0,
+    onpointermove: follow, onpointerdown: follow, onpointerleave: () => pick(null), onblur: () => pick(null), onkeydown: step,
+  }, stroke("chart-grid", `M0 .5H${WIDTH}M0 ${HEIGHT / 2}H${WIDTH}M0 ${HEIGHT - 0.5}H${WIDTH}`), lines, cursor);
+  const axis = (className) => h("div", { class: `${className} muted number`, "aria-hidden": "true" }, [0, 1, 2].map(() => h("span")));
+  const [values, times] = [axis("chart-values"), axis("chart-times")];
+  const now = h("p", { class: "chart-now number", id: `now-${name}` });
+  const picked = h("p", { class: "chart-picked number", role: "status" });
+  const node = h("figure", { class: "panel chart" },
+    h("figcaption", {}, h("h3", { class: "chart-name", "data-text": name }), now),
+    h("p", { class: "muted small chart-hint", "data-text": `${name}Hint` }),
+    h("div", { class: "chart-box" }, picked, values, picture, times));
+  let shown = { points: [], from: 0, span: 1 };
+  let chosen = null;
+
+  const x = (when) => (WIDTH * (when - shown.from)) / shown.span;
+  const text = (point) => (point && point[keys[0]] !== null ? keys.map((key) => format(point[key])).join(" · ") : "–");
+
+  function pick(point) {
+    chosen = point && point.time >= shown.from ? point : null;
+    cursor.setAttribute("d", chosen ? `M${x(chosen.time)} 0V${HEIGHT}` : "");
+    say(picked, chosen ? `${timeOfDay(chosen.time)}: ${text(chosen)}` : "");
   }
 
-  return {
-    node,
-    name(text, about) { say(name, text); say(hint, about); },
-    /** Adds the next second; null when nothing is known of it. */
-    add(value, describe) {
-      values.push(value);
-      if (values.length > POINTS) values.shift();
-      draw(describe);
-    },
-  };
+  /** Of the points under the pointer the highest, since an hour has ten of them to a pixel and one aims at peaks. */
+  function follow(event) {
+    const box = picture.getBoundingClientRect();
+    const away = (point) => Math.max(2, Math.abs(box.left + (x(point.time) * box.width) / WIDTH - event.clientX));
+    pick(shown.points.toSorted((a, b) => away(a) - away(b) || b[keys.at(-1)] - a[keys.at(-1)])[0]);
+  }
+
+  function step(event) {
+    const by = { ArrowLeft: -1, ArrowRight: 1, PageUp: -60, PageDown: 60 }[event.key];
+    if (!by) return;
+    event.preventDefault();
+    const { points } = shown;
+    pick(points[Math.max(0, Math.min(points.length - 1, (chosen ? points.indexOf(chosen) : points.length) + by))]);
+  }
+
+  /** Draws the `span` of milliseconds up to now. */
+  function draw(all, span) {
+    const from = Date.now() - span;
+    const points = all.filter((point) => point.time >= from);
+    shown = { points, from, span };
+    const most = Math.max(0, ...points.flatMap((point) => keys.map((key) => point[key])));
+    const top = ceiling(Math.max(least, most));
+    const y = (value) => HEIGHT - 1 - (value / top) * (HEIGHT - 2);
+    keys.forEach((key, index) => lines[index].setAttribute("d", path(points, key, x, y)));
+    [0, 0.5, 1].forEach((part, index) => {
+      say(values.children[index], format(top * (1 - part)));
+      say(times.children[index], time(from + span * part));
+    });
+    say(now, text(points.findLast((point) => from + span - point.time < GAP)));
+    picture.setAttribute("aria-label", t("chartNow", { name: t(name), value: now.textContent, most: format(most), minutes: span / 60_000 }));
+    pick(chosen);
+  }
+
+  return { node, draw };
 }
 
 """##
@@ -984,6 +1006,577 @@ export function checkout(run) {
     node.scrollIntoView();
   } };
 }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docs.css",
+text: ##"""
+/* The description of the API: a list at the side, a panel for each resource. */
+.brand::before { content: ""; width: 26px; height: 26px; background: url("/assets/icon.svg") center / contain; }
+.elsewhere { margin-left: auto; padding: .6rem 0; }
+.manual { display: grid; grid-template-columns: minmax(0, 1fr); gap: 0 2.5rem; width: 100%; max-width: 76rem; margin: 0 auto; padding: 0 clamp(1rem, 4vw, 2.5rem); }
+main { padding-inline: 0; overflow-wrap: anywhere; }
+main p, dl, details { margin: .6rem 0 0; }
+h2 { margin-top: 2.5rem; }
+h3 { font: 600 1rem/1.4 var(--mono); letter-spacing: 0; }
+article { margin-top: 1rem; font-size: .9375rem; scroll-margin-top: 1rem; }
+article:target { border-color: var(--accent); }
+code, pre, .try input, textarea { font: .85rem/1.5 var(--mono); }
+small { color: var(--muted); }
+dt { margin-top: .4rem; }
+dt code { font-weight: 600; }
+dd { margin-left: 1rem; }
+dd a { display: inline-block; min-width: 24px; line-height: 24px; }
+summary { cursor: pointer; color: var(--accent); font-weight: 600; padding: .2rem 0; }
+nav { display: flex; flex-direction: column; max-height: 15rem; padding-top: 1.5rem; border-bottom: 1px solid var(--line); }
+.contents { overflow-y: auto; padding: 0 5px 1rem; }
+.contents p { margin-top: .9rem; font-weight: 600; }
+.contents ul { list-style: none; margin: 0; padding: 0; }
+.contents a { display: flex; gap: .4rem; padding: .25rem 0; font: .78rem/1.4 var(--mono); color: inherit; text-decoration: none; overflow-wrap: anywhere; }
+.contents a:hover { background: var(--accent-soft); }
+.method { flex: 0 0 4.2ch; color: var(--good); font-weight: 600; }
+.method.post { color: var(--warn); }
+.find, .try label { display: block; font-size: .85rem; color: var(--muted); }
+.manual input, textarea { display: block; width: 100%; min-height: 40px; padding: .4rem .6rem; color: var(--ink); background: var(--surface); border: 1px solid var(--field); border-radius: 10px; }
+.try form > * { margin: .6rem 0 0; }
+pre { max-height: 24rem; overflow: auto; padding: .7rem .9rem; background: var(--raised); border-radius: 10px; white-space: pre-wrap; }
+pre:empty, section:not(:has(article:not([hidden]))), .contents div:not(:has(li:not([hidden]))) { display: none; }
+@media (min-width: 56rem) {
+  .manual { grid-template-columns: 19rem minmax(0, 1fr); }
+  nav { position: sticky; top: 0; max-height: 100vh; border: 0; }
+  article > dl { display: grid; grid-template-columns: 12rem minmax(0, 1fr); align-items: baseline; }
+}
+@media (scripting: none) { .find, .language { display: none; } }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docs.js",
+text: ##"""
+// The description of the API, which the node writes in English: translated, searched, and with examples to try.
+import { tryOut } from "./docstry.js";
+import { portuguese } from "./docswords.js";
+import { h, say } from "./dom.js";
+import { currentLanguage, onLanguage, startLanguage, t } from "./text.js";
+
+const find = document.getElementById("find");
+const articles = [...document.querySelectorAll("article")];
+/** As the description has them: code stands between backquotes. */
+export const originals = new Map([...document.querySelectorAll("[data-words]")].map((node) => [node,
+  [...node.childNodes].map((part) => (part.tagName ? `\`${part.textContent}\`` : part.textContent)).join("")]));
+
+function translate() {
+  for (const [node, english] of originals) {
+    const text = currentLanguage() === "en" ? english : portuguese[english] ?? english;
+    node.replaceChildren(...text.split("`").map((part, index) => (index % 2 ? h("code", {}, part) : part)));
+  }
+}
+
+const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+
+function search() {
+  const wanted = plain(find.value).split(/\s+/).filter(Boolean);
+  for (const article of articles) {
+    const text = plain(article.textContent);
+    article.hidden = !wanted.every((word) => text.includes(word));
+    document.querySelector(`nav li:has([href="#${article.id}"])`)?.toggleAttribute("hidden", article.hidden);
+  }
+  document.querySelector(".introduction").hidden = wanted.length > 0;
+  say(document.getElementById("found"), wanted.length ? t("docsFound", { count: articles.filter((one) => !one.hidden).length }) : "");
+}
+
+for (const article of articles) if (article.dataset.example) article.append(tryOut(article.dataset));
+find.addEventListener("input", search);
+// A link may lead to what the search has hidden.
+document.addEventListener("click", (event) => {
+  document.getElementById(event.target.closest("a")?.hash.slice(1))?.removeAttribute("hidden");
+});
+onLanguage(translate);
+onLanguage(search);
+startLanguage();
+translate();
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docsexamples.js",
+text: ##"""
+// The description's examples, with the names of things that this cluster has.
+import { uuid } from "./api.js";
+
+/** What the reader may not see, or what isn't there, leaves an example as it is written. */
+const read = (path) => fetch(path, { cache: "no-store" }).then((answer) => (answer.ok ? answer.json() : {})).catch(() => ({}));
+/** The holds that are taken here can be changed here. */
+const cart = uuid();
+let description;
+
+async function realNames() {
+  const [{ items = [] }, { locations = [] }, { entries = [] }, { stores = [] }] = await Promise.all(
+    ["items", "locations", "movements", "stores"].map((name) => read(`/v1/${name}?page_size=100`)));
+  const newest = (kind) => entries.find((entry) => entry[kind])?.[kind];
+  const stocked = entries.flatMap((entry) => entry.movements).find((movement) => movement.after.onHand > 0);
+  const sku = stocked?.sku ?? items[0]?.sku ?? "earl-grey";
+  const location = stocked?.location ?? locations[0]?.location ?? "lisbon";
+  return {
+    sku, location, from: location, to: locations.find((one) => one.location !== location)?.location, title: items[0]?.title,
+    other: items.find((one) => one.sku !== sku)?.sku ?? sku, store: stores[0]?.location, offer: newest("offer"),
+    sale: newest("sale")?.sale, transfer: newest("transfer")?.transfer, reservation: newest("reservation")?.reservation,
+  };
+}
+
+function target(example, names) {
+  const { sku, location } = (example.startsWith("/v1/offers") && names.offer) || names;
+  const real = new Map(Object.entries({
+    "earl-grey": sku, oolong: names.other, "earl%20gr": names.title, lisbon: (example.startsWith("/v1/stores") && names.store) || location,
+    "receipt-881": names.sale, "t-1": names.transfer, "2c80e766-d348-43e6-847c-fe45112c746e": names.reservation,
+  }));
+  return example.replace(/[^/?&=:]+/g, (word) => (real.get(word) ? encodeURIComponent(real.get(word)) : word));
+}
+
+/** The least that a schema asks for. */
+function sample(schema, name, known, schemas) {
+  if (known[name] !== undefined) return known[name];
+  if (schema.$ref) return sample(schemas[schema.$ref.split("/").at(-1)], name, known, schemas);
+  if (schema.items) return [sample(schema.items, name.slice(0, -1), known, schemas)];
+  if (schema.properties) return Object.fromEntries(schema.required.map((key) => [key, sample(schema.properties[key], key, known, schemas)]));
+  return schema.enum?.[0] ?? (schema.format === "uuid" ? uuid() : schema.type === "integer" ? 1 : "example");
+}
+
+/** What a body needs beyond that; nothing of the catalogue is replaced by an example. */
+const additions = (names) => ({
+  AdjustmentRequest: { reason: "example" },
+  StockRequest: { reason: "example" },
+  ReturnRequest: { sale: names.sale ?? "receipt-881" },
+  TransferRequest: { transfer: uuid() },
+  ItemRequest: { sku: "example-item", title: "Example" },
+  LocationRequest: { location: "example-shop", name: "Example" },
+});
+
+/** The target and, by the name of its schema, the body of a request. */
+export async function example(written, schema) {
+  if (!description?.components) description = await read("/openapi.json");
+  const names = await realNames();
+  const schemas = description.components?.schemas;
+  const known = { ...names, cart, token: "", price: { amount: 990, currency: "EUR" } };
+  const body = schemas?.[schema] ? { ...sample(schemas[schema], "", known, schemas), ...additions(names)[schema] } : {};
+  return { path: target(written, names), body: JSON.stringify(body, null, 2) };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docstry.js",
+text: ##"""
+// A request that the reader may change, copy for curl, and send to this node.
+import { uuid } from "./api.js";
+import { example } from "./docsexamples.js";
+import { h, say } from "./dom.js";
+import { signIn } from "./signin.js";
+import { t } from "./text.js";
+
+const SHOWN = 20_000;
+const PATIENCE = 30_000;
+const quoted = (text) => `'${text.replaceAll("'", "'\\''")}'`;
+const words = (key) => h("span", { "data-text": key }, t(key));
+
+function pretty(text) {
+  try { return JSON.stringify(JSON.parse(text), null, 2); } catch { return text; }
+}
+
+/** Shows the answer as it comes, since a stream has no end. */
+async function send(url, options, output) {
+  let text = "";
+  say(output, "…");
+  try {
+    const answer = await fetch(url, { ...options, cache: "no-store" });
+    if (answer.status === 401) signIn({ isWanted: true });
+    const own = [...answer.headers].filter(([name]) => name.startsWith("estoque-")).map((field) => field.join(": "));
+    const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      text += part.value;
+      say(output, [`${answer.status} ${answer.statusText}`, ...own, "", pretty(text).slice(0, SHOWN)].join("\n"));
+    }
+  } catch {
+    if (!text) say(output, t("docsUnanswered"));
+  }
+}
+
+function form(made, { body: schema, writes }, closed) {
+  const path = h("input", { value: made.path, pattern: "/.*", required: true, spellcheck: "false" });
+  const body = h("textarea", { rows: made.body.split("\n").length, spellcheck: "false" }, made.body);
+  const command = h("pre", { class: "command", tabindex: 0 });
+  const output = h("pre", { class: "answer", tabindex: 0, role: "status" });
+  let options = {};
+
+  // The key stays until the request is changed: sent twice, it is done once.
+  function prepare() {
+    if (schema) options = { method: "POST", body: body.value, headers: { "Content-Type": "application/json", "Idempotency-Key": uuid() } };
+    const fields = Object.entries(options.headers ?? {}).map((field) => `-H ${quoted(field.join(": "))}`);
+    const data = schema ? [`--data-raw ${quoted(body.value.replace(/\n\s*/g, ""))}`] : [];
+    say(command, [`curl ${quoted(location.origin + path.value)}`, ...fields, ...data].join(" \\\n  "));
+  }
+
+  function submit(event) {
+    event.preventDefault();
+    if (writes !== undefined && !confirm(t("docsReally"))) return;
+    send(location.origin + path.value, { ...options, signal: AbortSignal.any([closed, AbortSignal.timeout(PATIENCE)]) }, output);
+  }
+
+  prepare();
+  return h("form", { oninput: prepare, onsubmit: submit },
+    h("label", {}, words("docsPath"), path), schema ? h("label", {}, words("docsBody"), body) : null,
+    command, h("button", { class: "button primary" }, words("docsSend")), output);
+}
+
+/** Made anew each time that it is opened, with what the cluster has then. */
+export function tryOut(operation) {
+  const summary = h("summary", {}, words("docsTry"));
+  let opening;
+  return h("details", {
+    class: "try",
+    async ontoggle({ target }) {
+      opening?.abort();
+      target.querySelector("form")?.remove();
+      if (!target.open) return;
+      opening = new AbortController();
+      const { signal } = opening;
+      const made = await example(operation.example, operation.body);
+      if (!signal.aborted) target.append(form(made, operation, signal));
+    },
+  }, summary);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docswords.js",
+text: ##"""
+// The words of the API's description.
+import { words } from "./words.js";
+
+Object.assign(words.en, {
+  docsFound: { one: "{count} result", other: "{count} results" },
+  docsTry: "Try it on this cluster",
+  docsPath: "Path",
+  docsBody: "Body",
+  docsSend: "Send",
+  docsReally: "This changes the real data of this cluster. Send it?",
+  docsUnanswered: "The node didn’t answer. Sending it again is safe.",
+});
+
+Object.assign(words["pt-BR"], {
+  docsFound: { one: "{count} resultado", other: "{count} resultados" },
+  docsTry: "Experimentar neste cluster",
+  docsPath: "Caminho",
+  docsBody: "Corpo",
+  docsSend: "Enviar",
+  docsReally: "Isto altera os dados reais deste cluster. Enviar?",
+  docsUnanswered: "O nó não respondeu. Enviar de novo é seguro.",
+});
+
+/** By the English text, so that one that changes loses its translation; a check of the pages names it. */
+export const portuguese = {
+  "HTTP API": "API HTTP",
+  "Search": "Buscar",
+  "The same for programs": "O mesmo para programas",
+  "Takes": "Recebe",
+  "Gives": "Devolve",
+  "Problems": "Problemas",
+  "Schemas": "Esquemas",
+  "One of": "Um de",
+  "list of": "lista de",
+  "path": "caminho",
+  "query": "consulta",
+  "header": "cabeçalho",
+  "Every read may say what it must promise: `stale` (a consistent prefix of the log, with its age stated), `bounded` (no older than asked), `session` (includes a position that was seen before) or `linearizable` (everything acknowledged before it). What can't be had is refused with 503 and `Retry-After`, never given in silence. Errors are `application/problem+json` with a stable `type`. Everything that knows GET knows HEAD and OPTIONS.":
+    "Toda leitura pode dizer o que deve garantir: `stale` (um prefixo consistente do log, com a idade declarada), `bounded` (não mais antiga que o pedido), `session` (inclui uma posição já vista) ou `linearizable` (tudo o que foi confirmado antes dela). O que não pode ser garantido é recusado com 503 e `Retry-After`, nunca entregue em silêncio. Os erros são `application/problem+json` com um `type` estável. Tudo o que aceita GET aceita HEAD e OPTIONS.",
+  "Digital channel": "Canal digital",
+  "What customers see, from any node, with its age stated.": "O que os clientes veem, de qualquer nó, com a idade declarada.",
+  "Carts": "Carrinhos",
+  "Holds of customers, written to the log through any node.": "Reservas de clientes, gravadas no log por qualquer nó.",
+  "Shops": "Lojas",
+  "What a store's till writes, at any node: for those who are known, or at the address for staff.":
+    "O que o caixa de uma loja grava, em qualquer nó: para quem é identificado, ou no endereço da equipe.",
+  "Staff": "Equipe",
+  "Exact numbers, documents and the past.": "Números exatos, documentos e o histórico.",
+  "Operations": "Operações",
+  "The node's health, its cluster and this description.": "A saúde do nó, seu cluster e esta descrição.",
+  "Pages": "Páginas",
+  "What people look at; everything that it shows is read from here.": "O que as pessoas veem; tudo o que aparece é lido daqui.",
+  "What can be sold of up to 100 items": "O que pode ser vendido de até 100 produtos",
+  "Over all locations that sell online together, or at one of them. An unknown or archived SKU is an entry with status UNKNOWN_ITEM, not a failed request. The price is the one that holds at the location asked for.":
+    "Somando todos os locais que vendem online, ou em um deles. Um SKU desconhecido ou arquivado é uma entrada com status UNKNOWN_ITEM, não uma falha. O preço é o que vale no local consultado.",
+  "An item; may be repeated.": "Um produto; pode ser repetido.",
+  "A location.": "Um local.",
+  "What the answer promises; `stale` when it is left out.": "O que a resposta garante; `stale` se omitido.",
+  "With `bounded`: the greatest age, in ms or with a unit, at most 24 h.":
+    "Com `bounded`: a idade máxima, em ms ou com unidade, até 24 h.",
+  "With `session`: a position of the log that the answer must include.":
+    "Com `session`: uma posição do log que a resposta deve incluir.",
+  "A parameter is missing or wrong": "Um parâmetro falta ou está errado",
+  "The request is not valid HTTP": "A requisição não é HTTP válido",
+  "This method takes no body": "Este método não aceita corpo",
+  "Who asks must be known here": "É preciso se identificar",
+  "Who asks may not do this": "Quem pede não pode fazer isto",
+  "The location does not exist": "O local não existe",
+  "The request took too long to arrive": "A requisição demorou demais para chegar",
+  "The request target is too long": "O endereço da requisição é longo demais",
+  "The headers are too large": "Os cabeçalhos são grandes demais",
+  "No quorum confirmed the read in time": "Nenhum quórum confirmou a leitura a tempo",
+  "This node has not loaded its state yet": "Este nó ainda não carregou seu estado",
+  "Too many reads are waiting": "Há leituras demais esperando",
+  "This node's state is older than asked for": "O estado deste nó é mais antigo que o pedido",
+  "This node has not reached the position yet": "Este nó ainda não chegou à posição",
+  "This node has as many connections as it serves": "Este nó está no limite de conexões",
+  "The same for up to 1,000 items": "O mesmo para até 1.000 produtos",
+  "For lists that are too long for a URL. The answer is not for caches.":
+    "Para listas longas demais para uma URL. A resposta não vai para caches.",
+  "The body is too large": "O corpo é grande demais",
+  "The body must be application/json": "O corpo deve ser application/json",
+  "One item of the catalogue": "Um produto do catálogo",
+  "Archived items are found too, and say so in their state.": "Produtos arquivados também são encontrados, e seu estado diz isso.",
+  "An item.": "Um produto.",
+  "The item does not exist": "O produto não existe",
+  "Where an item can be picked up": "Onde um produto pode ser retirado",
+  "The locations that sell online and have the item, or had it once, in the order of their ids. What is kept back as safety stock is not offered.":
+    "Os locais que vendem online e têm ou já tiveram o produto, na ordem dos ids. O estoque de segurança não é oferecido.",
+  "Entries in a page; 100 when it is left out.": "Entradas por página; 100 se omitido.",
+  "The `nextPageToken` of the page before. All else must be asked as it was then.":
+    "O `nextPageToken` da página anterior. O resto da consulta deve ser igual.",
+  "The catalogue, searched by title or SKU": "O catálogo, com busca por título ou SKU",
+  "All words of `q` must stand in the title, the last one perhaps only as the beginning of a word; case and accents don't matter. Archived items are left out.":
+    "Todas as palavras de `q` devem estar no título; da última basta o começo. Maiúsculas e acentos não importam. Produtos arquivados ficam de fora.",
+  "Words of the title.": "Palavras do título.",
+  "What the SKU begins with.": "O começo do SKU.",
+  "Too many reads of this client are waiting": "Há leituras demais deste cliente esperando",
+  "This node's database could not be read": "Não foi possível ler o banco de dados deste nó",
+  "All stores and warehouses": "Todas as lojas e depósitos",
+  "In the order of their creation, the closed ones too.": "Na ordem de criação, inclusive os fechados.",
+  "One store or warehouse": "Uma loja ou um depósito",
+  "What changes, as a stream of server-sent events": "O que muda, como fluxo de server-sent events",
+  "Events are `availability`, `price`, `item` and `location`; the data of each is the present state of what it is about, with `position` and `prev`. `prev` is the position of the event before, so that nothing can be missing unnoticed. An `id` is a position, valid on every node: come back with it, anywhere. Without a cursor the state of each SKU and location that is named comes first. An idle stream gets a `bookmark` each second, with the age; `reset` asks to begin anew, without a cursor.":
+    "Os eventos são `availability`, `price`, `item` e `location`; cada um traz o estado atual do seu assunto, com `position` e `prev`. `prev` é a posição do evento anterior, para que nada falte sem ser notado. Um `id` é uma posição, válida em todos os nós: volte com ela a qualquer um. Sem cursor, vem primeiro o estado de cada SKU e local indicado. Um fluxo parado recebe um `bookmark` por segundo, com a idade; `reset` pede para recomeçar sem cursor.",
+  "A location; may be repeated.": "Um local; pode ser repetido.",
+  "`latest`: of each key the last change, after its present state; `log`: each change in order.":
+    "`latest`: a última mudança de cada chave, após seu estado atual; `log`: cada mudança, em ordem.",
+  "Everything up to this position is known; a `Last-Event-ID` header wins over it.":
+    "Tudo até esta posição é conhecido; o cabeçalho `Last-Event-ID` tem precedência.",
+  "Changes behind this cursor are not kept any more": "As mudanças após este cursor não estão mais guardadas",
+  "The same events as one answer, which waits for the first": "Os mesmos eventos em uma resposta, que espera pelo primeiro",
+  "Ask again with `next` as `after`.": "Pergunte de novo com `next` como `after`.",
+  "How long to wait for a change, at most 60 s; 20 s when it is left out.":
+    "Quanto esperar por uma mudança, até 60 s; 20 s se omitido.",
+  "Takes a hold on all lines, or on none": "Reserva todas as linhas, ou nenhuma",
+  "A line without a location is placed where the ledger finds it. A location that does not sell online has nothing for carts (INSUFFICIENT_STOCK with 0 `available`), as its availability says. With `replaces`, that hold of the same cart is given back in the same step. The same `requestId` has the same answer, so that a request without one is sent again. There are no accounts: a hold belongs to whoever knows the `cart`, a random secret, of which the ledger has a digest only. Pages of other origins may not ask. A node may limit what callers without a name hold (TOO_MANY_HOLDS).":
+    "Uma linha sem local é reservada onde houver estoque. Um local que não vende online não tem nada para carrinhos (INSUFFICIENT_STOCK com `available` 0), como diz sua disponibilidade. Com `replaces`, essa reserva do mesmo carrinho é liberada no mesmo passo. O mesmo `requestId` tem a mesma resposta: uma requisição sem resposta pode ser reenviada. Não há contas: a reserva é de quem conhece o `cart`, um segredo aleatório do qual o livro só guarda um hash. Páginas de outras origens não podem pedir. Um nó pode limitar as reservas de anônimos (TOO_MANY_HOLDS).",
+  "Pages of other origins may not write": "Páginas de outras origens não podem gravar",
+  "The reservation does not exist": "A reserva não existe",
+  "There is not enough stock": "Não há estoque suficiente",
+  "The item is no longer sold": "O produto não é mais vendido",
+  "The location is closed": "O local está fechado",
+  "There is such a reservation already": "Essa reserva já existe",
+  "The reservation has ended or is confirmed": "A reserva terminou ou está confirmada",
+  "More than can be counted": "Mais do que é possível contar",
+  "The requestId was used for something else": "O requestId foi usado para outra coisa",
+  "The cart has too many open holds": "O carrinho tem reservas abertas demais",
+  "Visitors have as much in their carts as they may": "Os visitantes atingiram o limite dos carrinhos",
+  "No leader is known to this node": "Este nó não conhece nenhum líder",
+  "Nobody knows yet whether it was done": "Ainda não se sabe se foi feito",
+  "Extends, confirms or gives back a hold": "Prorroga, confirma ou libera uma reserva",
+  "The path ends in `:extend` (which takes `ttlMs`), `:confirm` (which takes `order`, and takes what has expired again if it is still there) or `:release`.":
+    "O caminho termina em `:extend` (com `ttlMs`), `:confirm` (com `order`; retoma o que venceu, se ainda houver) ou `:release`.",
+  "The id of a reservation, a UUID, with what is to become of it behind a colon.":
+    "O id de uma reserva, um UUID, com a ação após dois-pontos.",
+  "There is nothing at this path": "Não há nada neste caminho",
+  "The hold has run out, and its stock has gone": "A reserva venceu, e seu estoque acabou",
+  "The hold can't be kept any longer": "A reserva não pode durar mais",
+  "The node, its leader, the members, and the node's counters": "O nó, seu líder, os membros e os contadores do nó",
+  "Each member tells its own state; it is asked at most twice a second, however many look, and one that does not answer in time is said to be silent.":
+    "Cada membro informa seu estado; é consultado no máximo duas vezes por segundo, não importa quantos olhem, e quem não responde a tempo consta como calado.",
+  "The node's last hour, a point a second": "A última hora do nó, um ponto por segundo",
+  "It is kept in memory, so it begins anew with each start.": "Fica na memória, e por isso recomeça a cada reinício.",
+  "Signs a browser in by a token, or out again": "Abre a sessão de um navegador com um token, ou a encerra",
+  "Where nodes are started with `--access roles`, who asks is known by `Authorization: Bearer`, by a certificate, or by the cookie that this sets. Scripts can't read it.":
+    "Em nós iniciados com `--access roles`, quem pede é identificado por `Authorization: Bearer`, por certificado ou pelo cookie definido aqui. Scripts não conseguem lê-lo.",
+  "The storefront": "A vitrine",
+  "So are `/item/{sku}` and `/cart`; `/ops` is the operations page.":
+    "Assim como `/item/{sku}` e `/cart`; `/ops` é a página de operações.",
+  "What the pages are made of": "Os arquivos das páginas",
+  "The name of a file.": "O nome de um arquivo.",
+  "Sells from the shelf, all lines or none": "Vende da prateleira, todas as linhas ou nenhuma",
+  "With `sale`, which stands on the receipt, goods can come back later. What things were sold for isn't kept.":
+    "Com `sale`, que consta no recibo, a mercadoria pode ser devolvida depois. O valor da venda não é guardado.",
+  "Names the request, such as a UUID: sent again under the same name it is done once, and answered the same.":
+    "Identifica a requisição, por exemplo um UUID: reenviada com o mesmo nome, é feita uma só vez e tem a mesma resposta.",
+  "Who asks may do this at other locations": "Quem pede só pode fazer isto em outros locais",
+  "What shops write isn't taken here from everybody": "Aqui não se aceitam gravações de lojas de qualquer um",
+  "There is such a sale already": "Essa venda já existe",
+  "Takes in a delivery": "Recebe uma entrega",
+  "Takes back what was sold, or handed over for a reservation": "Aceita de volta o que foi vendido, ou entregue por uma reserva",
+  "Names either the `sale` or the `reservation`. `soldAt` is where a line was sold, if elsewhere.":
+    "Indica `sale` ou `reservation`. `soldAt` é onde a linha foi vendida, se em outro local.",
+  "The sale does not exist": "A venda não existe",
+  "That is more than was sold": "É mais do que foi vendido",
+  "Corrects stock by what was counted": "Corrige o estoque pela contagem",
+  "`book` is what was shown as on hand when counting began: what was sold meanwhile stays sold.":
+    "`book` é o estoque mostrado no início da contagem: o que foi vendido nesse meio-tempo continua vendido.",
+  "Keeps goods that can't be sold apart": "Separa mercadoria que não pode ser vendida",
+  "They stay on hand until they are written off.": "Ela continua no estoque até a baixa.",
+  "Writes off what was kept apart": "Dá baixa no que foi separado",
+  "That is more than is unavailable": "É mais do que está indisponível",
+  "Corrects stock by a difference, up or down": "Ajusta o estoque por uma diferença, para mais ou para menos",
+  "It needs a `reason`.": "Exige `reason`.",
+  "It must be said why": "É preciso dizer o motivo",
+  "Sets what an item costs at a location": "Define o preço de um produto em um local",
+  "With null the item's own price holds there again.": "Com null, volta a valer ali o preço do produto.",
+  "Hands over what was reserved": "Entrega o que foi reservado",
+  "Without `lines` everything that is open, wherever it is; `location` goes with `lines`.":
+    "Sem `lines`, tudo o que está em aberto, onde estiver; `location` acompanha `lines`.",
+  "The id of a reservation.": "O id de uma reserva.",
+  "That is more than is open": "É mais do que está em aberto",
+  "Plans to move goods to another location": "Planeja uma transferência para outro local",
+  "Nothing moves before it is shipped.": "Nada se move antes do envio.",
+  "There is such a transfer already": "Essa transferência já existe",
+  "Sends goods of a transfer on their way": "Envia a mercadoria de uma transferência",
+  "Without `lines` everything that wasn't shipped yet.": "Sem `lines`, tudo o que ainda não foi enviado.",
+  "The id of a transfer.": "O id de uma transferência.",
+  "The transfer does not exist": "A transferência não existe",
+  "The transfer is over": "A transferência terminou",
+  "That is more than is to be shipped": "É mais do que há para enviar",
+  "Takes in goods of a transfer": "Recebe a mercadoria de uma transferência",
+  "Without `lines` everything on its way arrived, fit to be sold.": "Sem `lines`, tudo o que estava a caminho chegou em bom estado.",
+  "That is more than is on its way": "É mais do que está a caminho",
+  "Creates an item, or replaces all of it": "Cria um produto, ou o substitui por inteiro",
+  "For admins. What is left out is empty then, but for barcodes and image, and the item ACTIVE. See `only`.":
+    "Para administradores. O que é omitido fica vazio, exceto códigos de barras e imagem, e o produto fica ACTIVE. Veja `only`.",
+  "Another item has that barcode": "Outro produto tem esse código de barras",
+  "There is stock left": "Ainda há estoque",
+  "Creates a location, or replaces all of it": "Cria um local, ou o substitui por inteiro",
+  "For admins. Unless it says otherwise it is a STORE that is ACTIVE and sells online, of priority 100.":
+    "Para administradores. Por padrão é STORE, ACTIVE, vende online e tem prioridade 100.",
+  "The exact stock of an item at a location": "O estoque exato de um produto em um local",
+  "Every bucket; all zeros where the item never had stock. With `as_of`, the stock after a position of the log or at a time, from the journal; `consistency` doesn't go with that.":
+    "Todos os saldos; zeros onde o produto nunca teve estoque. Com `as_of`, o estoque após uma posição do log ou em um instante, pelo diário; não combina com `consistency`.",
+  "A position, or a time (RFC 3339).": "Uma posição ou um instante (RFC 3339).",
+  "What is different about an item at a location": "O que um produto tem de diferente em um local",
+  "Not found where nothing is.": "Não encontrado onde nada difere.",
+  "Nothing is different about the item there": "O produto não tem nada de diferente ali",
+  "The journal: what happened, when, by whom and why": "O diário: o que aconteceu, quando, por quem e por quê",
+  "Asked by item, location or both, or by one of reservation, document, request, sale and transfer; without any of them, everything. Refused requests are told too.":
+    "Por produto, local ou ambos, ou por reserva, documento, requisição, venda ou transferência; sem nenhum deles, tudo. Requisições recusadas também aparecem.",
+  "The reference of a document.": "A referência de um documento.",
+  "The id of a request.": "O id de uma requisição.",
+  "The id of a sale.": "O id de uma venda.",
+  "Not before this time (RFC 3339).": "A partir deste instante (RFC 3339).",
+  "Before this time (RFC 3339).": "Antes deste instante (RFC 3339).",
+  "`newest_first` when it is left out.": "`newest_first` se omitido.",
+  "A reservation with its lines": "Uma reserva com suas linhas",
+  "A transfer between locations": "Uma transferência entre locais",
+  "A sale, and what came back of it": "Uma venda e suas devoluções",
+  "The stores that have an agent, and how much of each is known": "As lojas que têm agente, e quanto se sabe de cada uma",
+  "A store's agent sells while it is cut off, and tells afterwards.": "O agente de uma loja vende sem conexão e informa depois.",
+  "The agent of one store": "O agente de uma loja",
+  "No agent was ever registered there": "Nunca houve agente registrado ali",
+  "What late facts left for people to look at": "O que fatos tardios deixaram para alguém conferir",
+  "Of all stores, or with `location` of one. Who decides does so by gRPC.":
+    "De todas as lojas ou, com `location`, de uma. As decisões são tomadas por gRPC.",
+  "Whether the process serves": "Se o processo atende",
+  "Answered even when the node has all the connections that it serves.": "Respondido mesmo com o nó no limite de conexões.",
+  "Whether the node can read": "Se o nó pode ler",
+  "It has loaded its own state.": "Ele carregou seu estado.",
+  "Whether the node can have something written": "Se o nó pode encaminhar gravações",
+  "A leader is known, and this node refuses no writes.": "Há um líder conhecido, e este nó não recusa gravações.",
+  "This node refuses writes": "Este nó recusa gravações",
+  "Counters and gauges for Prometheus": "Contadores e medidores para o Prometheus",
+  "This description": "Esta descrição",
+  "This description for people": "Esta descrição para pessoas",
+  "How that looks": "A folha de estilo dela",
+  "1 to 64 printable ASCII characters without spaces.": "De 1 a 64 caracteres ASCII imprimíveis, sem espaços.",
+  "1 to 64 bytes of letters, digits and signs, with single spaces inside.":
+    "De 1 a 64 bytes de letras, dígitos e sinais, com espaços simples no meio.",
+  "Units; signed where facts may overtake.": "Unidades; com sinal onde fatos podem chegar fora de ordem.",
+  "Rises with each change of what is told here; 0 for what isn't there.":
+    "Sobe a cada mudança do que consta aqui; 0 para o que não existe.",
+  "The log's time in UTC, to the microsecond.": "A hora do log em UTC, em microssegundos.",
+  "Null for what has no price.": "Null para o que não tem preço.",
+  "Minor units, such as cents.": "Na menor unidade, como centavos.",
+  "ISO 4217.": "ISO 4217.",
+  "Asks for the next page; null behind the last.": "Pede a próxima página; null após a última.",
+  "The parameter that is wrong.": "O parâmetro que está errado.",
+  "With STALE: the age that the node could have given.": "Com STALE: a idade que o nó poderia oferecer.",
+  "With SESSION_AHEAD: how far the node is.": "Com SESSION_AHEAD: até onde o nó chegou.",
+  "Every field that is wrong.": "Todos os campos errados.",
+  "With INSUFFICIENT_STOCK: the lines that can't be had.": "Com INSUFFICIENT_STOCK: as linhas em falta.",
+  "With RESERVATION_CLOSED: what has become of it.": "Com RESERVATION_CLOSED: o que aconteceu com ela.",
+  "With HOLD_QUOTA_EXCEEDED.": "Com HOLD_QUOTA_EXCEEDED.",
+  "Units that can be sold, as far as customers are told.": "Unidades à venda, até o limite mostrado aos clientes.",
+  "There may be more than `available`.": "Pode haver mais que `available`.",
+  "What people call it.": "Como as pessoas o chamam.",
+  "Named properties.": "Propriedades com nome.",
+  "Where no offer says otherwise.": "Onde nenhuma oferta diz outra coisa.",
+  "ARCHIVED: no longer sold.": "ARCHIVED: fora de linha.",
+  "Each finds this item and no other.": "Cada um encontra este produto e nenhum outro.",
+  "The address of its picture.": "O endereço da imagem.",
+  "STORE unless it is said.": "STORE por padrão.",
+  "Lower is tried first when an order is placed.": "O menor é tentado primeiro ao alocar um pedido.",
+  "Whether the digital channel may sell its stock.": "Se o canal digital pode vender seu estoque.",
+  "DRAINING takes no goods or holds.": "DRAINING não aceita mercadoria nem reservas.",
+  "By the ledger's time; a store that sells cut off is silent.": "Pela hora do livro; uma loja que vende sem conexão fica calada.",
+  "The cursor behind these, for `after`.": "O cursor após estes, para `after`.",
+  "An Availability (at a location with `location`), a price, an Item or a Location, with `position` and `prev`.":
+    "Uma Availability (em um local, com `location`), um preço, um Item ou uma Location, com `position` e `prev`.",
+  "Of a part of a batch: which one it was.": "De uma parte de um lote: qual delas.",
+  "Raised when rights are revoked or another agent takes over.": "Sobe quando direitos são revogados ou outro agente assume.",
+  "The last fact that was taken in; 0: none yet.": "O último fato recebido; 0: nenhum ainda.",
+  "Since then, by the ledger's time.": "Desde então, pela hora do livro.",
+  "Everything that happened at the store until then is known.": "Tudo o que aconteceu na loja até então é conhecido.",
+  "Since then, by the ledger's time; null: it never told all.": "Desde então, pela hora do livro; null: nunca informou tudo.",
+  "Facts taken in.": "Fatos recebidos.",
+  "Conflicts that are open; 1,000: that many or more.": "Conflitos abertos; 1.000: esse número ou mais.",
+  "Facts that are put aside; 1,000: that many or more.": "Fatos postos de lado; 1.000: esse número ou mais.",
+  "Percent of what is on hand that is never allotted.": "Percentual do estoque que nunca é alocado.",
+  "Whether holds are released when a late fact has taken what they promised.":
+    "Se reservas são liberadas quando um fato tardio levou o que prometiam.",
+  "Names it where it is decided.": "Identifica-o na hora de decidir.",
+  "Which fact of which store; null for no fact.": "Qual fato de qual loja; null se nenhum.",
+  "In lower case.": "Em minúsculas.",
+  "Random, and told to nobody: it is the right to change the cart's holds.":
+    "Aleatório e secreto: é o direito de alterar as reservas do carrinho.",
+  "How long from now, in ms; ten minutes when it is left out.": "Por quanto tempo a partir de agora, em ms; dez minutos se omitido.",
+  "The same request was answered before.": "A mesma requisição já foi respondida.",
+  "Empty to sign out.": "Vazio para sair.",
+  "The cluster's identity.": "A identidade do cluster.",
+  "A NodeState; null when none answers.": "Um NodeState; null se nenhum responde.",
+  "Two majorities decide together.": "Duas maiorias decidem juntas.",
+  "No majority of the voters' clocks agrees.": "Não há maioria entre os relógios dos votantes.",
+  "The node's own, by their names in `/metrics`.": "Os do próprio nó, pelos nomes em `/metrics`.",
+  "What is applied, and shown to readers.": "O que está aplicado e visível aos leitores.",
+  "An upper bound on the age of what it shows, when this answer is written; of other nodes the time since they were asked is in it. Null when unknown.":
+    "Um limite para a idade do que ele mostra, no momento desta resposta; para outros nós, inclui o tempo desde a consulta. Null se desconhecido.",
+  "When the node has no valid certificate any more, since 1970.": "Quando o nó deixa de ter certificado válido, desde 1970.",
+  "Addresses open to other machines where everything passes in the clear.":
+    "Endereços abertos a outras máquinas em que tudo passa sem cifra.",
+  "Those where whoever comes may do everything.": "Aqueles em que qualquer um pode fazer tudo.",
+  "What the leader knows that it has.": "O que o líder sabe que ele tem.",
+  "Entries of the leader's log that it lacks.": "Entradas do log do líder que lhe faltam.",
+  "So long the leader has heard nothing of it.": "Há quanto tempo o líder não tem notícia dele.",
+  "A NodeState, told by the member itself; null when it does not answer.":
+    "Um NodeState informado pelo próprio membro; null se ele não responde.",
+  "So long this node has asked it in vain.": "Há quanto tempo este nó o consulta em vão.",
+  "So long this node has had no connection to it.": "Há quanto tempo este nó está sem conexão com ele.",
+  "Ahead of the others' clocks, below 0 behind; 0 within a second.":
+    "Adiantamento em relação aos outros relógios, negativo se atrasado; 0 até um segundo.",
+  "Upper bounds; a last bucket without one follows.": "Limites superiores; segue-se uma última faixa sem limite.",
+  "Replaces just these, of one that exists. Without it `title` is required.":
+    "Substitui só estes, de um que já existe. Sem isso, `title` é obrigatório.",
+  "Replaces just these, of one that exists. Without it `name` is required.":
+    "Substitui só estes, de um que já existe. Sem isso, `name` é obrigatório.",
+  "A `session` read with it as `min_position` includes the write.":
+    "Uma leitura `session` com ela como `min_position` inclui a gravação.",
+  "Of a sale: its name.": "De uma venda: seu nome.",
+  "The stock that it left.": "O estoque que restou.",
+};
 
 """##
         ),
@@ -1669,17 +2262,30 @@ for (const language of Object.keys(importWords)) Object.assign(words[language], 
         EmbeddedFile(
 name: "journal.js",
 text: ##"""
-// The newest rows of the journal, as they are written.
+// The newest rows of the journal, as they are written; filtered, and further back on request.
 import { get } from "./api.js";
-import { h } from "./dom.js";
+import { h, say } from "./dom.js";
 import { table } from "./nodes.js";
-import { named, number, t, timeOfDay } from "./text.js";
+import { named, number, onLanguage, t, timeOfDay } from "./text.js";
 
 const ROWS = 30;
+/** So many rows are looked through at a time for those that a filter lets pass. */
+const SEARCHED = 500;
+const [root, filters, pause, older, reach] = ["journal", "filters", "pause", "older", "reach"].map((id) => document.getElementById(id));
+let page = { entries: [], nextPageToken: null };
+let isPaused = false;
+let asked = 0;
 let shown = "";
 let last = 0;
 
+function refusal({ reason, detail, lines }) {
+  const short = lines?.slice(0, 3).map((line) => h("span", { class: "move" },
+    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t("shortLine", line)}`));
+  return [h("code", { class: "move" }, reason), " ", short ?? h("span", { lang: "en" }, detail)];
+}
+
 function effect(entry) {
+  if (entry.refusal) return refusal(entry.refusal);
   const buckets = ["onHand", "reserved", "unavailable", "incoming"];
   const moves = entry.movements.slice(0, 3).map((movement) => {
     const changes = buckets.filter((bucket) => movement[bucket] !== 0)
@@ -1699,17 +2305,59 @@ function row(entry) {
     h("td", { class: "effect" }, effect(entry)));
 }
 
-/** Asks for the newest rows and shows them; nothing is drawn when nothing is new. */
-export async function refreshJournal(root) {
-  const { data } = await get(`/v1/movements?page_size=${ROWS}`);
-  const key = JSON.stringify([data.entries[0]?.sequence, document.documentElement.lang]);
+const wanted = () => filters.words.value.toLowerCase().split(/\s+/).filter(Boolean);
+const isFiltered = () => filters.refused.checked || wanted().length > 0;
+
+function passes(entry) {
+  const places = [...entry.movements, ...entry.refusal?.lines ?? []].flatMap(({ sku, location }) => [sku, location]);
+  const text = [named(entry.kind), entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
+    .join(" ").toLowerCase();
+  return (entry.refused || !filters.refused.checked) && wanted().every((word) => text.includes(word));
+}
+
+/** Nothing is drawn when nothing is new. */
+function draw() {
+  const entries = page.entries.filter(passes);
+  older.disabled = !page.nextPageToken;
+  say(reach, page.entries.length ? t("journalReach", { from: page.entries.at(-1).position, to: page.entries[0].position }) : "");
+  const key = JSON.stringify([entries.map((entry) => entry.sequence), isFiltered(), document.documentElement.lang]);
   if (key === shown) return;
   shown = key;
-  root.replaceChildren(data.entries.length
-    ? table("journal", ["position", "time", "what", "who", "effect"], data.entries.map(row), [0])
-    : h("p", { class: "muted" }, t("journalEmpty")));
-  last = data.entries[0]?.sequence ?? last;
+  root.replaceChildren(entries.length
+    ? table("journal", ["position", "time", "what", "who", "effect"], entries.map(row), [0])
+    : h("p", { class: "muted" }, t(isFiltered() ? "journalNoMatch" : "journalEmpty")));
+  last = Math.max(last, page.entries[0]?.sequence ?? 0);
 }
+
+async function load(token) {
+  const turn = ++asked;
+  const query = new URLSearchParams({ page_size: isFiltered() ? SEARCHED : ROWS, ...(token && { page_token: token }) });
+  const { data } = await get(`/v1/movements?${query}`);
+  if (turn !== asked) return;
+  page = data;
+  draw();
+}
+
+function setPaused(isSo) {
+  isPaused = isSo;
+  asked += 1;
+  pause.dataset.text = isPaused ? "resume" : "pause";
+  pause.setAttribute("aria-pressed", String(isPaused));
+  say(pause, t(pause.dataset.text));
+}
+
+export async function refreshJournal() {
+  if (!isPaused) await load();
+}
+
+pause.addEventListener("click", () => setPaused(!isPaused));
+older.addEventListener("click", () => {
+  setPaused(true);
+  load(page.nextPageToken).catch((failure) => say(reach, failure.message));
+});
+filters.addEventListener("input", draw);
+filters.addEventListener("submit", (event) => event.preventDefault());
+onLanguage(draw);
 
 """##
         ),
@@ -1765,56 +2413,67 @@ import { age, named, number, t } from "./text.js";
 const dash = () => h("span", { class: "muted" }, "–");
 const cell = (content, className) => h("td", { class: className }, content ?? dash());
 
+/** An age that may be hours or days. */
+export function duration(milliseconds) {
+  const hours = Math.floor(milliseconds / 3_600_000);
+  if (hours < 2) return age(milliseconds);
+  return hours < 48 ? `${number(hours)}\u00a0h` : `${number(Math.floor(hours / 24))}\u00a0d`;
+}
+
 /** What is known of each member: what it says of itself, and what the leader says of it. */
 export function nodeRows({ node, leader, members }) {
   return members.map((member) => {
     const own = member.state;
     const isLost = member.silentMs !== null && member.silentMs > 1500;
     const isSilent = own === null && member.unansweredMs !== null;
+    // A new leader begins by knowing nothing of a member, which is not the same as its having nothing.
+    const isUnknown = own === null && !member.position;
     return {
       id: member.id,
       hasVote: member.part === "voter" || member.part === "incoming",
       isHere: member.id === node.id,
+      url: /^https?:\/\//.test(member.url) ? `${member.url}/ops` : null,
       role: own?.role ?? null,
       term: own?.term ?? null,
-      position: own?.position ?? member.position,
-      lag: member.id === leader?.id ? 0 : member.lag,
+      position: isUnknown ? null : own?.position ?? member.position,
+      lag: isUnknown ? null : member.id === leader?.id ? 0 : member.lag,
       age: own ? own.stalenessMs : undefined,
       state: member.connection,
-      silent: isSilent || isLost ? Math.max(member.unansweredMs ?? 0, isLost ? member.silentMs : 0) : null,
+      silent: isSilent || isLost ? Math.max(member.unansweredMs ?? 0, isLost ? member.silentMs : 0, member.disconnectedMs ?? 0) : null,
     };
   });
 }
 
-/** Whether writes go on, what would stop them, and what to do. */
+/** Whether writes go on, what would stop them and what to do, and for how long that has been so. */
 export function verdict(state) {
   const voters = nodeRows(state).filter((row) => row.hasVote);
   const lost = voters.filter((row) => row.silent !== null);
   const spare = voters.length - lost.length - Math.floor(voters.length / 2) - 1;
   const values = { all: voters.length, up: voters.length - lost.length, lost: lost.map((row) => row.id).join(", "), count: Math.max(0, spare) };
   if (lost.length === 0) return spare === 0 ? ["warn", t("verdictAlone", values)] : ["good", t("verdictWell", values)];
-  if (spare < 0) return ["bad", t("verdictStopped", values)];
-  return ["warn", t(spare === 0 ? "verdictLast" : "verdictSome", values)];
+  const lasted = Math.min(...lost.map((row) => row.silent));
+  if (spare < 0) return ["bad", t("verdictStopped", values), lasted];
+  return ["warn", t(spare === 0 ? "verdictLast" : "verdictSome", values), lasted];
 }
 
 /** The table of nodes. */
 export function nodesTable(state) {
   const rows = nodeRows(state).map((row) => h("tr", { "data-node": row.id, "data-role": row.role },
-    h("th", { scope: "row" }, h("span", { class: "node-name" }, row.id), row.isHere ? h("span", { class: "here" }, t("askedHere")) : null),
+    h("th", { scope: "row" }, h("a", { class: "node-name", href: !row.isHere && row.url }, row.id), row.isHere ? h("span", { class: "here" }, t("askedHere")) : null),
     cell(row.role ? h("span", { class: "role", "data-role": row.role }, named(row.role)) : null),
     cell(row.term === null ? null : number(row.term), "number right"),
     cell(row.position === null ? null : number(row.position), "number right"),
     cell(row.lag === null ? null : t("lagEntries", { count: row.lag }), "number right"),
     cell(row.age === undefined ? h("span", { class: "muted", title: t("ageNotTold") }, "–", h("span", { class: "hidden" }, t("ageNotTold")))
       : row.age === null ? t("ageUnknown") : `${number(row.age)} ms`, "number right"),
-    cell(row.silent ? h("span", { class: "bad" }, t("silent", { age: age(row.silent) })) : named(row.state))));
+    cell(row.silent ? h("span", { class: "bad" }, t("silent", { age: duration(row.silent) })) : named(row.state))));
   return table("nodes", ["node", "role", "term", "position", "lag", "ageColumn", "state"], rows, [2, 3, 4, 5]);
 }
 
 /** The table of members, with their part in the configuration. */
 export function membersTable({ members }) {
   return table("members", ["node", "part", "sending", "address", "programVersion"], members.map((member) => h("tr", {},
-    h("th", { scope: "row" }, member.id), cell(named(member.part)), cell(member.mode ? named(member.mode) : null),
+    h("th", { scope: "row" }, member.id), cell(named(member.part)), cell(member.mode && member.state ? named(member.mode) : null),
     cell(h("code", {}, member.peerAddress)), cell(member.version))));
 }
 
@@ -1834,33 +2493,54 @@ text: ##"""
 body { font-size: .9375rem; }
 main { max-width: 84rem; padding-top: 1.25rem; }
 .bar-inner { max-width: 84rem; }
-.cluster-name { color: var(--muted); font: .85rem/1.4 var(--mono); }
-.to-store { margin-left: auto; display: inline-block; padding: .6rem 0; }
+.cluster-name { min-height: 1.2rem; color: var(--muted); font: .85rem/1.4 var(--mono); }
+.bar nav { margin-left: auto; display: flex; gap: 1rem; }
+.bar nav a { padding: .6rem .1rem; }
 .lead { display: flex; flex-wrap: wrap; align-items: baseline; gap: .25rem 1.25rem; margin-bottom: 1.25rem; }
 .lead h1 { font-size: 1.9rem; }
 .panel { margin-bottom: 1.25rem; min-width: 0; }
-.panel h2 { font-size: 1.2rem; margin-bottom: .75rem; }
+main h2 { font-size: 1.2rem; margin-bottom: .75rem; }
 .panel h3 { font: 600 .9rem/1.4 var(--sans); letter-spacing: 0; margin: 1.1rem 0 .4rem; }
 .panel-head { display: flex; align-items: center; flex-wrap: wrap; gap: .25rem 1rem; margin-bottom: .75rem; }
 .panel-head h2 { margin: 0; }
 .panel-head .button { margin-left: auto; min-height: 40px; padding-block: .3rem; }
+.panel-foot { margin: .75rem 0 0; }
+select, [type="search"] { min-height: 40px; padding: 0 .6rem; background: var(--surface); border: 1px solid var(--field); border-radius: 10px; }
+#span { margin-left: auto; }
+#filters [type="search"] { flex: 0 1 24rem; min-width: 0; }
+#filters label { display: flex; align-items: center; gap: .4rem; min-height: 40px; }
+.node-name { display: inline-block; min-width: 24px; line-height: 24px; }
+.node-name:not([href]) { color: inherit; }
 .small { font-size: .8125rem; }
 .right { text-align: right; }
 .bad { color: var(--bad); font-weight: 600; }
 .halves { display: grid; gap: 0 1.25rem; }
-.charts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(17rem, 100%), 1fr)); gap: 0 1.25rem; }
+.charts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr)); gap: 0 1.25rem; }
 .chart { margin-inline: 0; margin-top: 0; display: flex; flex-direction: column; padding: 1rem 1.1rem; }
 .chart figcaption { display: flex; justify-content: space-between; align-items: baseline; gap: 1rem; }
 .panel .chart-name, .chart .chart-name { margin: 0; font: 600 .95rem/1.4 var(--sans); letter-spacing: 0; }
-.chart-now { font: 600 1.35rem/1.2 var(--serif); font-variant-numeric: tabular-nums lining-nums; white-space: nowrap; }
-.chart-hint { margin: .1rem 0 .75rem; }
-.chart-box { position: relative; margin-top: auto; }
+.chart-now { font: 600 1.1rem/1.2 var(--serif); font-variant-numeric: tabular-nums lining-nums; white-space: nowrap; }
+.chart-hint { margin: .1rem 0 0; }
+.chart-box { display: grid; grid-template-columns: 3.9rem minmax(0, 1fr); gap: .45rem; margin-top: auto; }
 .chart-picture { width: 100%; height: 96px; overflow: visible; }
 .chart-line { fill: none; stroke: var(--accent); stroke-width: 1.75; stroke-linejoin: round; stroke-linecap: round; }
-.chart-area { fill: var(--accent-soft); }
+.chart-line.second { stroke: var(--warn); }
 .chart-grid { fill: none; stroke: var(--line); stroke-width: 1; stroke-dasharray: 2 3; }
-.chart-scale { position: absolute; top: .2rem; left: .1rem; font-size: .72rem; line-height: 1.3; background: var(--surface); padding-right: .3rem; }
-.scroll { position: relative; overflow-x: auto; margin: 0 -.5rem; padding: 0 .5rem; }
+.chart-cursor { stroke: var(--ink); }
+.chart-values, .chart-times { display: flex; justify-content: space-between; font-size: .72rem; line-height: 1; white-space: nowrap; }
+.chart-values { flex-direction: column; text-align: right; margin-block: -.36rem; }
+.chart-times, .chart-picked { grid-column: 2; }
+.chart-picked { height: 1rem; font-size: .8125rem; font-weight: 600; white-space: nowrap; }
+/* A shadow at the edge behind which a table goes on: covers that scroll with it hide the shadows at its ends. */
+.scroll {
+  --shade: color-mix(in srgb, var(--ink) 35%, transparent);
+  position: relative; overflow-x: auto; margin: 0 -.5rem; padding: 0 .5rem;
+  background:
+    linear-gradient(var(--surface) 0 0) left / 1.25rem 100% no-repeat local,
+    linear-gradient(var(--surface) 0 0) right / 1.25rem 100% no-repeat local,
+    linear-gradient(to right, var(--shade), transparent) left / 1rem 100% no-repeat,
+    linear-gradient(to left, var(--shade), transparent) right / 1rem 100% no-repeat;
+}
 .scroll:focus-visible { outline-offset: 2px; }
 table { border-collapse: collapse; width: 100%; }
 th, td { text-align: left; padding: .5rem .75rem .5rem 0; border-bottom: 1px solid var(--line); vertical-align: baseline; white-space: nowrap; }
@@ -1881,15 +2561,17 @@ code { font: .85em/1.4 var(--mono); }
 .reasons { list-style: none; margin: 0; padding: 0; }
 .reasons li { display: flex; justify-content: space-between; gap: 1rem; padding: .25rem 0; }
 #stores, #conflicts { max-height: 24rem; overflow-y: auto; }
-#journal { max-height: 30rem; overflow-y: auto; }
+#journal { height: 30rem; overflow-y: auto; }
 #journal td { font-size: .875rem; }
 #journal thead th { position: sticky; top: 0; background: var(--surface); }
 .who { max-width: 14rem; overflow: hidden; text-overflow: ellipsis; }
 .effect { width: 50%; min-width: 17rem; white-space: normal; }
 .move { display: inline-block; margin-right: 1.1rem; }
 .kind { font-weight: 600; }
-/* Its room is there before the first answer is. */
-.verdict { min-height: 1.7rem; margin-bottom: 1.25rem; font: 600 1.15rem/1.5 var(--serif); }
+/* How tall the panels are is known with the first answers; they appear then, each where it stays. */
+.loading main > :not(.lead, noscript) { visibility: hidden; }
+.standing { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 1rem; min-height: 1.7rem; margin-bottom: 1.25rem; }
+.verdict { font: 600 1.15rem/1.5 var(--serif); }
 .verdict[data-kind="good"] { color: var(--good); }
 .verdict[data-kind="warn"] { color: var(--warn); }
 .verdict[data-kind="bad"] { color: var(--bad); }
@@ -1897,8 +2579,12 @@ code { font: .85em/1.4 var(--mono); }
 .alert.bad { background: var(--bad-soft); border-color: var(--bad); color: var(--ink); }
 .alert.warn { background: var(--warn-soft); border-color: var(--warn); }
 @media (min-width: 60rem) { .halves { grid-template-columns: 1fr 1fr; } }
+@media (max-width: 56rem) { .here { display: block; margin: 0; padding: 0; border: 0; } }
 @media (max-width: 40rem) {
-  .cluster-name { order: 5; flex-basis: 100%; }
+  .cluster-name { order: 5; flex-basis: 8.5rem; }
+  .bar nav { order: 6; }
+  .language { margin-left: auto; }
+  #machine { order: 1; flex-basis: 100%; }
   .lead h1 { font-size: 1.6rem; }
 }
 @media (prefers-reduced-motion: no-preference) {
@@ -1928,19 +2614,19 @@ text: ##"""
 <link rel="modulepreload" href="/assets/api.js">
 <link rel="modulepreload" href="/assets/signin.js">
 <link rel="modulepreload" href="/assets/chart.js">
-<link rel="modulepreload" href="/assets/rates.js">
+<link rel="modulepreload" href="/assets/vitals.js">
 <link rel="modulepreload" href="/assets/nodes.js">
 <link rel="modulepreload" href="/assets/journal.js">
 <link rel="modulepreload" href="/assets/agents.js">
-<script type="module" src="/assets/ops.js"></script>
+<script type="module" blocking="render" src="/assets/ops.js"></script>
 </head>
-<body>
+<body class="loading">
 <a class="skip" href="#main" data-text="skip">Skip to the content</a>
 <header class="bar">
   <div class="bar-inner">
     <a class="brand" href="/ops"><img src="/assets/icon.svg" alt="" width="26" height="26"><span>Estoque</span></a>
     <p class="cluster-name number" id="cluster-name"></p>
-    <a class="to-store" href="/" data-text="storefront">Storefront</a>
+    <nav><a href="/" data-text="storefront">Storefront</a><a href="/docs">API</a></nav>
     <div class="language" role="group" aria-label="Language" data-label="language">
       <button type="button" lang="en" data-language="en" aria-pressed="true" aria-label="English">EN</button>
       <button type="button" lang="pt-BR" data-language="pt-BR" aria-pressed="false" aria-label="Português">PT</button>
@@ -1949,12 +2635,18 @@ text: ##"""
 </header>
 <main id="main" tabindex="-1">
   <div class="lead"><h1 data-text="opsTitle">Operations</h1><p class="muted" data-text="opsLead"></p></div>
-  <p id="verdict" class="verdict" role="status"></p>
+  <div class="standing"><p id="verdict" class="verdict" role="status"></p><p id="since" class="muted number"></p></div>
   <div id="notices" role="status"></div>
-  <section aria-labelledby="h-charts" class="charts" id="charts"><h2 id="h-charts" class="hidden" data-text="lastMinutes">the last two minutes</h2></section>
-  <section aria-labelledby="h-nodes" class="panel">
+  <section class="panel">
     <h2 id="h-nodes" data-text="nodes">Nodes</h2>
     <div class="scroll" id="nodes" tabindex="0" role="region" aria-labelledby="h-nodes"></div>
+  </section>
+  <section aria-labelledby="h-charts">
+    <div class="panel-head">
+      <h2 id="h-charts" data-text="thisNode">This node</h2><p id="machine" class="muted small number"></p>
+      <select id="span" aria-label="Time shown" data-label="span"><option value="2">2 min</option><option value="15" selected>15 min</option><option value="60">1 h</option></select>
+    </div>
+    <div class="charts" id="charts"></div>
   </section>
   <div class="halves">
     <section aria-labelledby="h-reservations" class="panel">
@@ -1962,21 +2654,26 @@ text: ##"""
       <p class="muted small" data-text="reservationsHint"></p>
       <div id="reservations"></div>
     </section>
-    <section aria-labelledby="h-members" class="panel">
+    <section class="panel">
       <h2 id="h-members" data-text="members">Members</h2>
       <div class="scroll" id="members" tabindex="0" role="region" aria-labelledby="h-members"></div>
     </section>
   </div>
-  <section aria-labelledby="h-stores" class="panel" id="stores-panel" hidden>
+  <section class="panel" id="stores-panel" hidden>
     <h2 id="h-stores" data-text="stores">Stores</h2>
     <p class="muted small" data-text="storesHint"></p>
     <div class="scroll" id="stores" tabindex="0" role="region" aria-labelledby="h-stores"></div>
     <h3 id="h-conflicts" data-text="openConflicts">Open conflicts</h3>
     <div class="scroll" id="conflicts" tabindex="0" role="region" aria-labelledby="h-conflicts"></div>
   </section>
-  <section aria-labelledby="h-journal" class="panel">
+  <section class="panel">
     <div class="panel-head"><h2 id="h-journal" data-text="journal">Journal</h2><p class="muted small" data-text="journalHint"></p><button type="button" class="button" id="pause" aria-pressed="false" data-text="pause">Pause</button></div>
+    <form id="filters" class="panel-head">
+      <input type="search" name="words" data-label="journalWords" data-placeholder="journalWords" autocomplete="off">
+      <label><input type="checkbox" name="refused"><span data-text="onlyRefused">Only refused</span></label>
+    </form>
     <div class="scroll" id="journal" tabindex="0" role="region" aria-labelledby="h-journal"></div>
+    <div class="panel-head panel-foot"><p id="reach" class="muted small number"></p><button type="button" class="button" id="older" data-text="older">Older</button></div>
   </section>
   <noscript><p class="empty">This page is drawn by a script from this server. Without scripts, /v1/cluster and /metrics have the same numbers.</p></noscript>
 </main>
@@ -1993,44 +2690,20 @@ text: ##"""
 import "./opswords.js";
 import { refreshStores } from "./agents.js";
 import { get, moment, since } from "./api.js";
-import { chart } from "./chart.js";
 import { announce, h, say } from "./dom.js";
 import { refreshJournal } from "./journal.js";
-import { membersTable, nodesTable, verdict } from "./nodes.js";
-import { Rates, byLabel } from "./rates.js";
+import { duration, membersTable, nodesTable, verdict } from "./nodes.js";
 import { offerSignOut } from "./signin.js";
-import { age, number, onLanguage, startLanguage, t } from "./text.js";
+import { age, number, onLanguage, startLanguage, t, timeOfDay } from "./text.js";
+import { bytes, drawVitals, takeVitals } from "./vitals.js";
 
 const element = (id) => document.getElementById(id);
-const small = (value) => number(value, { maximumFractionDigits: value < 10 ? 1 : 0 });
-const milliseconds = (value) => `${small(value)}\u00a0ms`;
 
-const charts = {
-  writes: chart({ id: "now-writes", format: (value) => t("perSecond", { value: small(value) }), least: 10 }),
-  answers: chart({ id: "now-answers", format: milliseconds, least: 1 }),
-  http: chart({ id: "now-http", format: milliseconds, least: 1 }),
-  age: chart({ id: "now-age", format: milliseconds, least: 100 }),
-};
-const rates = new Rates();
 let state = null;
 let heard = null;
 let notice = "";
-let isPaused = false;
 /** Why the node tells this reader nothing; whoever signs in begins the page anew. */
 let refusal = null;
-
-function nameCharts() {
-  charts.writes.name(t("writes"), t("writesHint"));
-  charts.answers.name(t("latency"), t("latencyHint"));
-  charts.http.name(t("reads"), t("readsHint"));
-  charts.age.name(t("age"), t("ageHint"));
-}
-
-const describe = (name, value, most) => t("chartNow", { name, value, most });
-
-function addPoints(values) {
-  for (const [name, one] of Object.entries(charts)) one.add(values[name] ?? null, describe);
-}
 
 /** What is wrong, in whole sentences; nothing when all is well. */
 function problems() {
@@ -2041,6 +2714,12 @@ function problems() {
   if (!state.leader) found.push(["bad", `${t("noLeaderTitle")}. ${t("noLeaderHint")}`]);
   if (state.node.writeRefusal) found.push(["bad", t("writeRefused", { why: state.node.writeRefusal })]);
   if (state.joint) found.push(["warn", t("isJoint")]);
+  if (state.clocksDisputed) found.push(["warn", t("clocksDisputed")]);
+  for (const { id, clockAheadMs } of state.members) {
+    if (clockAheadMs) found.push(["warn", t(clockAheadMs > 0 ? "clockAhead" : "clockBehind", { node: id, by: duration(Math.abs(clockAheadMs)) })]);
+  }
+  const { diskFreeBytes: free, diskSizeBytes: size } = state.recent.at(-1) ?? {};
+  if (free < Math.min(size / 10, 1e9)) found.push(["warn", t("diskLow", { free: bytes(free) })]);
   const { certificatesEndSeconds: end, plaintext, unguarded } = state.ports;
   const days = end === null ? Infinity : Math.floor((end - Date.now() / 1000) / 86400);
   // The alert for the metric begins then, too.
@@ -2054,14 +2733,21 @@ function drawNotices() {
   const found = problems();
   document.body.classList.toggle("unheard", heard !== null && since(heard) > 3000);
   const isKnown = state && !refusal && since(heard) <= 3000;
-  const [kind, text] = isKnown ? verdict(state) : ["unknown", ""];
+  const [kind, text, lasted] = isKnown ? verdict(state) : ["unknown", ""];
   element("verdict").dataset.kind = kind;
   say(element("verdict"), text);
+  say(element("since"), lasted ? t("since", { time: timeOfDay(heard.wall - lasted), age: duration(lasted) }) : "");
   const root = element("notices");
   root.replaceChildren(...found.map(([kind, text]) => h("p", { class: `alert ${kind}` }, text)));
   const kinds = found.map(([kind]) => kind).join();
   if (kinds !== notice && found.length) announce(found[0][1]);
   notice = kinds;
+}
+
+/** The counters of a family by the value of their label: `name{reason="X"}`. */
+function byLabel(counters, name, label) {
+  const pattern = new RegExp(`^${name}\\{(?:.*,)?${label}="([^"]*)"`);
+  return Object.entries(counters).filter(([key]) => pattern.test(key)).map(([key, value]) => [key.match(pattern)[1], value]);
 }
 
 /** The reservations that this node has seen come and go. */
@@ -2083,27 +2769,30 @@ function drawReservations() {
 
 function draw() {
   say(element("cluster-name"), state.cluster ? t("cluster", { id: state.cluster.slice(0, 8) }) : "");
+  const { id } = state.node;
+  const version = state.members.find((member) => member.id === id)?.version ?? "–";
+  say(element("machine"), t("machine", { node: id, version, uptime: duration(state.uptimeMs), clock: timeOfDay(state.clock) }));
+  const focused = document.activeElement.closest("#nodes tr")?.dataset.node;
   element("nodes").replaceChildren(nodesTable(state));
+  if (focused) element("nodes").querySelector(`[data-node="${CSS.escape(focused)}"] a`)?.focus({ preventScroll: true });
   element("members").replaceChildren(membersTable(state));
   drawReservations();
 }
 
 async function ask() {
   try {
-    const { data } = await get("/v1/cluster", 2500);
-    state = data;
+    const { data, date } = await get("/v1/cluster", 2500);
+    state = { ...data, clock: date };
     heard = moment();
-    addPoints({ ...rates.take(data, performance.now() / 1000), age: data.node.stalenessMs });
     draw();
-    if (!isPaused) await refreshJournal(element("journal"));
-    await refreshStores(element("stores-panel"));
+    await Promise.all([takeVitals(data), refreshJournal(), refreshStores(element("stores-panel"))]);
   } catch (failure) {
     if (failure.status === undefined) throw failure;
     refusal = { 401: "signInHint", 403: "ROLE" }[failure.status] ?? null;
-    rates.forget();
-    addPoints({});
   }
+  drawVitals();
   drawNotices();
+  document.body.classList.remove("loading");
 }
 
 async function run() {
@@ -2111,22 +2800,14 @@ async function run() {
   setTimeout(run, 1000);
 }
 
-element("pause").addEventListener("click", (event) => {
-  isPaused = !isPaused;
-  event.target.dataset.text = isPaused ? "resume" : "pause";
-  event.target.setAttribute("aria-pressed", String(isPaused));
-  say(event.target, t(event.target.dataset.text));
-});
-element("charts").append(...Object.values(charts).map((one) => one.node));
 onLanguage(() => {
-  nameCharts();
+  drawVitals();
   document.title = `${t("opsTitle")} · Estoque`;
   if (state) draw();
   drawNotices();
 });
 startLanguage();
 document.title = `${t("opsTitle")} · Estoque`;
-nameCharts();
 offerSignOut();
 run();
 
@@ -2189,7 +2870,7 @@ Object.assign(words.en, {
   writesHint: "entries of the log, whole cluster",
   perSecond: "{value} / s",
   latency: "Write latency",
-  latencyHint: "mean, of what was asked of this node",
+  latencyHint: "50 % · 99 % of what this node was asked, within",
   reads: "HTTP latency",
   readsHint: "99 % of this node’s answers within",
   age: "Age",
@@ -2212,8 +2893,25 @@ Object.assign(words.en, {
   effect: "Effect",
   refused: "refused",
   expiry: "the clock",
-  lastMinutes: "the last two minutes",
-  chartNow: "{name}: {value} now, at most {most} in the last two minutes",
+  thisNode: "This node",
+  machine: "{node} · version {version} · up for {uptime} · its clock {clock}",
+  span: "Time shown",
+  since: "Since {time} ({age}).",
+  memory: "Memory",
+  memoryHint: "of this node’s process",
+  disk: "Free disk",
+  diskHint: "where its data is",
+  diskLow: "Only {free} are left on this node’s disk. Make room, or it will stop writing.",
+  clocksDisputed: "No majority of the nodes’ clocks agrees. Check their time service.",
+  clockAhead: "The clock of {node} is {by} ahead. Check its time service.",
+  clockBehind: "The clock of {node} is {by} behind. Check its time service.",
+  shortLine: "{requested} asked for, {available} to be had",
+  journalWords: "Item, shop, kind, who or why",
+  onlyRefused: "Only refused",
+  journalReach: "Positions {from} to {to}",
+  journalNoMatch: "Nothing like that at these positions.",
+  older: "Older",
+  chartNow: "{name}: {value} now, at most {most} in the last {minutes} minutes",
   pause: "Pause",
   resume: "Go on",
   stores: "Stores",
@@ -2279,7 +2977,7 @@ Object.assign(words["pt-BR"], {
   verdictWell: { one: "Os {all} nós estão no ar. Um pode falhar, e a escrita continua.", other: "Os {all} nós estão no ar. {count} podem falhar, e a escrita continua." },
   verdictAlone: "Tudo está no ar, mas a escrita para quando um nó falha. Com três nós, não para.",
   verdictSome: "{up} de {all} nós estão no ar, e a escrita continua. Inicie {lost} de novo, ou substitua.",
-  verdictLast: "{up} de {all} nós estão no ar: mais uma falha para a escrita. Inicie {lost} de novo, ou substitua.",
+  verdictLast: "{up} de {all} nós estão no ar: mais uma falha interrompe a escrita. Inicie {lost} de novo, ou substitua.",
   verdictStopped: "{up} de {all} nós estão no ar: nada pode ser escrito. Inicie {lost} de novo.",
   noLeaderHint: "Escritas são recusadas até um ser eleito; leituras continuam, com sua idade.",
   nodeGone: "Este nó não responde. Última notícia: {age} atrás.",
@@ -2304,7 +3002,7 @@ Object.assign(words["pt-BR"], {
   writesHint: "entradas do log, cluster inteiro",
   perSecond: "{value} / s",
   latency: "Latência de escrita",
-  latencyHint: "média, do que foi pedido a este nó",
+  latencyHint: "50 % · 99 % do que foi pedido a este nó, em até",
   reads: "Latência HTTP",
   readsHint: "99 % das respostas deste nó em até",
   age: "Idade",
@@ -2327,8 +3025,25 @@ Object.assign(words["pt-BR"], {
   effect: "Efeito",
   refused: "recusado",
   expiry: "o relógio",
-  lastMinutes: "os últimos dois minutos",
-  chartNow: "{name}: {value} agora, no máximo {most} nos últimos dois minutos",
+  thisNode: "Este nó",
+  machine: "{node} · versão {version} · no ar há {uptime} · relógio {clock}",
+  span: "Período",
+  since: "Desde {time} ({age}).",
+  memory: "Memória",
+  memoryHint: "do processo deste nó",
+  disk: "Disco livre",
+  diskHint: "onde ficam os dados",
+  diskLow: "Restam só {free} no disco deste nó. Libere espaço, ou ele deixará de gravar.",
+  clocksDisputed: "Não há maioria entre os relógios dos nós. Verifique o serviço de hora.",
+  clockAhead: "O relógio de {node} está {by} adiantado. Verifique o serviço de hora.",
+  clockBehind: "O relógio de {node} está {by} atrasado. Verifique o serviço de hora.",
+  shortLine: "pedido {requested}, disponível {available}",
+  journalWords: "Item, loja, tipo, quem ou por quê",
+  onlyRefused: "Só recusados",
+  journalReach: "Posições {from} a {to}",
+  journalNoMatch: "Nada assim nestas posições.",
+  older: "Anteriores",
+  chartNow: "{name}: {value} agora, no máximo {most} nos últimos {minutes} minutos",
   pause: "Pausar",
   resume: "Continuar",
   stores: "Lojas",
@@ -2791,68 +3506,6 @@ function orderForm(item) {
     taken = 0;
     draw(isLive);
   } };
-}
-
-"""##
-        ),
-        EmbeddedFile(
-name: "rates.js",
-text: ##"""
-// Rates and quantiles, out of counters that only rise.
-
-/** Keeps the state of a second ago. */
-export class Rates {
-  #before = null;
-
-  /** Takes a cluster's state; what it gives is null where nothing can be said yet. */
-  take(state, seconds) {
-    const before = this.#before;
-    this.#before = { state, seconds };
-    if (!before || seconds <= before.seconds) return { writes: null, answers: null, http: null };
-    const past = before.state;
-    const rise = (name) => (state.counters[name] ?? 0) - (past.counters[name] ?? 0);
-    // A node that was started anew counts from zero.
-    const isSame = rise("estoque_log_syncs_total") >= 0 && state.node.id === past.node.id;
-    const position = (one) => one.node.position;
-    return {
-      writes: position(state) >= position(past) ? (position(state) - position(past)) / (seconds - before.seconds) : null,
-      answers: isSame ? mean(state.requests, past.requests) : null,
-      http: isSame ? quantile(state.http, past.http, 0.99) : null,
-    };
-  }
-
-  forget() { this.#before = null; }
-}
-
-/** The mean of the new observations, in milliseconds; null without any. */
-export function mean(now, before) {
-  const total = (one) => one.counts.reduce((sum, count) => sum + count, 0);
-  const count = total(now) - total(before);
-  return count > 0 ? (1000 * (now.sumSeconds - before.sumSeconds)) / count : null;
-}
-
-/** The bound under which such a part of the new observations was, in milliseconds; null without any. */
-export function quantile(now, before, part) {
-  const counts = now.counts.map((count, index) => count - (before.counts[index] ?? 0));
-  const total = counts.reduce((sum, count) => sum + count, 0);
-  if (total <= 0) return null;
-  let sum = 0;
-  for (const [index, count] of counts.entries()) {
-    sum += count;
-    if (sum >= part * total) return 1000 * (now.boundsSeconds[index] ?? now.boundsSeconds.at(-1));
-  }
-  return null;
-}
-
-/** The counters of a family by the value of their label: `name{reason="X"}`. */
-export function byLabel(counters, name, label) {
-  const found = [];
-  for (const [key, value] of Object.entries(counters)) {
-    if (!key.startsWith(`${name}{`)) continue;
-    const match = key.match(new RegExp(`[{,]${label}="([^"]*)"`));
-    if (match) found.push([match[1], value]);
-  }
-  return found;
 }
 
 """##
@@ -5770,6 +6423,50 @@ export const tillWords = {
 };
 
 for (const language of Object.keys(tillWords)) Object.assign(words[language], tillWords[language]);
+
+"""##
+        ),
+        EmbeddedFile(
+name: "vitals.js",
+text: ##"""
+// The hour that the node keeps of itself, as charts.
+import { get } from "./api.js";
+import { chart } from "./chart.js";
+import { number, t } from "./text.js";
+
+const HOUR = 3_600_000;
+const small = (value) => number(value, { maximumFractionDigits: value < 10 ? 1 : 0 });
+const milliseconds = (value) => `${small(value)}\u00a0ms`;
+const microseconds = (value) => milliseconds(value / 1000);
+export const bytes = (value) => (value < 1e9 ? `${small(value / 1e6)}\u00a0MB` : `${small(value / 1e9)}\u00a0GB`);
+
+const charts = [
+  { name: "writes", keys: ["writesPerSecond"], format: (value) => t("perSecond", { value: small(value) }), least: 10 },
+  { name: "latency", keys: ["writeP50Us", "writeP99Us"], format: microseconds, least: 1000 },
+  { name: "reads", keys: ["httpP99Us"], format: microseconds, least: 1000 },
+  { name: "age", keys: ["ageMs"], format: milliseconds, least: 100 },
+  { name: "memory", keys: ["memoryBytes"], format: bytes, least: 1e8 },
+  { name: "disk", keys: ["diskFreeBytes"], format: bytes, least: 1e8 },
+].map(chart);
+const span = document.getElementById("span");
+let points = [];
+
+/** Takes the newest points of a cluster's state, and all anew where they don't join those that are known. */
+export async function takeVitals({ recent, uptimeMs }) {
+  const started = Date.now() - uptimeMs;
+  const timed = (point) => ({ ...point, time: started + point.uptimeMs });
+  const joint = recent.findIndex((point) => point.uptimeMs === points.at(-1)?.uptimeMs);
+  points = joint < 0
+    ? (await get("/v1/cluster/history")).data.points.map(timed)
+    : [...points.filter((point) => uptimeMs - point.uptimeMs < HOUR), ...recent.slice(joint + 1).map(timed)];
+}
+
+export function drawVitals() {
+  for (const one of charts) one.draw(points, span.value * 60_000);
+}
+
+document.getElementById("charts").append(...charts.map((one) => one.node));
+span.addEventListener("change", drawVitals);
 
 """##
         ),

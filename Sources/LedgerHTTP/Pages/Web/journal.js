@@ -1,14 +1,27 @@
-// The newest rows of the journal, as they are written.
+// The newest rows of the journal, as they are written; filtered, and further back on request.
 import { get } from "./api.js";
-import { h } from "./dom.js";
+import { h, say } from "./dom.js";
 import { table } from "./nodes.js";
-import { named, number, t, timeOfDay } from "./text.js";
+import { named, number, onLanguage, t, timeOfDay } from "./text.js";
 
 const ROWS = 30;
+/** So many rows are looked through at a time for those that a filter lets pass. */
+const SEARCHED = 500;
+const [root, filters, pause, older, reach] = ["journal", "filters", "pause", "older", "reach"].map((id) => document.getElementById(id));
+let page = { entries: [], nextPageToken: null };
+let isPaused = false;
+let asked = 0;
 let shown = "";
 let last = 0;
 
+function refusal({ reason, detail, lines }) {
+  const short = lines?.slice(0, 3).map((line) => h("span", { class: "move" },
+    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t("shortLine", line)}`));
+  return [h("code", { class: "move" }, reason), " ", short ?? h("span", { lang: "en" }, detail)];
+}
+
 function effect(entry) {
+  if (entry.refusal) return refusal(entry.refusal);
   const buckets = ["onHand", "reserved", "unavailable", "incoming"];
   const moves = entry.movements.slice(0, 3).map((movement) => {
     const changes = buckets.filter((bucket) => movement[bucket] !== 0)
@@ -28,14 +41,56 @@ function row(entry) {
     h("td", { class: "effect" }, effect(entry)));
 }
 
-/** Asks for the newest rows and shows them; nothing is drawn when nothing is new. */
-export async function refreshJournal(root) {
-  const { data } = await get(`/v1/movements?page_size=${ROWS}`);
-  const key = JSON.stringify([data.entries[0]?.sequence, document.documentElement.lang]);
+const wanted = () => filters.words.value.toLowerCase().split(/\s+/).filter(Boolean);
+const isFiltered = () => filters.refused.checked || wanted().length > 0;
+
+function passes(entry) {
+  const places = [...entry.movements, ...entry.refusal?.lines ?? []].flatMap(({ sku, location }) => [sku, location]);
+  const text = [named(entry.kind), entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
+    .join(" ").toLowerCase();
+  return (entry.refused || !filters.refused.checked) && wanted().every((word) => text.includes(word));
+}
+
+/** Nothing is drawn when nothing is new. */
+function draw() {
+  const entries = page.entries.filter(passes);
+  older.disabled = !page.nextPageToken;
+  say(reach, page.entries.length ? t("journalReach", { from: page.entries.at(-1).position, to: page.entries[0].position }) : "");
+  const key = JSON.stringify([entries.map((entry) => entry.sequence), isFiltered(), document.documentElement.lang]);
   if (key === shown) return;
   shown = key;
-  root.replaceChildren(data.entries.length
-    ? table("journal", ["position", "time", "what", "who", "effect"], data.entries.map(row), [0])
-    : h("p", { class: "muted" }, t("journalEmpty")));
-  last = data.entries[0]?.sequence ?? last;
+  root.replaceChildren(entries.length
+    ? table("journal", ["position", "time", "what", "who", "effect"], entries.map(row), [0])
+    : h("p", { class: "muted" }, t(isFiltered() ? "journalNoMatch" : "journalEmpty")));
+  last = Math.max(last, page.entries[0]?.sequence ?? 0);
 }
+
+async function load(token) {
+  const turn = ++asked;
+  const query = new URLSearchParams({ page_size: isFiltered() ? SEARCHED : ROWS, ...(token && { page_token: token }) });
+  const { data } = await get(`/v1/movements?${query}`);
+  if (turn !== asked) return;
+  page = data;
+  draw();
+}
+
+function setPaused(isSo) {
+  isPaused = isSo;
+  asked += 1;
+  pause.dataset.text = isPaused ? "resume" : "pause";
+  pause.setAttribute("aria-pressed", String(isPaused));
+  say(pause, t(pause.dataset.text));
+}
+
+export async function refreshJournal() {
+  if (!isPaused) await load();
+}
+
+pause.addEventListener("click", () => setPaused(!isPaused));
+older.addEventListener("click", () => {
+  setPaused(true);
+  load(page.nextPageToken).catch((failure) => say(reach, failure.message));
+});
+filters.addEventListener("input", draw);
+filters.addEventListener("submit", (event) => event.preventDefault());
+onLanguage(draw);

@@ -2,44 +2,20 @@
 import "./opswords.js";
 import { refreshStores } from "./agents.js";
 import { get, moment, since } from "./api.js";
-import { chart } from "./chart.js";
 import { announce, h, say } from "./dom.js";
 import { refreshJournal } from "./journal.js";
-import { membersTable, nodesTable, verdict } from "./nodes.js";
-import { Rates, byLabel } from "./rates.js";
+import { duration, membersTable, nodesTable, verdict } from "./nodes.js";
 import { offerSignOut } from "./signin.js";
-import { age, number, onLanguage, startLanguage, t } from "./text.js";
+import { age, number, onLanguage, startLanguage, t, timeOfDay } from "./text.js";
+import { bytes, drawVitals, takeVitals } from "./vitals.js";
 
 const element = (id) => document.getElementById(id);
-const small = (value) => number(value, { maximumFractionDigits: value < 10 ? 1 : 0 });
-const milliseconds = (value) => `${small(value)}\u00a0ms`;
 
-const charts = {
-  writes: chart({ id: "now-writes", format: (value) => t("perSecond", { value: small(value) }), least: 10 }),
-  answers: chart({ id: "now-answers", format: milliseconds, least: 1 }),
-  http: chart({ id: "now-http", format: milliseconds, least: 1 }),
-  age: chart({ id: "now-age", format: milliseconds, least: 100 }),
-};
-const rates = new Rates();
 let state = null;
 let heard = null;
 let notice = "";
-let isPaused = false;
 /** Why the node tells this reader nothing; whoever signs in begins the page anew. */
 let refusal = null;
-
-function nameCharts() {
-  charts.writes.name(t("writes"), t("writesHint"));
-  charts.answers.name(t("latency"), t("latencyHint"));
-  charts.http.name(t("reads"), t("readsHint"));
-  charts.age.name(t("age"), t("ageHint"));
-}
-
-const describe = (name, value, most) => t("chartNow", { name, value, most });
-
-function addPoints(values) {
-  for (const [name, one] of Object.entries(charts)) one.add(values[name] ?? null, describe);
-}
 
 /** What is wrong, in whole sentences; nothing when all is well. */
 function problems() {
@@ -50,6 +26,12 @@ function problems() {
   if (!state.leader) found.push(["bad", `${t("noLeaderTitle")}. ${t("noLeaderHint")}`]);
   if (state.node.writeRefusal) found.push(["bad", t("writeRefused", { why: state.node.writeRefusal })]);
   if (state.joint) found.push(["warn", t("isJoint")]);
+  if (state.clocksDisputed) found.push(["warn", t("clocksDisputed")]);
+  for (const { id, clockAheadMs } of state.members) {
+    if (clockAheadMs) found.push(["warn", t(clockAheadMs > 0 ? "clockAhead" : "clockBehind", { node: id, by: duration(Math.abs(clockAheadMs)) })]);
+  }
+  const { diskFreeBytes: free, diskSizeBytes: size } = state.recent.at(-1) ?? {};
+  if (free < Math.min(size / 10, 1e9)) found.push(["warn", t("diskLow", { free: bytes(free) })]);
   const { certificatesEndSeconds: end, plaintext, unguarded } = state.ports;
   const days = end === null ? Infinity : Math.floor((end - Date.now() / 1000) / 86400);
   // The alert for the metric begins then, too.
@@ -63,14 +45,21 @@ function drawNotices() {
   const found = problems();
   document.body.classList.toggle("unheard", heard !== null && since(heard) > 3000);
   const isKnown = state && !refusal && since(heard) <= 3000;
-  const [kind, text] = isKnown ? verdict(state) : ["unknown", ""];
+  const [kind, text, lasted] = isKnown ? verdict(state) : ["unknown", ""];
   element("verdict").dataset.kind = kind;
   say(element("verdict"), text);
+  say(element("since"), lasted ? t("since", { time: timeOfDay(heard.wall - lasted), age: duration(lasted) }) : "");
   const root = element("notices");
   root.replaceChildren(...found.map(([kind, text]) => h("p", { class: `alert ${kind}` }, text)));
   const kinds = found.map(([kind]) => kind).join();
   if (kinds !== notice && found.length) announce(found[0][1]);
   notice = kinds;
+}
+
+/** The counters of a family by the value of their label: `name{reason="X"}`. */
+function byLabel(counters, name, label) {
+  const pattern = new RegExp(`^${name}\\{(?:.*,)?${label}="([^"]*)"`);
+  return Object.entries(counters).filter(([key]) => pattern.test(key)).map(([key, value]) => [key.match(pattern)[1], value]);
 }
 
 /** The reservations that this node has seen come and go. */
@@ -92,27 +81,30 @@ function drawReservations() {
 
 function draw() {
   say(element("cluster-name"), state.cluster ? t("cluster", { id: state.cluster.slice(0, 8) }) : "");
+  const { id } = state.node;
+  const version = state.members.find((member) => member.id === id)?.version ?? "–";
+  say(element("machine"), t("machine", { node: id, version, uptime: duration(state.uptimeMs), clock: timeOfDay(state.clock) }));
+  const focused = document.activeElement.closest("#nodes tr")?.dataset.node;
   element("nodes").replaceChildren(nodesTable(state));
+  if (focused) element("nodes").querySelector(`[data-node="${CSS.escape(focused)}"] a`)?.focus({ preventScroll: true });
   element("members").replaceChildren(membersTable(state));
   drawReservations();
 }
 
 async function ask() {
   try {
-    const { data } = await get("/v1/cluster", 2500);
-    state = data;
+    const { data, date } = await get("/v1/cluster", 2500);
+    state = { ...data, clock: date };
     heard = moment();
-    addPoints({ ...rates.take(data, performance.now() / 1000), age: data.node.stalenessMs });
     draw();
-    if (!isPaused) await refreshJournal(element("journal"));
-    await refreshStores(element("stores-panel"));
+    await Promise.all([takeVitals(data), refreshJournal(), refreshStores(element("stores-panel"))]);
   } catch (failure) {
     if (failure.status === undefined) throw failure;
     refusal = { 401: "signInHint", 403: "ROLE" }[failure.status] ?? null;
-    rates.forget();
-    addPoints({});
   }
+  drawVitals();
   drawNotices();
+  document.body.classList.remove("loading");
 }
 
 async function run() {
@@ -120,21 +112,13 @@ async function run() {
   setTimeout(run, 1000);
 }
 
-element("pause").addEventListener("click", (event) => {
-  isPaused = !isPaused;
-  event.target.dataset.text = isPaused ? "resume" : "pause";
-  event.target.setAttribute("aria-pressed", String(isPaused));
-  say(event.target, t(event.target.dataset.text));
-});
-element("charts").append(...Object.values(charts).map((one) => one.node));
 onLanguage(() => {
-  nameCharts();
+  drawVitals();
   document.title = `${t("opsTitle")} · Estoque`;
   if (state) draw();
   drawNotices();
 });
 startLanguage();
 document.title = `${t("opsTitle")} · Estoque`;
-nameCharts();
 offerSignOut();
 run();
