@@ -37,6 +37,19 @@ import Testing
         )
     }
 
+    @Test func `a power cut in a new segment doesn't hide damage to the end of the one before`()
+        throws
+    {
+        let fixture = LogFixture()
+        let log = try fixture.open()
+        try log.write(batch(1, [entry(1, bytes: 400)], hardState: Self.hardState))
+        try log.append([batch(2, [entry(2, bytes: 400)])])
+        #expect(log.reader.segmentCount == 2)
+        fixture.disk.crash(.everything)
+        fixture.disk.corrupt(LogFixture.segment(1), at: 400, flipping: 1)
+        #expect(throws: LogError.self) { try fixture.open() }
+    }
+
     private enum Finding: Hashable {
         case everything
         case withoutLastFrame

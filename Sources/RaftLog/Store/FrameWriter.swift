@@ -78,6 +78,8 @@ extension FrameWriter {
         oldestSegment: UInt64
     ) throws(LogError) -> any LogFile {
         precondition(durableSequence == sequence, "a segment proves that all before it is durable")
+        // A power cut may take the new header, which leaves only the mark to vouch for the last frame here.
+        try syncMark()
         do {
             file = try supply.take(segment + 1)
         } catch {

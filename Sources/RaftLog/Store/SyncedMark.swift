@@ -4,7 +4,7 @@ import Bytes
 ///
 /// The last frame of a log looks the same whether a crash tore it or the disk rotted it. The mark
 /// decides: what it names had been synced, so if it is missing, that is damage. It is written
-/// after each sync of the log and synced when the log is idle or closes. Killing the process loses
+/// after each sync of the log and synced when the log is idle, begins a segment or closes. Killing the process loses
 /// none of it; a power cut may take it back by the seconds that the kernel keeps a page. So a
 /// flipped bit in the last frame goes unnoticed only if it happens together with a power cut.
 ///
