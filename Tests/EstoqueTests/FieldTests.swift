@@ -14,14 +14,14 @@ import Testing
         var thing = Thing(blank: Thing.Identity(unchecked: "x"))
         for field in Thing.fields {
             switch field.shape {
-            case .text(let path): thing[keyPath: path] = "https://shop.example/\(field.name)"
+            case .text(let path): thing[path] = "https://shop.example/\(field.name)"
             case .codes(let path):
-                thing[keyPath: path] = ["z-\(field.name)=6", "a-\(field.name)=12"]
-            case .attributes(let path): thing[keyPath: path] = [Attribute(name: "a", value: "b")]
-            case .price(let path): thing[keyPath: path] = Money(amount: 250, currency: "EUR")
-            case .number(let path): thing[keyPath: path] = field.isLater ? 7 : -7
-            case .flag(let path): thing[keyPath: path].toggle()
-            case .choice(let path, _): thing[keyPath: path] = 2
+                thing[path] = ["z-\(field.name)=6", "a-\(field.name)=12"]
+            case .attributes(let path): thing[path] = [Attribute(name: "a", value: "b")]
+            case .price(let path): thing[path] = Money(amount: 250, currency: "EUR")
+            case .number(let path): thing[path] = field.isLater ? 7 : -7
+            case .flag(let path): thing[path].toggle()
+            case .choice(let path, _): thing[path] = 2
             }
         }
         return thing

@@ -48,7 +48,7 @@ extension EntityEdit {
         for field in Values.fields where replaces(field) {
             if current != nil { field.copy(from: values, to: &next) }
             if case .attributes(let path) = field.shape {
-                next[keyPath: path] = next[keyPath: path].sortedByName
+                next[path] = next[path].sortedByName
             }
         }
         next.version = (current?.version ?? 0) + 1

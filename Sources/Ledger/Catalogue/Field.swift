@@ -2,7 +2,19 @@
 ///
 /// A class, since each walk over the list would copy all its texts.
 package final class Field<Owner: Entity>: Sendable {
-    package typealias Path<Value> = any WritableKeyPath<Owner, Value> & Sendable
+    /// Where a value is in its owner.
+    package struct Path<Value>: Sendable {
+        fileprivate let get: @Sendable (Owner) -> Value
+        fileprivate let set: @Sendable (inout Owner, Value) -> Void
+
+        /// Inlined, the key path becomes plain loads and stores; a kept one is interpreted at each use.
+        @inline(__always)
+        static func at(_ path: WritableKeyPath<Owner, Value>) -> Self {
+            // A literal without subscripts holds nothing that could be shared.
+            nonisolated(unsafe) let path = path
+            return Self(get: { $0[keyPath: path] }, set: { $0[keyPath: path] = $1 })
+        }
+    }
 
     /// What it holds, and where.
     package enum Shape: Sendable {
@@ -62,9 +74,9 @@ package final class Field<Owner: Entity>: Sendable {
     package func isPresent(in entity: Owner) -> Bool {
         guard isLater else { return true }
         return switch shape {
-        case .text(let path): !entity[keyPath: path].isEmpty
-        case .codes(let path): !entity[keyPath: path].isEmpty
-        case .number(let path): entity[keyPath: path] != 0
+        case .text(let path): !entity[path].isEmpty
+        case .codes(let path): !entity[path].isEmpty
+        case .number(let path): entity[path] != 0
         default: preconditionFailure("later fields are texts, codes or numbers")
         }
     }
@@ -77,14 +89,21 @@ package final class Field<Owner: Entity>: Sendable {
 
     package func copy(from source: Owner, to target: inout Owner) {
         switch shape {
-        case .text(let path): target[keyPath: path] = source[keyPath: path]
-        case .codes(let path): target[keyPath: path] = source[keyPath: path]
-        case .attributes(let path): target[keyPath: path] = source[keyPath: path]
-        case .price(let path): target[keyPath: path] = source[keyPath: path]
-        case .number(let path): target[keyPath: path] = source[keyPath: path]
-        case .flag(let path): target[keyPath: path] = source[keyPath: path]
-        case .choice(let path, _): target[keyPath: path] = source[keyPath: path]
+        case .text(let path): target[path] = source[path]
+        case .codes(let path): target[path] = source[path]
+        case .attributes(let path): target[path] = source[path]
+        case .price(let path): target[path] = source[path]
+        case .number(let path): target[path] = source[path]
+        case .flag(let path): target[path] = source[path]
+        case .choice(let path, _): target[path] = source[path]
         }
+    }
+}
+
+extension Entity {
+    package subscript<Value>(path: Field<Self>.Path<Value>) -> Value {
+        get { path.get(self) }
+        set { path.set(&self, newValue) }
     }
 }
 

@@ -50,14 +50,19 @@ extension Item: Entity {
     package static let noun = "item"
     package static let identityNames = (column: "sku", http: "sku")
     package static let fields: [Field<Item>] = [
-        Field("title", .title, .text(\.title), "What people call it."),
-        Field("attributes", .attributes, .attributes(\.attributes), "Named properties."),
-        Field("price", .price, .price(\.listPrice), "Where no offer says otherwise."),
-        Field("state", .state, .choice(\.state.ordinal, State.words), "ARCHIVED: no longer sold."),
+        Field("title", .title, .text(.at(\.title)), "What people call it."),
+        Field("attributes", .attributes, .attributes(.at(\.attributes)), "Named properties."),
+        Field("price", .price, .price(.at(\.listPrice)), "Where no offer says otherwise."),
+        Field(
+            "state",
+            .state,
+            .choice(.at(\.state.ordinal), State.words),
+            "ARCHIVED: no longer sold."
+        ),
         Field(
             "barcodes",
             .barcodes,
-            .codes(\.barcodes),
+            .codes(.at(\.barcodes)),
             "Each finds this item and no other.",
             since: .barcodes
         ),
@@ -65,7 +70,7 @@ extension Item: Entity {
         Field(
             "image",
             .image,
-            .text(\.image),
+            .text(.at(\.image)),
             "The address of its picture.",
             since: .images,
             column: "image_url"
@@ -73,7 +78,7 @@ extension Item: Entity {
         Field(
             "cases",
             .cases,
-            .codes(\.cases),
+            .codes(.at(\.cases)),
             "Barcodes that mean several units, each as CODE=UNITS.",
             since: .shops,
             column: "case_codes"

@@ -40,7 +40,7 @@ extension Field<Item> {
     }
 
     func codes(of item: Item) -> [String] {
-        if case .codes(let path) = shape { item[keyPath: path].map(code) } else { [] }
+        if case .codes(let path) = shape { item[path].map(code) } else { [] }
     }
 }
 

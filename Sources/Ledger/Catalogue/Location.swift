@@ -53,31 +53,31 @@ extension Location: Entity {
     package static let noun = "location"
     package static let identityNames = (column: "id", http: "location")
     package static let fields: [Field<Location>] = [
-        Field("name", .name, .text(\.name), "What people call it."),
-        Field("kind", .kind, .choice(\.kind.ordinal, Kind.words), "STORE unless it is said."),
+        Field("name", .name, .text(.at(\.name)), "What people call it."),
+        Field("kind", .kind, .choice(.at(\.kind.ordinal), Kind.words), "STORE unless it is said."),
         Field(
             "priority",
             .priority,
-            .number(\.priority),
+            .number(.at(\.priority)),
             "Lower is tried first when an order is placed."
         ),
         Field(
             "sells_online",
             .sellsOnline,
-            .flag(\.sellsOnline),
+            .flag(.at(\.sellsOnline)),
             "Whether the digital channel may sell its stock.",
             label: "online"
         ),
         Field(
             "state",
             .state,
-            .choice(\.state.ordinal, State.words),
+            .choice(.at(\.state.ordinal), State.words),
             "DRAINING takes no goods or holds."
         ),
         Field(
             "quantity_bound",
             .quantityBound,
-            .number(\.quantityBound),
+            .number(.at(\.quantityBound)),
             "A line that changes stock by more must say `really`; 0: no bound.",
             since: .shops,
             label: "bound"

@@ -48,17 +48,17 @@ extension Entity {
 
     private func write(_ field: Field<Self>, to bytes: inout [UInt8]) {
         switch field.shape {
-        case .text(let path): bytes.append(text: self[keyPath: path])
+        case .text(let path): bytes.append(text: self[path])
         case .codes(let path):
-            bytes.append(count: self[keyPath: path].count)
-            for code in self[keyPath: path] { bytes.append(text: code) }
-        case .attributes(let path): bytes.append(attributes: self[keyPath: path])
+            bytes.append(count: self[path].count)
+            for code in self[path] { bytes.append(text: code) }
+        case .attributes(let path): bytes.append(attributes: self[path])
         case .price(let path):
-            bytes.append(signed: self[keyPath: path].amount)
-            bytes.append(text: self[keyPath: path].currency)
-        case .number(let path): bytes.append(signed: Int64(self[keyPath: path]))
-        case .flag(let path): bytes.append(bool: self[keyPath: path])
-        case .choice(let path, _): bytes.append(self[keyPath: path])
+            bytes.append(signed: self[path].amount)
+            bytes.append(text: self[path].currency)
+        case .number(let path): bytes.append(signed: Int64(self[path]))
+        case .flag(let path): bytes.append(bool: self[path])
+        case .choice(let path, _): bytes.append(self[path])
         }
     }
 
@@ -68,23 +68,25 @@ extension Entity {
         _ bytes: RawSpan
     ) throws(LedgerCodecError) {
         switch field.shape {
-        case .text(let path): self[keyPath: path] = try cursor.text(bytes)
+        case .text(let path): self[path] = try cursor.text(bytes)
         case .codes(let path):
+            var codes: [String] = []
             for _ in 0..<(try cursor.count(ofAtLeast: 1, bytes)) {
-                self[keyPath: path].append(try cursor.text(bytes))
+                codes.append(try cursor.text(bytes))
             }
-        case .attributes(let path): self[keyPath: path] = try cursor.attributes(bytes)
+            self[path] = codes
+        case .attributes(let path): self[path] = try cursor.attributes(bytes)
         case .price(let path):
-            self[keyPath: path] = Money(
+            self[path] = Money(
                 amount: try cursor.signed(bytes),
                 currency: try cursor.text(bytes)
             )
-        case .number(let path): self[keyPath: path] = try cursor.signed32(bytes)
-        case .flag(let path): self[keyPath: path] = try cursor.bool(bytes)
+        case .number(let path): self[path] = try cursor.signed32(bytes)
+        case .flag(let path): self[path] = try cursor.bool(bytes)
         case .choice(let path, let words):
             let number = try cursor.byte(bytes)
             guard (1...words.count).contains(Int(number)) else { throw .unknownKind(number) }
-            self[keyPath: path] = number
+            self[path] = number
         }
     }
 }

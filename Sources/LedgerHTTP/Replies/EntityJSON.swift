@@ -16,21 +16,21 @@ extension ByteBuffer {
         writeString(field.jsonName)
         writeStaticString("\":")
         switch field.shape {
-        case .text(let path): writeJSONString(entity[keyPath: path])
-        case .codes(let path): writeList("", entity[keyPath: path]) { $0.writeJSONString($1) }
+        case .text(let path): writeJSONString(entity[path])
+        case .codes(let path): writeList("", entity[path]) { $0.writeJSONString($1) }
         case .attributes(let path):
             writeStaticString("{")
-            for (index, attribute) in entity[keyPath: path].enumerated() {
+            for (index, attribute) in entity[path].enumerated() {
                 writeText(index > 0 ? "," : "", attribute.name)
                 writeText(":", attribute.value)
             }
             writeStaticString("}")
         case .price(let path):
-            let price = entity[keyPath: path]
+            let price = entity[path]
             writePrice(price.currency.isEmpty ? nil : price)
-        case .number(let path): writeDecimal(Int64(entity[keyPath: path]))
-        case .flag(let path): writeJSONBool(entity[keyPath: path])
-        case .choice(let path, let words): writeJSONString(words[Int(entity[keyPath: path]) - 1])
+        case .number(let path): writeDecimal(Int64(entity[path]))
+        case .flag(let path): writeJSONBool(entity[path])
+        case .choice(let path, let words): writeJSONString(words[Int(entity[path]) - 1])
         }
     }
 }

@@ -26,8 +26,8 @@ extension Entity {
     private mutating func read(_ field: Field<Self>, _ members: BodyMembers) throws(Problem) {
         let name = field.jsonName
         switch field.shape {
-        case .text(let path): self[keyPath: path] = try members.text(name)
-        case .codes(let path): self[keyPath: path] = try members.texts(ifAny: name) ?? []
+        case .text(let path): self[path] = try members.text(name)
+        case .codes(let path): self[path] = try members.texts(ifAny: name) ?? []
         case .attributes(let path):
             guard case .object(let values) = members.value(name) else {
                 throw members.wrong(name, "must be an object")
@@ -36,20 +36,20 @@ extension Entity {
                 guard case .text(let text) = value else {
                     throw members.wrong("\(name).\(key)", "must be a string")
                 }
-                self[keyPath: path].append(Attribute(name: key, value: text))
+                self[path].append(Attribute(name: key, value: text))
             }
-        case .price(let path): if let price = try members.price() { self[keyPath: path] = price }
+        case .price(let path): if let price = try members.price() { self[path] = price }
         case .number(let path):
             guard let number = Int32(exactly: try members.whole(name)) else {
                 throw members.wrong(name, "must be a number of 32 bits")
             }
-            self[keyPath: path] = number
-        case .flag(let path): self[keyPath: path] = try members.flag(name)
+            self[path] = number
+        case .flag(let path): self[path] = try members.flag(name)
         case .choice(let path, let words):
             guard let place = words.firstIndex(of: try members.text(name)) else {
                 throw members.wrong(name, "must be " + words.sorted().joined(separator: " or "))
             }
-            self[keyPath: path] = UInt8(place + 1)
+            self[path] = UInt8(place + 1)
         }
     }
 }

@@ -46,8 +46,8 @@ final class LaterFields {
         while try byItem.step() {
             let name = byItem.text(0)
             switch Item.fields.first(where: { $0.name == name })?.shape {
-            case .text(let path): item[keyPath: path] = byItem.text(1)
-            case .codes(let path): item[keyPath: path].append(byItem.text(1))
+            case .text(let path): item[path] = byItem.text(1)
+            case .codes(let path): item[path].append(byItem.text(1))
             default: throw StoreError(.unknownSchema, "item \(item.sku) has a field \(name)")
             }
         }
@@ -61,9 +61,9 @@ final class LaterFields {
         for field in Item.fields where field.isLater && field.isPresent(in: item) {
             let rows: [(value: String, code: ItemCode?)] =
                 switch field.shape {
-                case .text(let path): [(item[keyPath: path], nil)]
+                case .text(let path): [(item[path], nil)]
                 case .codes(let path):
-                    item[keyPath: path].map { ($0, ItemCode(field.code(of: $0))) }
+                    item[path].map { ($0, ItemCode(field.code(of: $0))) }
                 default:
                     preconditionFailure(
                         "later fields are texts or codes, and \(field.name) is neither"

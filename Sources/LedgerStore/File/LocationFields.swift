@@ -31,7 +31,7 @@ final class LocationFields {
             let name = select.text(0)
             guard case .number(let path)? = Location.fields.first(where: { $0.name == name })?.shape
             else { throw StoreError(.unknownSchema, "location \(location.id) has a field \(name)") }
-            location[keyPath: path] = Int32(clamping: select.integer(1))
+            location[path] = Int32(clamping: select.integer(1))
         }
     }
 
@@ -44,7 +44,7 @@ final class LocationFields {
             }
             replace.bind(1, location.id.text)
             replace.bind(2, field.name)
-            replace.bind(3, Int64(location[keyPath: path]))
+            replace.bind(3, Int64(location[path]))
             try replace.run()
         }
     }

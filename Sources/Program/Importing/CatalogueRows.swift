@@ -135,24 +135,24 @@ struct CatalogueRows<Thing: Importable>: RowMapping {
     ) throws(Rejection) {
         let text = FieldText.oneLine(row.trimmed(index))
         switch field.shape {
-        case .text(let path): thing[keyPath: path] = text
+        case .text(let path): thing[path] = text
         case .codes(let path):
             try FieldText.refuseRounded(text, field.column, else: .malformed)
-            thing[keyPath: path] = text.split(whereSeparator: ItemCode.separators.contains).map(
+            thing[path] = text.split(whereSeparator: ItemCode.separators.contains).map(
                 String.init
             )
         case .attributes(let path):
-            thing[keyPath: path] = row.attributes(attributes, withEmpty: manner.clearsEmpty)
+            thing[path] = row.attributes(attributes, withEmpty: manner.clearsEmpty)
         case .price(let path):
             guard let price = try FieldText.price(row, index, currency, manner) else { return }
-            thing[keyPath: path] = Money(amount: price.amount, currency: price.currency)
+            thing[path] = Money(amount: price.amount, currency: price.currency)
         case .number(let path):
             let range = Quantity(Int32.min)...Quantity(Int32.max)
-            thing[keyPath: path] = Int32(
+            thing[path] = Int32(
                 try FieldText.number(row, index, manner, field.column, in: range)
             )
         case .flag(let path):
-            thing[keyPath: path] =
+            thing[path] =
                 try FieldText.place(of: text, in: ["yes", "no"], field.column) == 0
         case .choice(let path, let words):
             let place = try FieldText.place(
@@ -160,7 +160,7 @@ struct CatalogueRows<Thing: Importable>: RowMapping {
                 in: words.map { $0.lowercased() },
                 field.column
             )
-            thing[keyPath: path] = UInt8(place + 1)
+            thing[path] = UInt8(place + 1)
         }
     }
 }

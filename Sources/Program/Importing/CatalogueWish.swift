@@ -13,8 +13,8 @@ extension EntityEdit {
         for field in Values.fields where names(field) {
             field.copy(from: values, to: &next.values)
             if case .attributes(let path) = field.shape {
-                next.values[keyPath: path] = before[keyPath: path].merged(
-                    with: values[keyPath: path]
+                next.values[path] = before[path].merged(
+                    with: values[path]
                 )
             }
             guard present != nil, field.differs(next.values, before) else { continue }

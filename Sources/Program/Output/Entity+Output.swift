@@ -12,27 +12,27 @@ extension Entity {
     private func json(_ field: Field<Self>) -> JSONValue {
         switch field.shape {
         case .text, .choice: .string(text(field))
-        case .codes(let path): .array(self[keyPath: path].map(JSONValue.string))
+        case .codes(let path): .array(self[path].map(JSONValue.string))
         case .attributes(let path):
             .object(
-                self[keyPath: path].map { JSONValue.Member(key: $0.name, value: .string($0.value)) }
+                self[path].map { JSONValue.Member(key: $0.name, value: .string($0.value)) }
             )
         case .price(let path): price(at: path).json
-        case .number(let path): .integer(Int64(self[keyPath: path]))
-        case .flag(let path): .bool(self[keyPath: path])
+        case .number(let path): .integer(Int64(self[path]))
+        case .flag(let path): .bool(self[path])
         }
     }
 
     func text(_ field: Field<Self>) -> String {
         switch field.shape {
-        case .text(let path): self[keyPath: path]
-        case .codes(let path): self[keyPath: path].joined(separator: " ")
+        case .text(let path): self[path]
+        case .codes(let path): self[path].joined(separator: " ")
         case .attributes(let path):
-            self[keyPath: path].map { "\($0.name)=\($0.value)" }.joined(separator: " ")
+            self[path].map { "\($0.name)=\($0.value)" }.joined(separator: " ")
         case .price(let path): price(at: path).text
-        case .number(let path): "\(self[keyPath: path])"
-        case .flag(let path): self[keyPath: path] ? "yes" : "no"
-        case .choice(let path, let words): words[Int(self[keyPath: path]) - 1]
+        case .number(let path): "\(self[path])"
+        case .flag(let path): self[path] ? "yes" : "no"
+        case .choice(let path, let words): words[Int(self[path]) - 1]
         }
     }
 
@@ -40,14 +40,14 @@ extension Entity {
     func cells(_ field: Field<Self>) -> [String] {
         switch field.shape {
         case .attributes: []
-        case .price(let path): [price(at: path).number, self[keyPath: path].currency]
+        case .price(let path): [price(at: path).number, self[path].currency]
         case .choice: [text(field).lowercased()]
         case .text, .codes, .number, .flag: [text(field)]
         }
     }
 
     private func price(at path: Field<Self>.Path<Money>) -> Price {
-        Price(amount: self[keyPath: path].amount, currency: self[keyPath: path].currency)
+        Price(amount: self[path].amount, currency: self[path].currency)
     }
 
     /// Those that every list and every export has.
@@ -98,7 +98,7 @@ extension Table {
         case .choice(let path, _) where field.name == "state":
             (
                 field.label, .left,
-                { Cell($0.text(field), $0[keyPath: path] == 1 ? .plain : .warning) }
+                { Cell($0.text(field), $0[path] == 1 ? .plain : .warning) }
             )
         default: (field.label, .left, { Cell($0.text(field)) })
         }
