@@ -25,6 +25,7 @@ public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConverti
     package let advice: Advice
     /// The same for every occurrence.
     package let title: String
+    package let portuguese: String?
     /// Three were released under another word there.
     package let httpWord: String
     /// The commands in whose description for HTTP it stands.
@@ -41,13 +42,15 @@ public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConverti
         _ status: Int,
         _ advice: Advice,
         _ title: String,
-        inHTTP: String? = nil
+        inHTTP: String? = nil,
+        pt: String? = nil
     ) {
         rawValue = word
         self.code = code
         self.status = status
         self.advice = advice
         self.title = title
+        portuguese = pt
         httpWord = inHTTP ?? word
     }
 
@@ -59,9 +62,10 @@ public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConverti
         _ status: Int,
         _ advice: Advice,
         _ title: String,
-        of commands: [JournalRow.Kind]
+        of commands: [JournalRow.Kind],
+        pt: String? = nil
     ) -> Reason {
-        var reason = Reason(word, code, status, advice, title)
+        var reason = Reason(word, code, status, advice, title, pt: pt)
         reason.commands = commands
         return reason
     }

@@ -121,7 +121,7 @@ struct DocsPage {
         html += "<details><summary>\(Self.words("Problems"))</summary>\n<dl>\n"
         for reason in OpenAPI.problems(of: operation) {
             html += "<dt>\(reason.status) <code>\(reason.httpWord)</code></dt>"
-            html += "<dd>\(Self.words(reason.title)).</dd>\n"
+            html += "<dd>\(Self.words(reason.title, portuguese: reason.portuguese)).</dd>\n"
         }
         html += "</dl>\n</details>\n"
     }
@@ -178,9 +178,10 @@ struct DocsPage {
         return (schema["type"]?.elements ?? []).compactMap(\.text).joined(separator: " | ")
     }
 
-    /// Prose that `docswords.js` has in the other language.
-    private static func words(_ text: String) -> String {
-        text.isEmpty ? "" : "<span data-words>\(prose(text))</span>"
+    /// Prose that is translated: by `docswords.js`, unless the translation comes with it.
+    private static func words(_ text: String, portuguese: String? = nil) -> String {
+        text.isEmpty
+            ? "" : "<span data-words=\"\(Self.text(portuguese ?? ""))\">\(prose(text))</span>"
     }
 
     /// Text between tags, and in attributes.

@@ -120,6 +120,9 @@ def every_page_has_contrast_names_and_an_outline_in_light_and_dark(shop):
                 expect(page.locator("#journal tbody tr").first).to_be_visible()
                 assert_accessible(page, f"operations {where}")
                 narrow_enough(page, f"operations {where}")
+                page = visitor.go("/docs")
+                assert_accessible(page, f"description {where}")
+                narrow_enough(page, f"description {where}")
 
 
 @check

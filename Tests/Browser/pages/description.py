@@ -17,9 +17,10 @@ def _try(page, name):
 def the_description_is_whole_in_portuguese_and_is_searched_in_it(shop):
     with shop.visitor(locale="pt-BR") as visitor:
         page = visitor.go("/docs")
-        english = set(page.evaluate("import('/assets/docs.js').then((docs) => [...docs.originals.values()])"))
+        english = set(page.evaluate("""import('/assets/docs.js').then(
+            (docs) => [...docs.originals].filter(([node]) => !node.dataset.words).map(([, text]) => text))"""))
         translated = set(page.evaluate("import('/assets/docswords.js').then((words) => words.portuguese)"))
-        assert english == translated, f"docswords.js lacks {english - translated}, and has no use for {translated - english}"
+        assert english == translated, f"not translated: {english - translated}; not needed: {translated - english}"
         page.get_by_label("Buscar").fill("ULTIMA hora ponto")
         expect(page.locator("nav a:visible")).to_have_text(["GET /v1/cluster/history"])
         expect(page.locator("#found")).to_have_text("1 resultado")

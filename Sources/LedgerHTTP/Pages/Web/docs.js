@@ -12,7 +12,7 @@ export const originals = new Map([...document.querySelectorAll("[data-words]")].
 
 function translate() {
   for (const [node, english] of originals) {
-    const text = currentLanguage() === "en" ? english : portuguese[english] ?? english;
+    const text = currentLanguage() === "en" ? english : node.dataset.words || portuguese[english] || english;
     node.replaceChildren(...text.split("`").map((part, index) => (index % 2 ? h("code", {}, part) : part)));
   }
 }

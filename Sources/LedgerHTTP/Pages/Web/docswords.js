@@ -60,30 +60,12 @@ export const portuguese = {
     "Com `bounded`: a idade máxima, em ms ou com unidade, até 24 h.",
   "With `session`: a position of the log that the answer must include.":
     "Com `session`: uma posição do log que a resposta deve incluir.",
-  "A parameter is missing or wrong": "Um parâmetro falta ou está errado",
-  "The request is not valid HTTP": "A requisição não é HTTP válido",
-  "This method takes no body": "Este método não aceita corpo",
-  "Who asks must be known here": "É preciso se identificar",
-  "Who asks may not do this": "Quem pede não pode fazer isto",
-  "The location does not exist": "O local não existe",
-  "The request took too long to arrive": "A requisição demorou demais para chegar",
-  "The request target is too long": "O endereço da requisição é longo demais",
-  "The headers are too large": "Os cabeçalhos são grandes demais",
-  "No quorum confirmed the read in time": "Nenhum quórum confirmou a leitura a tempo",
-  "This node has not loaded its state yet": "Este nó ainda não carregou seu estado",
-  "Too many reads are waiting": "Há leituras demais esperando",
-  "This node's state is older than asked for": "O estado deste nó é mais antigo que o pedido",
-  "This node has not reached the position yet": "Este nó ainda não chegou à posição",
-  "This node has as many connections as it serves": "Este nó está no limite de conexões",
   "The same for up to 1,000 items": "O mesmo para até 1.000 produtos",
   "For lists that are too long for a URL. The answer is not for caches.":
     "Para listas longas demais para uma URL. A resposta não vai para caches.",
-  "The body is too large": "O corpo é grande demais",
-  "The body must be application/json": "O corpo deve ser application/json",
   "One item of the catalogue": "Um produto do catálogo",
   "Archived items are found too, and say so in their state.": "Produtos arquivados também são encontrados, e seu estado diz isso.",
   "An item.": "Um produto.",
-  "The item does not exist": "O produto não existe",
   "Where an item can be picked up": "Onde um produto pode ser retirado",
   "The locations that sell online and have the item, or had it once, in the order of their ids. What is kept back as safety stock is not offered.":
     "Os locais que vendem online e têm ou já tiveram o produto, na ordem dos ids. O estoque de segurança não é oferecido.",
@@ -95,8 +77,6 @@ export const portuguese = {
     "Todas as palavras de `q` devem estar no título; da última basta o começo. Maiúsculas e acentos não importam. Produtos arquivados ficam de fora.",
   "Words of the title.": "Palavras do título.",
   "What the SKU begins with.": "O começo do SKU.",
-  "Too many reads of this client are waiting": "Há leituras demais deste cliente esperando",
-  "This node's database could not be read": "Não foi possível ler o banco de dados deste nó",
   "All stores and warehouses": "Todas as lojas e depósitos",
   "In the order of their creation, the closed ones too.": "Na ordem de criação, inclusive os fechados.",
   "One store or warehouse": "Uma loja ou um depósito",
@@ -108,7 +88,6 @@ export const portuguese = {
     "`latest`: a última mudança de cada chave, após seu estado atual; `log`: cada mudança, em ordem.",
   "Everything up to this position is known; a `Last-Event-ID` header wins over it.":
     "Tudo até esta posição é conhecido; o cabeçalho `Last-Event-ID` tem precedência.",
-  "Changes behind this cursor are not kept any more": "As mudanças após este cursor não estão mais guardadas",
   "The same events as one answer, which waits for the first": "Os mesmos eventos em uma resposta, que espera pelo primeiro",
   "Ask again with `next` as `after`.": "Pergunte de novo com `next` como `after`.",
   "How long to wait for a change, at most 60 s; 20 s when it is left out.":
@@ -116,27 +95,11 @@ export const portuguese = {
   "Takes a hold on all lines, or on none": "Reserva todas as linhas, ou nenhuma",
   "A line without a location is placed where the ledger finds it. A location that does not sell online has nothing for carts (INSUFFICIENT_STOCK with 0 `available`), as its availability says. With `replaces`, that hold of the same cart is given back in the same step. The same `requestId` has the same answer, so that a request without one is sent again. There are no accounts: a hold belongs to whoever knows the `cart`, a random secret, of which the ledger has a digest only. Pages of other origins may not ask. A node may limit what callers without a name hold (TOO_MANY_HOLDS).":
     "Uma linha sem local é reservada onde houver estoque. Um local que não vende online não tem nada para carrinhos (INSUFFICIENT_STOCK com `available` 0), como diz sua disponibilidade. Com `replaces`, essa reserva do mesmo carrinho é liberada no mesmo passo. O mesmo `requestId` tem a mesma resposta: uma requisição sem resposta pode ser reenviada. Não há contas: a reserva é de quem conhece o `cart`, um segredo aleatório do qual o livro só guarda um hash. Páginas de outras origens não podem pedir. Um nó pode limitar as reservas de anônimos (TOO_MANY_HOLDS).",
-  "Pages of other origins may not write": "Páginas de outras origens não podem gravar",
-  "The reservation does not exist": "A reserva não existe",
-  "There is not enough stock": "Não há estoque suficiente",
-  "The item is no longer sold": "O produto não é mais vendido",
-  "The location is closed": "O local está fechado",
-  "There is such a reservation already": "Essa reserva já existe",
-  "The reservation has ended or is confirmed": "A reserva terminou ou está confirmada",
-  "More than can be counted": "Mais do que é possível contar",
-  "The requestId was used for something else": "O requestId foi usado para outra coisa",
-  "The cart has too many open holds": "O carrinho tem reservas abertas demais",
-  "Visitors have as much in their carts as they may": "Os visitantes atingiram o limite dos carrinhos",
-  "No leader is known to this node": "Este nó não conhece nenhum líder",
-  "Nobody knows yet whether it was done": "Ainda não se sabe se foi feito",
   "Extends, confirms or gives back a hold": "Prorroga, confirma ou libera uma reserva",
-  "The path ends in `:extend` (which takes `ttlMs`), `:confirm` (which takes `order`, and takes what has expired again if it is still there) or `:release`.":
-    "O caminho termina em `:extend` (com `ttlMs`), `:confirm` (com `order`; retoma o que venceu, se ainda houver) ou `:release`.",
+  "The path ends in `:extend` (which takes `ttlMs`), `:confirm` (which takes `order` or `recipient`, and takes what has expired again if it is still there) or `:release`.":
+    "O caminho termina em `:extend` (com `ttlMs`), `:confirm` (com `order` ou `recipient`; retoma o que venceu, se ainda houver) ou `:release`.",
   "The id of a reservation, a UUID, with what is to become of it behind a colon.":
     "O id de uma reserva, um UUID, com a ação após dois-pontos.",
-  "There is nothing at this path": "Não há nada neste caminho",
-  "The hold has run out, and its stock has gone": "A reserva venceu, e seu estoque acabou",
-  "The hold can't be kept any longer": "A reserva não pode durar mais",
   "The node, its leader, the members, and the node's counters": "O nó, seu líder, os membros e os contadores do nó",
   "Each member tells its own state; it is asked at most twice a second, however many look, and one that does not answer in time is said to be silent.":
     "Cada membro informa seu estado; é consultado no máximo duas vezes por segundo, não importa quantos olhem, e quem não responde a tempo consta como calado.",
@@ -146,8 +109,8 @@ export const portuguese = {
   "Where nodes are started with `--access roles`, who asks is known by `Authorization: Bearer`, by a certificate, or by the cookie that this sets. Scripts can't read it.":
     "Em nós iniciados com `--access roles`, quem pede é identificado por `Authorization: Bearer`, por certificado ou pelo cookie definido aqui. Scripts não conseguem lê-lo.",
   "The storefront": "A vitrine",
-  "So are `/item/{sku}` and `/cart`; `/ops` is the operations page.":
-    "Assim como `/item/{sku}` e `/cart`; `/ops` é a página de operações.",
+  "So are `/item/{sku}`, `/order/{reservation}` and `/cart`; `/ops` is the operations page.":
+    "Assim como `/item/{sku}`, `/order/{reservation}` e `/cart`; `/ops` é a página de operações.",
   "What the pages are made of": "Os arquivos das páginas",
   "The name of a file.": "O nome de um arquivo.",
   "Sells from the shelf, all lines or none": "Vende da prateleira, todas as linhas ou nenhuma",
@@ -155,49 +118,34 @@ export const portuguese = {
     "Com `sale`, que consta no recibo, a mercadoria pode ser devolvida depois. O valor da venda não é guardado.",
   "Names the request, such as a UUID: sent again under the same name it is done once, and answered the same.":
     "Identifica a requisição, por exemplo um UUID: reenviada com o mesmo nome, é feita uma só vez e tem a mesma resposta.",
-  "Who asks may do this at other locations": "Quem pede só pode fazer isto em outros locais",
-  "What shops write isn't taken here from everybody": "Aqui não se aceitam gravações de lojas de qualquer um",
-  "There is such a sale already": "Essa venda já existe",
   "Takes in a delivery": "Recebe uma entrega",
   "Takes back what was sold, or handed over for a reservation": "Aceita de volta o que foi vendido, ou entregue por uma reserva",
   "Names either the `sale` or the `reservation`. `soldAt` is where a line was sold, if elsewhere.":
     "Indica `sale` ou `reservation`. `soldAt` é onde a linha foi vendida, se em outro local.",
-  "The sale does not exist": "A venda não existe",
-  "That is more than was sold": "É mais do que foi vendido",
   "Corrects stock by what was counted": "Corrige o estoque pela contagem",
   "`book` is what was shown as on hand when counting began: what was sold meanwhile stays sold.":
     "`book` é o estoque mostrado no início da contagem: o que foi vendido nesse meio-tempo continua vendido.",
   "Keeps goods that can't be sold apart": "Separa mercadoria que não pode ser vendida",
   "They stay on hand until they are written off.": "Ela continua no estoque até a baixa.",
   "Writes off what was kept apart": "Dá baixa no que foi separado",
-  "That is more than is unavailable": "É mais do que está indisponível",
   "Corrects stock by a difference, up or down": "Ajusta o estoque por uma diferença, para mais ou para menos",
   "It needs a `reason`.": "Exige `reason`.",
-  "It must be said why": "É preciso dizer o motivo",
   "Sets what an item costs at a location": "Define o preço de um produto em um local",
   "With null the item's own price holds there again.": "Com null, volta a valer ali o preço do produto.",
   "Hands over what was reserved": "Entrega o que foi reservado",
   "Without `lines` everything that is open, wherever it is; `location` goes with `lines`.":
     "Sem `lines`, tudo o que está em aberto, onde estiver; `location` acompanha `lines`.",
   "The id of a reservation.": "O id de uma reserva.",
-  "That is more than is open": "É mais do que está em aberto",
   "Plans to move goods to another location": "Planeja uma transferência para outro local",
   "Nothing moves before it is shipped.": "Nada se move antes do envio.",
-  "There is such a transfer already": "Essa transferência já existe",
   "Sends goods of a transfer on their way": "Envia a mercadoria de uma transferência",
   "Without `lines` everything that wasn't shipped yet.": "Sem `lines`, tudo o que ainda não foi enviado.",
   "The id of a transfer.": "O id de uma transferência.",
-  "The transfer does not exist": "A transferência não existe",
-  "The transfer is over": "A transferência terminou",
-  "That is more than is to be shipped": "É mais do que há para enviar",
   "Takes in goods of a transfer": "Recebe a mercadoria de uma transferência",
   "Without `lines` everything on its way arrived, fit to be sold.": "Sem `lines`, tudo o que estava a caminho chegou em bom estado.",
-  "That is more than is on its way": "É mais do que está a caminho",
   "Creates an item, or replaces all of it": "Cria um produto, ou o substitui por inteiro",
   "For admins. What is left out is empty then, but for barcodes and image, and the item ACTIVE. See `only`.":
     "Para administradores. O que é omitido fica vazio, exceto códigos de barras e imagem, e o produto fica ACTIVE. Veja `only`.",
-  "Another item has that barcode": "Outro produto tem esse código de barras",
-  "There is stock left": "Ainda há estoque",
   "Creates a location, or replaces all of it": "Cria um local, ou o substitui por inteiro",
   "For admins. Unless it says otherwise it is a STORE that is ACTIVE and sells online, of priority 100.":
     "Para administradores. Por padrão é STORE, ACTIVE, vende online e tem prioridade 100.",
@@ -207,7 +155,6 @@ export const portuguese = {
   "A position, or a time (RFC 3339).": "Uma posição ou um instante (RFC 3339).",
   "What is different about an item at a location": "O que um produto tem de diferente em um local",
   "Not found where nothing is.": "Não encontrado onde nada difere.",
-  "Nothing is different about the item there": "O produto não tem nada de diferente ali",
   "The journal: what happened, when, by whom and why": "O diário: o que aconteceu, quando, por quem e por quê",
   "Asked by item, location or both, or by one of reservation, document, request, sale and transfer; without any of them, everything. Refused requests are told too.":
     "Por produto, local ou ambos, ou por reserva, documento, requisição, venda ou transferência; sem nenhum deles, tudo. Requisições recusadas também aparecem.",
@@ -223,7 +170,6 @@ export const portuguese = {
   "The stores that have an agent, and how much of each is known": "As lojas que têm agente, e quanto se sabe de cada uma",
   "A store's agent sells while it is cut off, and tells afterwards.": "O agente de uma loja vende sem conexão e informa depois.",
   "The agent of one store": "O agente de uma loja",
-  "No agent was ever registered there": "Nunca houve agente registrado ali",
   "What late facts left for people to look at": "O que fatos tardios deixaram para alguém conferir",
   "Of all stores, or with `location` of one. Who decides does so by gRPC.":
     "De todas as lojas ou, com `location`, de uma. As decisões são tomadas por gRPC.",
@@ -233,7 +179,6 @@ export const portuguese = {
   "It has loaded its own state.": "Ele carregou seu estado.",
   "Whether the node can have something written": "Se o nó pode encaminhar gravações",
   "A leader is known, and this node refuses no writes.": "Há um líder conhecido, e este nó não recusa gravações.",
-  "This node refuses writes": "Este nó recusa gravações",
   "Counters and gauges for Prometheus": "Contadores e medidores para o Prometheus",
   "This description": "Esta descrição",
   "This description for people": "Esta descrição para pessoas",
@@ -321,5 +266,20 @@ export const portuguese = {
   "A `session` read with it as `min_position` includes the write.":
     "Uma leitura `session` com ela como `min_position` inclui a gravação.",
   "Of a sale: its name.": "De uma venda: seu nome.",
+  "Barcodes that mean several units, each as CODE=UNITS.":
+    "Códigos de barras que valem várias unidades, cada um como CÓDIGO=UNIDADES.",
+  "A line that changes stock by more must say `really`; 0: no bound.":
+    "Uma linha que altere o estoque em mais que isso exige `really`; 0: sem limite.",
+  "Also beyond the location's `quantityBound`.": "Mesmo acima do `quantityBound` do local.",
+  "Left out when it is picked up.": "Omitido em caso de retirada.",
+  "The values of attributes, by their names.": "Os valores dos atributos, por nome.",
+  "More is on its way there.": "Há mais a caminho.",
+  "`forgiving`: `q` finds plurals, beginnings of SKUs and words that are a letter off too.":
+    "`forgiving`: `q` também encontra plurais, começos de SKU e palavras com uma letra errada.",
+  "`name:value`, which an item must have; may be repeated.": "`nome:valor` que o produto deve ter; pode ser repetido.",
+  "The order; prices are compared within each currency.": "A ordem; os preços são comparados dentro de cada moeda.",
+  "Whether the answer lists the attributes to choose from among all that is found.":
+    "Se a resposta lista os atributos disponíveis em tudo o que foi encontrado.",
+  "Minor units.": "Na menor unidade.",
   "The stock that it left.": "O estoque que restou.",
 };
