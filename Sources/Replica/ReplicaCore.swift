@@ -84,7 +84,7 @@ package struct ReplicaCore<State: ReplicaState> {
     var installing: SnapshotInstall?
     var healing = Healing()
     var halted: ReplicaHalt?
-    /// What connected peers understand.
+    /// What peers understood when they were last connected: the first order mustn't wait for a member that is down.
     var versions: [NodeID: UInt16] = [:]
     var clocks: ClockComparison
     /// Peers that wait to be told the time.
@@ -161,7 +161,6 @@ package struct ReplicaCore<State: ReplicaState> {
         case .peerConnected(let peer, let version):
             versions[peer] = version
         case .peerUnreachable(let peer):
-            versions[peer] = nil
             stepRaft(.peerUnreachable(peer))
             abandonForwarded(to: peer)
             abandonAdmin(to: peer)

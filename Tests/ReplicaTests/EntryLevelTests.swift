@@ -52,6 +52,22 @@ import Testing
         #expect(cluster.administer(raise, at: leader) == .accepted(position))
     }
 
+    @Test func `a member that is down counts with the program that it ran last`() throws {
+        var (cluster, leader) = try cluster()
+        let away = try #require(cluster.followers.first)
+        connect(4, cluster.ids, to: leader, &cluster)
+        for version: UInt16 in [3, 4] {
+            connect(version, [away], to: leader, &cluster)
+            cluster.step(leader, .peerUnreachable(away))
+            _ = cluster.administer(raise, at: leader)
+            cluster.run(ticks: 20)
+            #expect(
+                cluster.nodes[leader]?.appliedConfiguration.configuration.level
+                    == (version == 4 ? 1 : 0)
+            )
+        }
+    }
+
     @Test func `a leader of an earlier program isn't asked`() throws {
         var (cluster, leader) = try cluster()
         let follower = try #require(cluster.followers.first)

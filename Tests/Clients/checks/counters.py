@@ -3,11 +3,12 @@ import json
 import os
 import pty
 import subprocess
+import time
 
 from checks import agents
 from checks.access import closed, places
-from checks.asking import new_id, stocked
-from checks.backup import exported, killed_later, run
+from checks.asking import level, new_id, stocked
+from checks.backup import exported, kill, killed_later, run
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
 from checks.tills import people, running
@@ -69,6 +70,32 @@ def the_ledger_keeps_a_shops_bound_and_its_payments(cluster):
         rows = http_ask(own.nodes[1], f"/v1/movements?sku={sku}&consistency=linearizable").json["entries"]
         assert [row["fact"]["payment"] for row in rows if row["kind"] == "SELL"] == [kept], rows
         run(own, "cluster", "verify", *at)
+
+
+@check
+def the_first_payment_is_kept_at_the_till_until_each_member_is_known_to_read_it(cluster):
+    with killed_later(cluster, ("cp1", "cp2", "cp3")) as own:
+        def start(*nodes):
+            for node in nodes:
+                node.start(own.binary, own.members)
+            for node in nodes:
+                own.wait_ready(node, 30)
+
+        first, second, third = own.nodes
+        sku, place = stocked(first, 10)
+        with agents.agent(own, place, first.directory / place) as till:
+            eventually(lambda: agents.has_told_all(till), 30, "the agent is ready")
+            for node in own.nodes:
+                kill(node)
+            start(first, second)
+            payment = {"day": "2026-03-01", "currency": "EUR", "tenders": [{"label": "CARD", "amount": 350}]}
+            lines = [{"sku": sku, "quantity": 1, "price": {"amount": 350, "currency": "EUR"}}]
+            assert "payment" in post(till, "/v1/sales", {"lines": lines, "payment": payment, "inHand": True})
+            time.sleep(8)
+            assert not agents.has_told_all(till)
+            start(third)
+            eventually(lambda: agents.has_told_all(till), 90, "the sale is told")
+            assert level(first, sku, place).on_hand == 9
 
 
 @check

@@ -3270,6 +3270,8 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   });
   const title = short.length && seemedThere ? t("someoneFaster")
     : short.some((line) => line.available > 0) ? t("notThatMany")
+    // The nodes are in the middle of an upgrade.
+    : failure.problem.violations?.[0].field === "command" ? t("notYet")
     : KNOWN.has(failure.reason) ? t(failure.reason) : t("OTHER", { detail: failure.message });
   const left = short.length === 1 ? added - (short[0].requested - short[0].available) : 0;
   return h("div", { class: "problem", role: "alert", "data-reason": failure.reason },
@@ -6600,6 +6602,7 @@ export const words = {
     UNREACHABLE: "We couldn’t reach the shop, so we don’t know whether it was done. Trying again is safe.",
     UNAUTHENTICATED: "Sign in first; then it can be done.",
     ROLE: "Your token is for other things. Sign out, and in with one that may do this.",
+    notYet: "We can’t take orders at this moment. Your cart stays held; try again in a few minutes.",
     OTHER: "That didn’t work: {detail}",
   },
 
@@ -6768,6 +6771,7 @@ export const words = {
     UNREACHABLE: "A loja não respondeu, e não sabemos se foi feito. Tentar de novo é seguro.",
     UNAUTHENTICATED: "Entre primeiro; depois dá para fazer.",
     ROLE: "Seu token serve para outras coisas. Saia e entre com um que permita isto.",
+    notYet: "Não podemos receber pedidos neste momento. Seu carrinho continua reservado; tente em alguns minutos.",
     OTHER: "Não deu certo: {detail}",
   },
 };

@@ -23,6 +23,8 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   });
   const title = short.length && seemedThere ? t("someoneFaster")
     : short.some((line) => line.available > 0) ? t("notThatMany")
+    // The nodes are in the middle of an upgrade.
+    : failure.problem.violations?.[0].field === "command" ? t("notYet")
     : KNOWN.has(failure.reason) ? t(failure.reason) : t("OTHER", { detail: failure.message });
   const left = short.length === 1 ? added - (short[0].requested - short[0].available) : 0;
   return h("div", { class: "problem", role: "alert", "data-reason": failure.reason },

@@ -165,6 +165,7 @@ export const words = {
     UNREACHABLE: "We couldn’t reach the shop, so we don’t know whether it was done. Trying again is safe.",
     UNAUTHENTICATED: "Sign in first; then it can be done.",
     ROLE: "Your token is for other things. Sign out, and in with one that may do this.",
+    notYet: "We can’t take orders at this moment. Your cart stays held; try again in a few minutes.",
     OTHER: "That didn’t work: {detail}",
   },
 
@@ -333,6 +334,7 @@ export const words = {
     UNREACHABLE: "A loja não respondeu, e não sabemos se foi feito. Tentar de novo é seguro.",
     UNAUTHENTICATED: "Entre primeiro; depois dá para fazer.",
     ROLE: "Seu token serve para outras coisas. Saia e entre com um que permita isto.",
+    notYet: "Não podemos receber pedidos neste momento. Seu carrinho continua reservado; tente em alguns minutos.",
     OTHER: "Não deu certo: {detail}",
   },
 };
