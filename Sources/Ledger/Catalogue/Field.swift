@@ -2,18 +2,10 @@
 ///
 /// A class, since each walk over the list would copy all its texts.
 package final class Field<Owner: Entity>: Sendable {
-    /// Where a value is in its owner.
+    /// Where a value is in its owner; a key path would be interpreted at each use, which imports feel.
     package struct Path<Value>: Sendable {
-        fileprivate let get: @Sendable (Owner) -> Value
-        fileprivate let set: @Sendable (inout Owner, Value) -> Void
-
-        /// Inlined, the key path becomes plain loads and stores; a kept one is interpreted at each use.
-        @inline(__always)
-        static func at(_ path: WritableKeyPath<Owner, Value>) -> Self {
-            // A literal without subscripts holds nothing that could be shared.
-            nonisolated(unsafe) let path = path
-            return Self(get: { $0[keyPath: path] }, set: { $0[keyPath: path] = $1 })
-        }
+        let get: @Sendable (Owner) -> Value
+        let set: @Sendable (inout Owner, Value) -> Void
     }
 
     /// What it holds, and where.

@@ -50,19 +50,34 @@ extension Item: Entity {
     package static let noun = "item"
     package static let identityNames = (column: "sku", http: "sku")
     package static let fields: [Field<Item>] = [
-        Field("title", .title, .text(.at(\.title)), "What people call it."),
-        Field("attributes", .attributes, .attributes(.at(\.attributes)), "Named properties."),
-        Field("price", .price, .price(.at(\.listPrice)), "Where no offer says otherwise."),
+        Field(
+            "title",
+            .title,
+            .text(.init(get: { $0.title }, set: { $0.title = $1 })),
+            "What people call it."
+        ),
+        Field(
+            "attributes",
+            .attributes,
+            .attributes(.init(get: { $0.attributes }, set: { $0.attributes = $1 })),
+            "Named properties."
+        ),
+        Field(
+            "price",
+            .price,
+            .price(.init(get: { $0.listPrice }, set: { $0.listPrice = $1 })),
+            "Where no offer says otherwise."
+        ),
         Field(
             "state",
             .state,
-            .choice(.at(\.state.ordinal), State.words),
+            .choice(.init(get: { $0.state.ordinal }, set: { $0.state.ordinal = $1 }), State.words),
             "ARCHIVED: no longer sold."
         ),
         Field(
             "barcodes",
             .barcodes,
-            .codes(.at(\.barcodes)),
+            .codes(.init(get: { $0.barcodes }, set: { $0.barcodes = $1 })),
             "Each finds this item and no other.",
             since: .barcodes
         ),
@@ -70,7 +85,7 @@ extension Item: Entity {
         Field(
             "image",
             .image,
-            .text(.at(\.image)),
+            .text(.init(get: { $0.image }, set: { $0.image = $1 })),
             "The address of its picture.",
             since: .images,
             column: "image_url"
@@ -78,7 +93,7 @@ extension Item: Entity {
         Field(
             "cases",
             .cases,
-            .codes(.at(\.cases)),
+            .codes(.init(get: { $0.cases }, set: { $0.cases = $1 })),
             "Barcodes that mean several units, each as CODE=UNITS.",
             since: .shops,
             column: "case_codes"

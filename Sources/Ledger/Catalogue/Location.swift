@@ -53,31 +53,41 @@ extension Location: Entity {
     package static let noun = "location"
     package static let identityNames = (column: "id", http: "location")
     package static let fields: [Field<Location>] = [
-        Field("name", .name, .text(.at(\.name)), "What people call it."),
-        Field("kind", .kind, .choice(.at(\.kind.ordinal), Kind.words), "STORE unless it is said."),
+        Field(
+            "name",
+            .name,
+            .text(.init(get: { $0.name }, set: { $0.name = $1 })),
+            "What people call it."
+        ),
+        Field(
+            "kind",
+            .kind,
+            .choice(.init(get: { $0.kind.ordinal }, set: { $0.kind.ordinal = $1 }), Kind.words),
+            "STORE unless it is said."
+        ),
         Field(
             "priority",
             .priority,
-            .number(.at(\.priority)),
+            .number(.init(get: { $0.priority }, set: { $0.priority = $1 })),
             "Lower is tried first when an order is placed."
         ),
         Field(
             "sells_online",
             .sellsOnline,
-            .flag(.at(\.sellsOnline)),
+            .flag(.init(get: { $0.sellsOnline }, set: { $0.sellsOnline = $1 })),
             "Whether the digital channel may sell its stock.",
             label: "online"
         ),
         Field(
             "state",
             .state,
-            .choice(.at(\.state.ordinal), State.words),
+            .choice(.init(get: { $0.state.ordinal }, set: { $0.state.ordinal = $1 }), State.words),
             "DRAINING takes no goods or holds."
         ),
         Field(
             "quantity_bound",
             .quantityBound,
-            .number(.at(\.quantityBound)),
+            .number(.init(get: { $0.quantityBound }, set: { $0.quantityBound = $1 })),
             "A line that changes stock by more must say `really`; 0: no bound.",
             since: .shops,
             label: "bound"
