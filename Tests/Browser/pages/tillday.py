@@ -12,7 +12,6 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.asking import line
-from checks.http_reads import http_ask
 from checks.runner import check, eventually
 from pages.accessible import assert_accessible
 from pages.till import NOTICED_MS, Scanner, _picture, till
@@ -156,7 +155,7 @@ def a_shops_day_at_the_till(shop):
             page.get_by_role("button", name="Print codes").click()
             box, = re.findall(rb"/MediaBox \[0 0 ([\d.]+)", page.pdf(prefer_css_page_size=True))
             assert round(float(box) / 72 * 25.4) == width, box
-        told = http_ask(shop.node, f"/v1/movements?sku={mug}&consistency=linearizable").json
+        told = page.request.get(f"http://127.0.0.1:{shop.node.http_port}/v1/movements?sku={mug}&consistency=linearizable").json()
         assert f'"receipt": "{number}"' in json.dumps(told), told
 
 

@@ -71,5 +71,6 @@ def staff_import_what_their_tokens_may_and_go_on_after_the_nodes_end(cluster):
         desk.ask(lisbon, f"/{identity}/run", "-X", "POST")
         done = desk.wait(lisbon, identity, "imported")["report"]["lines"]
         assert (done["imported"], done["refusedByReason"]) == (1, {"STORE_SCOPE": 1}), done
-        history = node.books.ListHistory(books_pb2.ListHistoryRequest(document="note-7"), timeout=10)
-        assert [entry.actor for entry in history.entries] == ["lisbon/staff"], history
+        history = eventually(lambda: node.books.ListHistory(books_pb2.ListHistoryRequest(document="note-7"), timeout=10).entries,
+                             10, "the node has stored the import")
+        assert [entry.actor for entry in history] == ["lisbon/staff"], history
