@@ -120,7 +120,11 @@ struct DemoStores: Sendable {
         at location: LocationID,
         _ client: EstoqueClient
     ) async throws {
-        guard let agent = try await client.stores(at: location).value.rows.first?.agent else {
+        let page = PageRequest(
+            minPosition: try await client.newestPosition(),
+            timeout: .seconds(20)
+        )
+        guard let agent = try await client.stores(at: location, page).value.rows.first?.agent else {
             throw CommandFailure("no agent is registered at \(location)")
         }
         var settings = agent.settings
@@ -134,5 +138,13 @@ struct DemoStores: Sendable {
         await withTaskGroup { group in
             for store in stores { group.addTask { await store.stop() } }
         }
+    }
+}
+
+extension EstoqueClient {
+    /// Lists come from a node's database, which is behind what was acknowledged unless they ask for this.
+    func newestPosition() async throws(EstoqueError) -> Position {
+        guard let sku = DemoCatalogue.products.first?.sku else { return Position(0) }
+        return try await item(sku, .linearizable, timeout: .seconds(20)).position
     }
 }

@@ -118,7 +118,10 @@ struct StoreCheck: Sendable {
         let deadline = ContinuousClock.now + Self.limit
         while true {
             let status = await store.status()
-            let page = PageRequest(minPosition: try await newest(client), timeout: .seconds(20))
+            let page = PageRequest(
+                minPosition: try await client.newestPosition(),
+                timeout: .seconds(20)
+            )
             let report = try await client.stores(at: store.location, page).value.rows.first
             if let status, let report, status.outboxDepth == 0,
                 report.agent.factCount == status.sequence
@@ -136,12 +139,6 @@ struct StoreCheck: Sendable {
             }
             await Uncancelled.sleep(for: .milliseconds(50))
         }
-    }
-
-    /// Where the ledger is now, at least.
-    private func newest(_ client: EstoqueClient) async throws(EstoqueError) -> Position {
-        guard let sku = DemoCatalogue.products.first?.sku else { return Position(0) }
-        return try await client.item(sku, .linearizable, timeout: .seconds(20)).position
     }
 
     private static func complaints(
