@@ -104,6 +104,26 @@ import Testing
         detailed.clear()
         detailed.writeTrace(paid)
         check.check(try parse(String(buffer: detailed)), by: "Fact")
+        let refused = JournalRow(
+            sequence: 1,
+            position: Position(1),
+            logTime: LogTime(microseconds: 1),
+            kind: .adjust,
+            cause: .request(
+                RequestID(unchecked: "q1"),
+                digest: 0,
+                actor: Actor(unchecked: "till"),
+                outcome: .refused(.reasonRequired)
+            ),
+            movements: [],
+            reason: nil,
+            document: nil
+        )
+        detailed.clear()
+        detailed.writeHistory(
+            HistoryPage(entries: [HistoryEntry(row: refused, movements: [])], nextPageToken: nil)
+        )
+        check.check(try parse(String(buffer: detailed)), by: "MovementList")
         #expect(check.faults == [])
         // A member that no answer ever has would be described for nothing.
         for schema in OpenAPI.schemas.members {
