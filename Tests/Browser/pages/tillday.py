@@ -206,12 +206,12 @@ def no_mishap_of_a_scanner_happens_at_the_till(shop):
 @check
 def a_sale_by_keyboard_whose_answer_is_lost_is_made_once_at_the_till(shop):
     with till(shop) as (page, tea, place):
-        asking.new_item(shop.node, title="Quince", price=0, currency="")
-        eventually(lambda: page.request.get(f"{page.url}v1/items?q=quince").json()["items"], 30, "the till has it")
+        asking.new_item(shop.node, title="Medlar", price=0, currency="")
+        eventually(lambda: page.request.get(f"{page.url}v1/items?q=medlar").json()["items"], 30, "the till has it")
         page.keyboard.press("Enter")
-        by_hand(page, "quince")
+        by_hand(page, "medlar")
         page.keyboard.press("F2")
-        expect(page.get_by_role("dialog", name="What does Quince cost?")).to_be_visible()
+        expect(page.get_by_role("dialog", name="What does Medlar cost?")).to_be_visible()
         by_hand(page, "1,5")
         for key in ("F4", "F2"):
             page.keyboard.press(key)
