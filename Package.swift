@@ -93,7 +93,7 @@ let package = Package(
         ),
         .target(
             name: "LedgerStore",
-            dependencies: ["Ledger", "CSQLite", "CChecksum", "Threads"]
+            dependencies: ["Bytes", "Ledger", "CSQLite", "CChecksum", "CZlib", "Threads"]
         ),
         .target(
             name: "LedgerAPI",
@@ -320,7 +320,7 @@ let package = Package(
         .testTarget(
             name: "GRPCWireTests",
             dependencies: [
-                "GRPCWire",
+                "GRPCWire", "TestSupport",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHPACK", package: "swift-nio-http2"),

@@ -39,6 +39,10 @@ package struct AgentSettings: Equatable, Sendable {
     package var roomEvery = Milliseconds(1_000)
     /// A later time of the ledger is a reason to write only when it is so much later.
     package var heardEvery = Milliseconds(600_000)
+    /// Nor is it one that the copy holds for so many more entries, all of which were other locations'.
+    package var passedEntriesMax: UInt64 = 50_000
+    /// A copy that is further behind is made anew: following would have a node read all that the whole chain has written.
+    package var behindEntriesMax: UInt64 = 250_000
     /// Facts that aren't acknowledged yet; with more, nothing is sold.
     package var outboxRowsMax: UInt64 = 200_000
     /// Bytes of their payloads.

@@ -15,7 +15,9 @@ package struct GRPCAcceptor: Sendable {
         )
     }
 
-    var connectionCount: Int { connections.count }
+    package var connectionCount: Int { connections.count }
+    /// For how many more there is a place.
+    package var room: Int { max(0, limits.connectionsMax - connections.count) }
 
     /// Takes a connection over, on its loop; throws when there is no place for it.
     package func take(

@@ -4,6 +4,10 @@ package import NIOCore
 package struct GRPCLimits: Sendable {
     /// Connections that a server holds; more are closed as they come.
     package var connectionsMax = 4_096
+    /// So many more are held for a moment, where the router has something to tell them.
+    package var turnedAwayMax = 128
+    /// The length of that moment.
+    package var turnedAwayTime = TimeAmount.seconds(2)
     /// Calls at once on a connection, as advertised; clients queue what is beyond.
     package var concurrentStreamsMax = 1_000
     package var receivedMessageBytesMax = 4 * 1_024 * 1_024

@@ -19,6 +19,9 @@ package struct GRPCRouter: Sendable {
     /// Looks at every call before its method does; a status that it returns ends the call.
     package var admission: (@Sendable (GRPCServerCall) -> GRPCStatus?)?
 
+    /// What every call is told on a connection for which there is no place.
+    package var whenFull: (@Sendable () -> GRPCStatus)?
+
     /// A router without methods.
     package init() {}
 

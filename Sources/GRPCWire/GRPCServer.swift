@@ -39,7 +39,23 @@ package final class GRPCServer: Sendable {
         limits: GRPCLimits = GRPCLimits(),
         prepareChannel: ChannelPreparation? = nil
     ) async throws(StartError) -> GRPCServer {
-        let acceptor = GRPCAcceptor(router: router, limits: limits)
+        try await start(
+            on: group,
+            host: host,
+            port: port,
+            acceptor: GRPCAcceptor(router: router, limits: limits),
+            prepareChannel: prepareChannel
+        )
+    }
+
+    /// The same with an acceptor that others look at.
+    package static func start(
+        on group: any EventLoopGroup,
+        host: String,
+        port: Int,
+        acceptor: GRPCAcceptor,
+        prepareChannel: ChannelPreparation?
+    ) async throws(StartError) -> GRPCServer {
         let bootstrap = ServerBootstrap(group: group)
             .serverChannelOption(.backlog, value: 1_024)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)

@@ -23,6 +23,7 @@ final class ServerConnection: WireConnectionOwner {
     }
 
     private var phase = Phase.serving
+    private var isTurnedAway = false
 
     init(
         wire: WireConnection,
@@ -55,6 +56,8 @@ final class ServerConnection: WireConnectionOwner {
         }
         if let refusal = head.refusal {
             call.refuse(refusal)
+        } else if isTurnedAway, let status = router.whenFull?() {
+            call.fail(status)
         } else if let handler = router.handler(for: head.path) {
             call.start(handler, admission: router.admission)
         } else {
@@ -105,6 +108,12 @@ final class ServerConnection: WireConnectionOwner {
     /// Somebody else needs the place.
     func giveWay() {
         wire.fail(.enhanceYourCalm, "all places are taken, and nobody is known here")
+    }
+
+    /// There is no place for it: its calls are told so, until it is closed.
+    func turnAway(within time: TimeAmount) {
+        isTurnedAway = true
+        _ = wire.eventLoop.assumeIsolated().scheduleTask(in: time) { self.cutOff() }
     }
 
     /// Accepts no more calls and closes after the last one.

@@ -16,6 +16,8 @@ final class ServerConnections: Sendable {
         var open: [ObjectIdentifier: Place] = [:]
         /// Those that began as strangers, in their order; some are known or gone by now.
         var strangers = CircularBuffer<(key: ObjectIdentifier, number: UInt64)>()
+        /// Beyond the places: they are told so, and closed.
+        var turnedAway: Set<ObjectIdentifier> = []
         var nextNumber: UInt64 = 0
         var isDraining = false
         var waiters: [CheckedContinuation<Void, Never>] = []
@@ -48,7 +50,15 @@ final class ServerConnections: Sendable {
             onClosed: { [self] in forget(key) }
         )
         let bound = NIOLoopBound(connection, eventLoop: channel.eventLoop)
-        guard takePlace(bound, key) else { throw ChannelError.inputClosed }
+        if !takePlace(bound, key) {
+            let isTold = state.withLock { state in
+                router.whenFull != nil && !state.isDraining
+                    && state.turnedAway.count < limits.turnedAwayMax
+                    && state.turnedAway.insert(key).inserted
+            }
+            guard isTold else { throw ChannelError.inputClosed }
+            connection.turnAway(within: limits.turnedAwayTime)
+        }
         do {
             try prepare?(channel)
             try channel.pipeline.syncOperations.addHandlers(WirePipeline.handlers(for: wire))
@@ -80,6 +90,7 @@ final class ServerConnections: Sendable {
     private func forget(_ key: ObjectIdentifier) {
         let waiters = state.withLock { state -> [CheckedContinuation<Void, Never>] in
             state.open[key] = nil
+            state.turnedAway.remove(key)
             guard state.open.isEmpty else { return [] }
             return state.waiters.take()
         }

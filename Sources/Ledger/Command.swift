@@ -4,6 +4,8 @@ public struct Request: Equatable, Sendable {
     public var id: RequestID
     public var actor: Actor
     public var command: Command
+    /// Added by the node that takes it; no part of what the client has asked.
+    package var copies: [DocumentCopy] = []
     public init(id: RequestID, actor: Actor, command: Command) {
         self.id = id
         self.actor = actor
@@ -42,6 +44,7 @@ public enum Command: Equatable, Sendable {
     case resolveConflict(ResolveConflict)
     indirect case replayFact(ReplayFact)
     case setAccess(SetAccess)
+    case setRetention(SetRetention)
     /// Only as what a fact tells: nobody asks for it.
     case returnAllotment(ReturnAllotment)
 }

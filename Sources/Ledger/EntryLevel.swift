@@ -13,6 +13,8 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     case images = 4
     /// Payments, codes of cases, bounds on quantities, and recipients of orders.
     case shops = 5
+    /// What is over retires.
+    case retention = 6
 
     /// The greatest that this program understands.
     public static let newest = allCases[allCases.count - 1]
@@ -22,7 +24,7 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
 
 extension Request {
     /// What a node must understand to read it.
-    public var level: EntryLevel { command.level }
+    public var level: EntryLevel { copies.isEmpty ? command.level : .retention }
 }
 
 extension Command {
@@ -30,6 +32,7 @@ extension Command {
         var ofNames: EntryLevel { namesArticlesFreely ? .articleNames : .first }
         return switch self {
         case .setAccess: .access
+        case .setRetention: .retention
         case .confirm(let command) where command.recipient != nil: .shops
         case .upsertItem(let edit): edit.addsCodes ? .shops : max(edit.level, ofNames)
         case .upsertLocation(let edit): edit.level
@@ -66,7 +69,7 @@ extension Command {
         case .revokeAllotment(let command): command.skus.contains { !$0.isPlain }
         case .returnAllotment(let command): command.lines.contains { !$0.sku.isPlain }
         case .upsertLocation, .extend, .confirm, .cancelTransfer, .registerStore, .resolveConflict,
-            .setAccess, .batch, .submitFacts, .replayFact:
+            .setAccess, .setRetention, .batch, .submitFacts, .replayFact:
             false
         }
     }

@@ -6,7 +6,8 @@ public struct JournalRow: Equatable, Sendable {
     public enum Cause: Equatable, Sendable {
         /// `digest` is of the request's payload, to notice an id used twice for different things.
         case request(RequestID, digest: UInt64, actor: Actor, outcome: Outcome)
-        /// A command of a batch that went through, by its index; the batch's own row follows.
+        /// A command of a batch that went through, or a document that was reopened, by its index; the request's own
+        /// row follows.
         case part(of: RequestID, index: Int, actor: Actor, outcome: Outcome)
         /// A hold ran out; the reservation as it is afterwards.
         case expiry(Reservation)
@@ -69,6 +70,9 @@ public struct JournalRow: Equatable, Sendable {
         /// A fact that is kept as it is: nothing of it could be booked.
         case setAsideFact = 31
         case setAccess = 32
+        case setRetention = 33
+        /// A retired sale or reservation is known again, since goods come back to it.
+        case reopen = 34
     }
 
     public init(

@@ -32,6 +32,7 @@ extension JournalRow {
 
     /// The name of the sale that the row made; nil when it made none.
     public var saleID: SaleID? {
+        if kind == .reopen { return changedSale?.id }
         guard kind == .sell, outcome?.isRefusal == false else { return nil }
         if let sale { return sale }
         switch cause {
@@ -46,6 +47,7 @@ extension JournalRow {
     ///
     /// Each line has a movement of its own, in the same order: a sale moves every level that it names.
     public var madeSale: Sale? {
+        if kind == .reopen { return changedSale }
         guard let id = saleID, case .levels(let views)? = outcome,
             views.count == movements.count
         else { return nil }

@@ -1,7 +1,7 @@
 /// The rows that commands read and write, whatever keeps them.
 ///
 /// Reads see all writes made before them. A write never fails; a read may, when the disk does,
-/// and then the node stops: a failing disk is no refusal.
+/// and then the node stops: a failing disk is no refusal. What has retired (see ``Retention``) is not found.
 public protocol LedgerRows {
     associatedtype Failure: Error
 

@@ -15,6 +15,7 @@ extension LedgerServices {
         guard let books else { return }
         registerHistory(of: books, in: &router)
         registerTables(of: books, in: &router)
+        registerRetention(of: books, in: &router)
         registerWatch(books, in: &router)
         registerVerify(books, in: &router)
         registerBackup(books, in: &router)
@@ -102,6 +103,30 @@ extension LedgerServices {
         }
     }
 
+    private func registerRetention(of books: any LedgerBooks, in router: inout GRPCRouter) {
+        register("GetRetention", ProtoGetRetentionRequest.self, in: &router, path: Self.booksPath) {
+            (_, call) throws(InvalidRequest) in
+            books.retention(
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read: Stamped<RetentionReport>) -> ProtoGetRetentionResponse in
+                    let report = read.value
+                    var response = ProtoGetRetentionResponse()
+                    response.days = report.retention.days
+                    response.horizonUs = report.retention.horizon.microseconds
+                    response.rowsInDatabase = report.rowsLive
+                    response.rowsInVolumes = report.rowsCut - report.rowsDropped
+                    response.rowsDropped = report.rowsDropped
+                    response.directory = report.directory
+                    response.volumes = UInt32(clamping: report.volumes)
+                    response.volumesMissing = UInt32(clamping: report.missing.count)
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return response
+                }
+            )
+        }
+    }
+
     /// What completes a question to the books: its answer as a message, or why there is none.
     func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
         to call: GRPCServerCall,
@@ -129,6 +154,7 @@ extension LedgerServices {
         case .locationNotFound(let id): Problem(.locationNotFound(id))
         case .ahead(let applied):
             .sessionAhead(applied: applied, retryDelay: limits.retryDelay)
+        case .notKept(let text): Problem(reason: .notKept, message: text)
         case .store(let text): .unreadable(text)
         case .cancelled: .notReady(retryDelay: limits.retryDelay)
         }

@@ -78,6 +78,8 @@ extension LedgerServices {
             .failed(noLeader)
         case .overloaded:
             .failed(overloaded)
+        case .unreadable(let failure):
+            .failed(problem(failure))
         case .unknown:
             .failed(.outcomeUnknown)
         }
@@ -91,6 +93,22 @@ extension LedgerServices {
             problem.message = "\(status.id) can't write: \(refusal)"
         }
         return problem
+    }
+
+    /// What a connection is told for which there is no place.
+    package func fullStatus(room names: [String]) -> GRPCStatus {
+        let advice =
+            names.isEmpty
+            ? "no other node has told of room: raise --connections-max, or add a learner"
+            : "there is room at \(names.joined(separator: ", "))"
+        return GRPCStatus(
+            Problem(
+                reason: .tooManyConnections,
+                message: "this node has as many connections as it serves; \(advice)",
+                metadata: [MetadataName.room: names.joined(separator: " ")],
+                retryDelay: limits.retryDelay
+            )
+        )
     }
 
     /// No leader did it, and perhaps another node knows one.
@@ -125,6 +143,8 @@ extension LedgerServices {
             .notReady(retryDelay: limits.retryDelay)
         case .overloaded:
             .overloaded(retryDelay: limits.retryDelay)
+        case .volumeMissing(let text):
+            .volumeMissing(text, retryDelay: limits.retryDelay)
         }
     }
 }

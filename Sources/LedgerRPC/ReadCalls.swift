@@ -56,7 +56,7 @@ extension LedgerServices {
             (request, call) throws(InvalidRequest) in
             let id: ReservationID = try identifier(request.reservationID, "reservation_id")
             node.find(
-                .reservation(id),
+                .anyReservation(id),
                 consistency: try Consistency(request.consistency),
                 deadline: deadline(of: call),
                 completion: reply(to: call) {

@@ -18,6 +18,10 @@ package struct StoreError: Error, Equatable, Sendable, CustomStringConvertible {
         case unknownSchema
         /// Whoever asked for it, or a bound, has put an end to it; nothing is wrong.
         case cancelled
+        /// A volume that the question needs isn't here, or can't be read; the database is sound.
+        case volumeMissing
+        /// The question is about rows that have left the database, and were dropped or can't be used for it.
+        case notKept
         /// Whatever else SQLite says.
         case sqlite
     }

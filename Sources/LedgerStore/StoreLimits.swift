@@ -44,6 +44,15 @@ package struct StoreLimits: Equatable, Sendable {
     /// Rows of the journal whose traces wait before they are sorted into a segment of its index.
     package var traceSegmentRows = 131_072
 
+    /// A volume ends with its day, or with the entry that has so many rows together.
+    package var volumeRows: UInt64 = 262_144
+    /// Bytes of rows that are packed together, and unpacked to read one of them.
+    package var volumeBlockBytes = 64 << 10
+    /// Rows that leave the database in one transaction.
+    package var cutRows: UInt64 = 2_048
+    /// So often it is looked whether a volume is due, missing or too old.
+    package var volumeRoundMilliseconds = 10_000
+
     /// Generations handed to the writer that it has not committed; the caller waits at the bound.
     package var generationsMax = 64
     /// Bytes of those.

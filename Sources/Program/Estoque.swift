@@ -30,7 +30,7 @@ package struct Estoque: AsyncParsableCommand {
             SearchCommand.self, WatchCommand.self,
             StockCommand.self, ReservationCommand.self, StoreCommand.self, ConflictCommand.self,
             ImportCommand.self, ExportCommand.self, BackupCommand.self, RestoreCommand.self,
-            CertificateCommand.self, AccessCommand.self,
+            CertificateCommand.self, AccessCommand.self, RetentionCommand.self,
         ]
     )
 

@@ -12,6 +12,8 @@ package enum BookFailure: Error, Equatable, Sendable {
     case locationNotFound(LocationID)
     /// Asked about a position that this node has not reached.
     case ahead(applied: Position)
+    /// Asked about a time whose rows were dropped, or for changes that have left the database.
+    case notKept(String)
     /// The database could not be read: the node's log says more.
     case store(String)
     /// Whoever asked, or the node's end, has put an end to it.
@@ -111,6 +113,12 @@ package protocol LedgerBooks: AnyObject, Sendable {
     func storeSummary(
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<StoreSummary>, BookFailure>) -> Void
+    )
+
+    /// How long rows stay in the database, and how it stands with this node's volumes.
+    func retention(
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, BookFailure>) -> Void
     )
 
     /// A fact that is put aside; nil when there is none.

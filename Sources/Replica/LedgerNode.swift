@@ -26,6 +26,8 @@ package enum ReadFailure: Error, Equatable, Sendable {
     case notReady
     /// Too many reads wait already.
     case overloaded
+    /// It takes a volume that this node lacks: which one, and why.
+    case volumeMissing(String)
 }
 
 /// What is said about every read: which prefix of the log it shows, and how old that may be.

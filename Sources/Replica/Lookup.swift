@@ -12,13 +12,21 @@ package enum RowName: Sendable {
 /// A name, with the type of what it finds.
 package struct Lookup<Row: Sendable>: Sendable {
     package let name: RowName
+    /// What to search old rows for, if the state has nothing.
+    var retired: Document.Name?
 
     package static func reservation(_ id: ReservationID) -> Self where Row == Reservation {
         Self(name: .reservation(id))
     }
-    package static func sale(_ id: SaleID) -> Self where Row == Sale { Self(name: .sale(id)) }
+    /// Also one that has retired. Carts ask for names that are new all the time, and each would cost a search.
+    package static func anyReservation(_ id: ReservationID) -> Self where Row == Reservation {
+        Self(name: .reservation(id), retired: .reservation(id))
+    }
+    package static func sale(_ id: SaleID) -> Self where Row == Sale {
+        Self(name: .sale(id), retired: .sale(id))
+    }
     package static func transfer(_ id: TransferID) -> Self where Row == Transfer {
-        Self(name: .transfer(id))
+        Self(name: .transfer(id), retired: .transfer(id))
     }
     package static func offer(_ sku: SKU, at location: LocationID) -> Self where Row == Offer {
         Self(name: .offer(sku, location))

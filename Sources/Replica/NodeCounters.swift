@@ -37,7 +37,7 @@ struct NodeCounters {
             if case .refused = answer.outcome { refused += 1 }
         case .result(.unknown):
             unknown += 1
-        case .result(.noLeader), .result(.overloaded):
+        case .result(.noLeader), .result(.overloaded), .result(.unreadable):
             turnedAway += 1
         }
     }

@@ -22,6 +22,8 @@ package struct NodeSettings: Sendable {
     /// The node is no member yet and waits to be added; `members` are some that it can reach.
     package var isJoining = false
     package var limits = NodeLimits()
+    /// Where rows go that leave the database.
+    package var shelf: VolumeShelf
     /// Of the program, as others are told it.
     package var version = "unknown"
     /// Where it serves HTTP, for links from the other nodes' pages.
@@ -44,6 +46,7 @@ package struct NodeSettings: Sendable {
     ) {
         self.id = id
         self.dataDirectory = dataDirectory
+        shelf = VolumeShelf(beside: DataDirectory(path: dataDirectory).database)
         self.peerListen = peerListen
         self.members = members
         self.clusterName = clusterName

@@ -37,10 +37,12 @@ final class NodeStore: Sendable {
         let writer: StoreWriter
         let checkpointer: Checkpointer
         let patrol: PagePatrol?
+        let keeper: VolumeKeeper
         let progress: StoreProgress
     }
 
     var damage: StoreError? { file.damage }
+    var shelf: VolumeShelf { file.shelf }
 
     /// Without a header the file is damaged: it begins as if it had been closed for its exchange.
     init(
@@ -116,10 +118,16 @@ final class NodeStore: Sendable {
                     loop.counters.patrols += 1
                 }
             }
+            let keeper = VolumeKeeper(file, writer: writer) { volume, node, offset, answer in
+                reports.send { $0.askForPiece(of: volume, at: offset, node: node, answer) }
+            } report: { standing, failure in
+                reports.send { $0.volumesStand(standing, failure) }
+            }
             return Threads(
                 writer: writer,
                 checkpointer: checkpointer,
                 patrol: patrol,
+                keeper: keeper,
                 progress: progress
             )
         } catch {
@@ -194,6 +202,7 @@ final class NodeStore: Sendable {
         verification?.cancel()
         copy?.cancel()
         verification?.join()
+        threads?.keeper.stop()
         threads?.writer.stop(abandoning: true)
         threads?.checkpointer.stop(abandoning: true)
         threads?.patrol?.stop()
@@ -224,6 +233,7 @@ final class NodeStore: Sendable {
                     return true
                 }
                 guard isWanted else {
+                    threads.keeper.stop()
                     threads.writer.stop()
                     threads.checkpointer.stop()
                     threads.patrol?.stop()
@@ -253,6 +263,7 @@ final class NodeStore: Sendable {
             copy?.cancel()
             verification?.join()
             threads?.patrol?.stop()
+            threads?.keeper.stop()
             books.stop()
             followers.stop()
             let isWritten = threads?.writer.stop(within: .seconds(2)) ?? false

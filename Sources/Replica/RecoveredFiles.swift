@@ -40,11 +40,14 @@ struct RecoveredFiles: Sendable {
             settings.clusterID
             ?? ClusterID(founding: settings.clusterName, members: settings.members)
         let directory = DataDirectory(path: settings.dataDirectory)
+        var shelf = settings.shelf
+        shelf.owner = "\(settings.id)"
         let storeFile = StoreFile(
             path: directory.database,
             cluster: clusterID.description,
             limits: settings.limits.store,
-            pageGuard: PageGuard()
+            pageGuard: PageGuard(),
+            shelf: shelf
         )
         do {
             try make(directory, fileSystem)

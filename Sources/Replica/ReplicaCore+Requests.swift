@@ -294,7 +294,7 @@ extension ForwardResult {
             var bytes: [UInt8] = []
             answer.encode(into: &bytes)
             self = .answered(bytes)
-        case .noLeader: self = .noLeader
+        case .noLeader, .unreadable: self = .noLeader
         case .overloaded: self = .overloaded
         case .unknown: self = .unknown
         }

@@ -234,7 +234,7 @@ extension ReplicaLoop {
         ]
         samples += troubleSamples() + healingSamples()
         samples += logSamples()
-        samples += snapshotSamples()
+        samples += snapshotSamples() + volumes.samples
         samples += tallySamples()
         samples += clockSamples()
         for peer in network.status {

@@ -27,6 +27,10 @@ extension ReplicaLoop: PeerNetworkDelegate {
             receiveContacts(payload)
         case FrameKinds.marks:
             receiveMarks(payload, from: peer)
+        case FrameKinds.room:
+            receiveRoom(payload, from: peer)
+        case FrameKinds.volumes:
+            receiveVolumeFrame(payload, from: peer)
         default:
             counters.malformedFrames += 1
         }

@@ -37,6 +37,7 @@ final class ReplicaLoop {
     var marks = StoredMarks()
     var fetches = ItemFetches()
     var statusQueries = StatusQueries()
+    var volumes = VolumeWatch()
     /// What has been sent of copies, to peers that lately asked for a piece.
     var statesOnTheirWay: [NodeID: StateOnItsWay] = [:]
     /// The last promotion that was given up here.
@@ -346,4 +347,8 @@ enum FrameKinds {
     static let marks: UInt8 = 5
     static let marksSince: UInt16 = 6
     static let urlsSince: UInt16 = 10
+    static let volumes: UInt8 = 6
+    static let volumesSince: UInt16 = 11
+    static let room: UInt8 = 7
+    static let roomSince: UInt16 = 11
 }

@@ -91,6 +91,21 @@ extension ReplicaNode: LedgerBooks {
         }
     }
 
+    package func retention(
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, BookFailure>) -> Void
+    ) {
+        // Whoever has just chosen the days sees them.
+        read(shared.changes.applied, deadline, completion) { (reader) throws(QuestionError) in
+            do throws(StoreError) {
+                let answer = try reader.retentionReport()
+                return (answer.report, answer.position)
+            } catch {
+                throw .store(error)
+            }
+        }
+    }
+
     package func quarantinedFact(
         _ mark: FactMark,
         minPosition: Position?,
@@ -186,6 +201,9 @@ extension BookFailure {
         case .itemNotFound(let sku): self = .itemNotFound(sku)
         case .locationNotFound(let id): self = .locationNotFound(id)
         case .ahead(let stored): self = .ahead(applied: stored)
+        case .store(let error) where error.code == .volumeMissing:
+            self = .read(.volumeMissing(error.message))
+        case .store(let error) where error.code == .notKept: self = .notKept(error.message)
         case .store(let error): self = .store(error.description)
         }
     }

@@ -37,6 +37,7 @@ package final class ReplicaNode: LedgerNode {
 
     /// Who may do what, for ports that don't let everybody do everything.
     package var access: AccessBook { shared.access }
+    package var rooms: Rooms { shared.rooms }
     package var metrics: NodeMetrics { shared.metrics() }
 
     package func submit(
@@ -49,6 +50,16 @@ package final class ReplicaNode: LedgerNode {
             let needed = requests.lazy.map(\.level.rawValue).max(), needed > level
         {
             raise(to: needed, for: requests, deadline: deadline, completion)
+        } else if level >= EntryLevel.retention.rawValue,
+            requests.contains(where: { !$0.command.returnedTo.isEmpty })
+        {
+            addCopies(to: requests, deadline: deadline) { [self] _, result in
+                switch result {
+                case .success(let requests): commit(requests, deadline: deadline, completion)
+                case .failure(let failure):
+                    for index in requests.indices { completion(index, .unreadable(failure)) }
+                }
+            }
         } else {
             commit(requests, deadline: deadline, completion)
         }
@@ -82,7 +93,10 @@ package final class ReplicaNode: LedgerNode {
     ) {
         onLoop { loop in
             loop.whenReadable(.linearizable, deadline: deadline) { failure in
-                completion(failure.map { .failure($0) } ?? loop.validate(request))
+                if let failure { return completion(.failure(failure)) }
+                self.addCopies(to: [request], deadline: deadline) { loop, result in
+                    completion(result.flatMap { loop.validate($0[0]) })
+                }
             }
         }
     }
@@ -127,7 +141,11 @@ package final class ReplicaNode: LedgerNode {
     ) {
         onLoop { loop in
             loop.whenReadable(consistency, deadline: deadline) { failure in
-                completion(failure.map { .failure($0) } ?? loop.find(lookup))
+                let found = failure.map { .failure($0) } ?? loop.find(lookup)
+                guard case .success(let read) = found, read.value == nil, let name = lookup.retired,
+                    loop.horizon.microseconds > 0
+                else { return completion(found) }
+                self.findRetired(name, by: loop.horizon, read.stamp, deadline: deadline, completion)
             }
         }
     }

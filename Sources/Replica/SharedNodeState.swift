@@ -22,6 +22,7 @@ final class SharedNodeState: Sendable {
     let changes: ChangeDesk
     let contacts = StoreContacts()
     let access = AccessBook()
+    let rooms = Rooms()
     /// What entries may hold, as far as is committed here.
     let entryLevel = Atomic<UInt8>(0)
     private let published: Mutex<Published>

@@ -8,6 +8,8 @@ package enum SubmitResult: Equatable, Sendable {
     case noLeader
     /// Nothing was written. Too much is in flight; try again after a pause.
     case overloaded
+    /// Nothing was written. It is a return, and this node can't look for what it goes back to.
+    case unreadable(ReadFailure)
     /// It may have been written, or may still be: ask again with the same request id.
     case unknown
 }

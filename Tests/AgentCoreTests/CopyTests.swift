@@ -1,5 +1,6 @@
 import AgentCore
 import AgentTesting
+import Doubles
 import Ledger
 import Testing
 
@@ -33,6 +34,39 @@ struct CopyTests {
         shop.pass(300)
         #expect(shop.core.counts.copies == 2)
         #expect(shop.stock().onHand == 97)
+        shop.expectAgreement()
+    }
+
+    @Test("What other locations write is no reason to write, until it is much")
+    func passesOthers() throws {
+        var shop = Shop()
+        let start = try #require(shop.core.head.copy?.position)
+        func saved(after entries: UInt64) throws -> Position? {
+            let after = try #require(shop.core.head.copy?.position)
+            shop.handle([.changes([], after: after, through: Position(start.rawValue + entries))])
+            guard case .head(let head)? = shop.core.rows.record(.head) else { return nil }
+            return head.copy?.position
+        }
+        let first = try saved(after: 1)
+        #expect(try saved(after: 40_000) == first)
+        #expect(shop.core.head.copy?.position == Position(start.rawValue + 40_000))
+        #expect(try saved(after: 60_000) == Position(start.rawValue + 60_000))
+    }
+
+    @Test(
+        "Who is far behind copies anew, rather than have all that the chain wrote read",
+        arguments: [5, 30]
+    )
+    func copiesWhenFarBehind(entries: Int) {
+        var settings = AgentSettings()
+        settings.behindEntriesMax = 20
+        var shop = Shop(settings: settings)
+        shop.cut()
+        shop.sell(3)
+        for _ in 0..<entries { shop.centre.apply(.receive(Receive(lines: [Shop.line(1)]))) }
+        shop.mend()
+        #expect(shop.core.counts.copies == (entries > 20 ? 2 : 1))
+        #expect(shop.stock().onHand == 97 + Quantity(entries))
         shop.expectAgreement()
     }
 

@@ -1,6 +1,7 @@
 import GRPCWire
 import NIOCore
 import NIOPosix
+import TestSupport
 import Testing
 
 @Suite
@@ -86,6 +87,33 @@ struct LimitTests {
                 )
             }
             #expect(status?.code == .unavailable)
+            #expect(await end(of: client, EchoServer.unary, ByteBuffer()) == nil)
+            #expect(server.connectionCount == 1)
+        }
+    }
+
+    @Test
+    func `some connections beyond the limit are told why, and then closed`() async throws {
+        var limits = GRPCLimits()
+        limits.connectionsMax = 1
+        limits.turnedAwayMax = 1
+        limits.turnedAwayTime = .seconds(3)
+        var router = EchoServer.router
+        router.whenFull = { GRPCStatus(.unavailable, "next door") }
+        try await EchoServer.run(limits: limits, router: router) { server, client in
+            func connect() async throws -> GRPCClientConnection {
+                try await GRPCClientConnection.connect(
+                    host: "127.0.0.1",
+                    port: server.localAddress.port ?? 0,
+                    on: MultiThreadedEventLoopGroup.singleton
+                )
+            }
+            let late = try await connect()
+            #expect(
+                await end(of: late, EchoServer.unary, ByteBuffer())?.status.message == "next door"
+            )
+            await #expect(throws: GRPCStatus.self) { try await connect() }
+            try await eventually("the first of them is closed") { (try? await connect()) != nil }
             #expect(await end(of: client, EchoServer.unary, ByteBuffer()) == nil)
             #expect(server.connectionCount == 1)
         }

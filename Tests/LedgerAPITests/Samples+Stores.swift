@@ -45,6 +45,7 @@ extension Samples {
             ResolveConflict(conflict: .fork(LocationKey(1)), decision: .dismiss, reason: nil)
         ),
         .setAccess(SetAccess(name: Actor(unchecked: "till"), role: nil)),
+        .setRetention(SetRetention(days: 90)),
         .setAccess(
             SetAccess(
                 name: Actor(unchecked: "till"),

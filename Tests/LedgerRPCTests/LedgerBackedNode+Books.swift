@@ -41,6 +41,13 @@ extension LedgerBackedNode: LedgerBooks {
         completion(.success(stamped { _ in list }))
     }
 
+    func retention(
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, BookFailure>) -> Void
+    ) {
+        completion(.failure(.cancelled))
+    }
+
     func storeSummary(
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<StoreSummary>, BookFailure>) -> Void

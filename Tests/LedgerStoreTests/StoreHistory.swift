@@ -78,6 +78,7 @@ struct StoreHistory {
 
     /// Out of no chance, so that the rest of a history is the same with it and without.
     private func access() -> Command {
+        if steps == 97 * 7 { return .setRetention(SetRetention(days: 9)) }
         let role = AccessRole(rawValue: UInt8(steps / 97 % 6))
         return .setAccess(
             SetAccess(

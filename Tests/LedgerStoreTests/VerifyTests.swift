@@ -312,7 +312,7 @@ struct VerifyTests {
         let directory = try TemporaryDirectory()
         let twin = try filled(directory, StoreLimits(), seed: 55, steps: 50)
         var told: [VerifyProgress] = []
-        let walk = StoreCheckWalk(
+        let walk = try StoreCheckWalk(
             try twin.file.openForReading(cacheBytes: 1 << 20),
             try RowReader(twin.file.openForReading(cacheBytes: 1 << 20)),
             try LevelOverlay(twin.file.openForReading(cacheBytes: 1 << 20)),

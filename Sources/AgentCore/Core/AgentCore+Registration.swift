@@ -133,7 +133,9 @@ extension AgentCore {
             effects.append(.follow(after: session.position))
             return
         }
-        guard let copy = head.copy, !needsCopy, head.rightsUnknownThrough == nil else {
+        guard let copy = head.copy, !needsCopy, head.rightsUnknownThrough == nil,
+            position.rawValue <= copy.position.rawValue + settings.behindEntriesMax
+        else {
             staged.clear(Set(AgentKey.Kind.next))
             counts.copies += 1
             session = CopySession(

@@ -176,6 +176,11 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     mutating func flush() throws(Rows.Failure) {
         var known = savedHead
         if head.heard < known.heard.advanced(by: settings.heardEvery) { known.heard = head.heard }
+        if staged.isEmpty, let saved = known.copy?.position, let copy = head.copy?.position,
+            copy > saved, copy.rawValue - saved.rawValue < settings.passedEntriesMax
+        {
+            known.copy?.position = copy
+        }
         if head != known {
             staged.set(.head(head), .head)
             savedHead = head

@@ -10,6 +10,8 @@ struct StagedRows<Rows: AgentRows> {
 
     init(_ rows: Rows) { self.rows = rows }
 
+    var isEmpty: Bool { writes.isEmpty }
+
     mutating func flush() throws(Rows.Failure) {
         guard !writes.isEmpty else { return }
         try rows.commit(writes)

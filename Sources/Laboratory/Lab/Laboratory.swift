@@ -10,6 +10,7 @@ struct Laboratory: AsyncParsableCommand {
         version: Estoque.configuration.version,
         subcommands: [
             DemoCommand.self, BenchCommand.self, SimulateCommand.self, ReplayCommand.self,
+            AgentsCommand.self,
         ]
     )
 

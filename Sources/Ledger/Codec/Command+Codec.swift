@@ -33,6 +33,7 @@ extension Command {
         case .resolveConflict: .resolveConflict
         case .replayFact: .replayFact
         case .setAccess: .setAccess
+        case .setRetention: .setRetention
         case .returnAllotment: .returnAllotment
         }
     }
@@ -109,6 +110,7 @@ extension Command {
         case .resolveConflict(let command): command.write(to: &bytes)
         case .replayFact(let command): command.write(to: &bytes)
         case .setAccess(let command): command.write(to: &bytes)
+        case .setRetention(let command): bytes.append(varint: UInt64(command.days))
         case .returnAllotment(let command): bytes.append(stockLines: command.lines)
         }
     }
@@ -151,11 +153,11 @@ extension Command {
         case .receive: return .receive(try .read(&cursor, bytes, really: options))
         case .adjust: return .adjust(try .read(&cursor, bytes, really: options))
         case .count: return .count(try .read(&cursor, bytes, really: options))
-        case .expire, .setAsideFact:
+        case .expire, .setAsideFact, .reopen:
             // A row of the journal only: nobody can ask for it.
             throw .unknownKind(tag)
         case .batch where inBatch, .submitFacts where inBatch, .replayFact where inBatch,
-            .setAccess where inBatch:
+            .setAccess where inBatch, .setRetention where inBatch:
             throw .unknownKind(tag)
         case _ where options: throw .unknownKind(tag)
         default: return try read(kind, &cursor, bytes)
@@ -189,11 +191,12 @@ extension Command {
         case .resolveConflict: .resolveConflict(try .read(&cursor, bytes))
         case .replayFact: .replayFact(try .read(&cursor, bytes))
         case .setAccess: .setAccess(try .read(&cursor, bytes))
+        case .setRetention: .setRetention(SetRetention(days: try cursor.narrow(bytes)))
         case .returnAllotment:
             .returnAllotment(ReturnAllotment(lines: try cursor.stockLines(bytes)))
         case .upsertItem, .upsertLocation, .sell, .reserve, .confirm, .setOffer, .receive, .adjust,
             .count,
-            .expire, .setAsideFact:
+            .expire, .setAsideFact, .reopen:
             throw .unknownKind(kind.rawValue)
         }
     }

@@ -71,10 +71,11 @@ extension JournalRow: LedgerRecord {
     private var flaggedKind: UInt8 {
         var flagged = kind.rawValue
         guard flagged <= RowFlag.kindMax else {
-            guard case .request = cause, sale == nil else {
-                preconditionFailure("\(kind) has no flags")
+            switch cause {
+            case .request where kind != .reopen && sale == nil, .part where kind == .reopen:
+                return flagged
+            default: preconditionFailure("\(kind) has no flags")
             }
-            return flagged
         }
         switch cause {
         case .part: flagged |= RowFlag.part
@@ -107,8 +108,8 @@ extension JournalRow: LedgerRecord {
         var flags = try cursor.byte(bytes)
         var number = flags & ~RowFlag.all
         if flags == RowFlag.all {
-            flags = 0
             number = try cursor.byte(bytes)
+            flags = number == Kind.reopen.rawValue ? RowFlag.part : 0
             guard number > RowFlag.kindMax else { throw .notCanonical }
         }
         guard let kind = Kind(rawValue: number) else { throw .unknownKind(number) }

@@ -36,10 +36,10 @@ public struct LedgerEntry: Equatable, Sendable {
 ///
 /// ```
 /// 0      version
-/// 1      kind: 1 request, 2 tick, 3 boundary
+/// 1      kind: 1 request, 2 tick, 3 boundary, 4 request with copies of documents
 /// 2…3    group, always 0
 /// 4…11   stamp: microseconds, little-endian
-/// 12…    request: id, actor, command;  boundary: token;  tick: nothing
+/// 12…    request: id, actor, (copies,) command;  boundary: token;  tick: nothing
 /// ```
 /// A request is encoded once, at the node where it arrives; the leader writes its stamp into these
 /// bytes when it proposes them.
@@ -49,6 +49,7 @@ extension LedgerEntry {
         static let request: UInt8 = 1
         static let tick: UInt8 = 2
         static let boundary: UInt8 = 3
+        static let requestWithCopies: UInt8 = 4
         static let group: UInt16 = 0
         static let stampOffset = 4
         static let headBytes = 12
@@ -76,11 +77,12 @@ extension LedgerEntry {
     ) {
         // Only what is used is captured: the closure would copy the whole request.
         bytes.append(addingCapacity: Layout.headBytes + 2 * FieldBytes.identifier) {
-            [id = request.id, actor = request.actor] in
-            $0.append(Layout.request, stamp)
+            [id = request.id, actor = request.actor, isPlain = request.copies.isEmpty] in
+            $0.append(isPlain ? Layout.request : Layout.requestWithCopies, stamp)
             $0.append(identifier: id)
             $0.append(identifier: actor)
         }
+        if !request.copies.isEmpty { bytes.append(copies: request.copies) }
         request.command.write(to: &bytes)
     }
 
@@ -100,23 +102,23 @@ extension LedgerEntry {
         let version = try cursor.byte(bytes)
         guard version == Layout.version else { throw .unknownVersion(version) }
         let kind = try cursor.byte(bytes)
-        guard Layout.request...Layout.boundary ~= kind else { throw .unknownKind(kind) }
+        guard Layout.request...Layout.requestWithCopies ~= kind else { throw .unknownKind(kind) }
         let group = try cursor.fixed16(bytes)
         guard group == Layout.group else { throw .unknownGroup(group) }
         let stamp = LogTime(microseconds: try cursor.fixed64(bytes))
         let content: Content
         switch kind {
-        case Layout.request:
+        case Layout.request, Layout.requestWithCopies:
             let id: RequestID = try cursor.identifier(bytes)
             let actor: Actor = try cursor.identifier(bytes)
+            let copies = kind == Layout.request ? [] : try cursor.copies(bytes)
             let start = cursor.offset
             let command = try Command.read(&cursor, bytes)
             var hash = MixHash()
             hash.add(bytes, from: start)
-            content = .request(
-                Request(id: id, actor: actor, command: command),
-                digest: hash.value
-            )
+            var request = Request(id: id, actor: actor, command: command)
+            request.copies = copies
+            content = .request(request, digest: hash.value)
         case Layout.tick:
             content = .tick
         default:

@@ -10,6 +10,7 @@ extension StoreRecord: LedgerRecord {
         case conflict = 5
         case quarantined = 6
         case access = 7
+        case retention = 8
     }
 
     public func encode(into bytes: inout [UInt8]) {
@@ -41,6 +42,10 @@ extension StoreRecord: LedgerRecord {
         case .access(let grants):
             bytes.append(Tag.access.rawValue)
             bytes.append(grants: grants)
+        case .retention(let retention):
+            bytes.append(Tag.retention.rawValue)
+            bytes.append(varint: UInt64(retention.days))
+            bytes.append(varint: retention.horizon.microseconds)
         }
     }
 
@@ -69,6 +74,10 @@ extension StoreRecord: LedgerRecord {
         case .fact: return .fact(hash: try cursor.hash(bytes), fate: try cursor.fate(bytes))
         case .conflict: return .conflict(try cursor.conflict(bytes))
         case .access: return .access(try cursor.grants(bytes))
+        case .retention:
+            return .retention(
+                Retention(days: try cursor.narrow(bytes), horizon: try cursor.logTime(bytes))
+            )
         case .quarantined:
             return .quarantined(
                 QuarantinedFact(

@@ -63,11 +63,7 @@ extension LedgerRules {
             // What an earlier level's cures give back here counts.
             for reservation in chosen { missing -= try open(reservation, at: key, &state) }
             guard missing > 0, level.reserved > 0 else { continue }
-            let promises = try state.promises(
-                at: key,
-                reserved: level.reserved,
-                limit: LedgerLimits.promiseRowsMax
-            )
+            let promises = try promises(at: key, reserved: level.reserved, &state)
             for promise in promises where promise.state == .held {
                 guard missing > 0, chosen.count < LedgerLimits.curedHoldsMax else { break }
                 guard !chosen.contains(where: { $0.id == promise.id }) else { continue }
@@ -125,11 +121,7 @@ extension LedgerRules {
         guard case .conflict(var conflict)? = try state.storeRecord(place) else { return }
         let reserved = try state.level(key).reserved
         guard reserved > 0 else { return }
-        let promises = try state.promises(
-            at: key,
-            reserved: reserved,
-            limit: LedgerLimits.promiseRowsMax
-        )
+        let promises = try promises(at: key, reserved: reserved, &state)
         let held = promises.filter { $0.state == .held }
         let confirmed = promises.filter { $0.state == .confirmed }
         conflict.promises = (held + confirmed).prefix(LedgerLimits.promisesNamedMax).map(\.id)

@@ -108,7 +108,7 @@ extension Command {
         case .resolveConflict(let command): Reference(unchecked: command.conflict.description)
         case .setAccess(let command): Reference(unchecked: command.name.text)
         case .extend, .fulfill, .release, .setStockPolicy, .cancelTransfer, .setOffer, .batch,
-            .returnAllotment:
+            .returnAllotment, .setRetention:
             nil
         }
     }

@@ -19,8 +19,10 @@ public enum LedgerRules {
         var header = state.header
         precondition(position > header.position, "entries are applied once, in log order")
         header.position = position
-        header.logTime = header.logTime.next(stamp: entry.stamp)
+        let previous = header.logTime
+        header.logTime = previous.next(stamp: entry.stamp)
         state.header = header
+        if header.logTime.midnight > previous { try moveHorizon(after: previous, &state) }
         state.forgetAnswers(through: header.answerHorizon)
         try expireDue(&state, &changes)
         switch entry.content {
@@ -67,6 +69,7 @@ public enum LedgerRules {
         let origin = CommandOrigin(request, .alone(digest: digest))
         return try staging(&state) { staged, _ throws(State.Failure) in
             var changes = LedgerChanges()
+            try reopen(for: request, &staged)
             if case .batch(let batch) = request.command {
                 return try perform(batch, origin, &staged, &changes)
             }
@@ -84,6 +87,7 @@ public enum LedgerRules {
         if let remembered = try remembered(request.id, &state) {
             return replay(remembered, of: request.id, digest, header: state.header)
         }
+        if !request.copies.isEmpty { try reopen(for: request, &state) }
         let outcome: Outcome
         let origin = CommandOrigin(request, .alone(digest: digest))
         if let violation = request.firstViolation() {
@@ -173,6 +177,7 @@ public enum LedgerRules {
         case .resolveConflict(let command): try resolve(command, &state, &sheet, &changes)
         case .replayFact(let command): try replay(command, origin, &state, &changes)
         case .setAccess(let command): try setAccess(command, &state, &changes)
+        case .setRetention(let command): try setRetention(command, &state)
         case .upsertItem(let command): try upsert(command, &state, &changes)
         case .upsertLocation(let command): try upsert(command, &state, &changes)
         case .receive(let command): try receive(command, &state, &sheet)

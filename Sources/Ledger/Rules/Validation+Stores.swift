@@ -134,7 +134,7 @@ extension Command {
     var standsAlone: Bool {
         switch self {
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
-            .resolveConflict, .replayFact, .returnAllotment, .setAccess:
+            .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention:
             true
         default: false
         }

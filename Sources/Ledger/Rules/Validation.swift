@@ -76,6 +76,7 @@ struct Validation {
             require(command.conflict.isConflict, "conflict", "must name a conflict")
         case .replayFact(let command): check(command)
         case .setAccess(let command): check(command)
+        case .setRetention(let command): check(command)
         case .returnAllotment: require(false, "command", "must be told by a fact")
         }
     }

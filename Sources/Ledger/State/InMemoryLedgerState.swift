@@ -10,6 +10,8 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         var reservation: Reservation
         /// 1, 2, 3, … in the order in which they were first stored.
         let creation: UInt64
+        /// The time of the row that carries it as it is; nil when none does.
+        var carriedAt: LogTime?
     }
 
     /// The counters and clocks.
@@ -22,6 +24,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     private var locations: [Location] = []
     private var levels: [LevelKey: StockLevel] = [:]
     private var reservations: [ReservationID: StoredReservation] = [:]
+    private var creations: UInt64 = 0
     private var expiries = ExpiryQueue()
     private var openHoldCounts: [Owner: Int] = [:]
     /// The rows of the journal, by sequence less one.
@@ -31,11 +34,11 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     /// Rows from the beginning of the journal whose answers are forgotten.
     private var forgottenRows = 0
     private var offers: [LevelKey: Offer] = [:]
-    private var transfers: [TransferID: Transfer] = [:]
+    private var transfers: [TransferID: (transfer: Transfer, time: LogTime)] = [:]
     /// Where in the journal a sale was made.
     private var soldAt: [SaleID: Int] = [:]
     /// The sales of which something came back.
-    private var changedSales: [SaleID: Sale] = [:]
+    private var changedSales: [SaleID: (sale: Sale, time: LogTime)] = [:]
     private var storeRecords: [StoreRecordKey: StoreRecord] = [:]
 
     /// An empty ledger, before the first entry.
@@ -120,14 +123,30 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
 
     /// The reservation as it was last stored.
     public func reservation(_ id: ReservationID) -> Reservation? {
-        reservations[id]?.reservation
+        guard let stored = reservations[id] else { return nil }
+        let found = stored.reservation
+        return isRetired(.reservation(found), stored.carriedAt ?? found.takenAt) ? nil : found
+    }
+
+    private var horizon: LogTime {
+        guard case .retention(let retention)? = storeRecords[.retention] else {
+            return LogTime(microseconds: 0)
+        }
+        return retention.horizon
+    }
+
+    private func isRetired(_ document: Document, _ changed: LogTime) -> Bool {
+        document.isRetired(changed: changed, horizon: horizon)
     }
 
     /// Stores a reservation, and keeps the order of expiry and the counts of open holds.
     public mutating func setReservation(_ reservation: Reservation, previous: Reservation?) {
-        let stored = reservations[reservation.id]
-        precondition(stored?.reservation == previous, "what was read before is what is stored")
-        let creation = stored?.creation ?? UInt64(reservations.count) + 1
+        precondition(
+            self.reservation(reservation.id) == previous,
+            "what was read before is what is stored"
+        )
+        if previous == nil { creations += 1 }
+        let creation = previous.flatMap { reservations[$0.id]?.creation } ?? creations
         reservations[reservation.id] =
             StoredReservation(reservation: reservation, creation: creation)
         let opened = (reservation.isOpen ? 1 : 0) - (previous?.isOpen == true ? 1 : 0)
@@ -187,6 +206,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         precondition(row.sequence == UInt64(journal.count) + 1, "the journal has no gaps")
         if case .request(let id, _, _, _) = row.cause { answeredAt[id] = journal.count }
         if let id = row.saleID { soldAt[id] = journal.count }
+        if let carried = row.reservation { reservations[carried.id]?.carriedAt = row.logTime }
         journal.append(row)
     }
 
@@ -216,25 +236,34 @@ extension InMemoryLedgerState {
 
     /// The sale as it is now.
     public func sale(_ id: SaleID) -> Sale? {
-        changedSales[id] ?? soldAt[id].flatMap { journal[$0].madeSale }
+        if let (sale, time) = changedSales[id] { return time < horizon ? nil : sale }
+        guard let index = soldAt[id], journal[index].logTime >= horizon else { return nil }
+        return journal[index].madeSale
     }
 
     /// The row that makes it is known by what it says itself.
     public mutating func createSale(_ id: SaleID) {
-        precondition(soldAt[id] == nil, "a sale is made once")
+        precondition(sale(id) == nil, "a sale is made once")
+        changedSales[id] = nil
     }
 
     /// Stores a sale of which something came back.
     public mutating func setSale(_ sale: Sale) {
         precondition(soldAt[sale.id] != nil, "only what was sold comes back")
-        changedSales[sale.id] = sale
+        changedSales[sale.id] = (sale, header.logTime)
     }
 
     /// The transfer as it was last stored.
-    public func transfer(_ id: TransferID) -> Transfer? { transfers[id] }
+    public func transfer(_ id: TransferID) -> Transfer? {
+        guard let (transfer, time) = transfers[id], !isRetired(.transfer(transfer), time)
+        else { return nil }
+        return transfer
+    }
 
     /// Stores a transfer.
-    public mutating func setTransfer(_ transfer: Transfer) { transfers[transfer.id] = transfer }
+    public mutating func setTransfer(_ transfer: Transfer) {
+        transfers[transfer.id] = (transfer, header.logTime)
+    }
 }
 
 extension InMemoryLedgerState {
@@ -285,15 +314,14 @@ extension InMemoryLedgerState {
         for (key, offer) in offers.sorted(by: { $0.key < $1.key }) {
             visitor.visit(offer, key: key)
         }
-        for (_, stored) in reservations.sorted(by: { $0.key < $1.key }) {
-            visitor.visit(stored.reservation)
-        }
-        for (_, sale) in changedSales.sorted(by: { $0.key < $1.key }) { visitor.visit(sale) }
-        for (_, transfer) in transfers.sorted(by: { $0.key < $1.key }) { visitor.visit(transfer) }
+        for found in reservations.keys.sorted().compactMap(reservation) { visitor.visit(found) }
+        for found in changedSales.keys.sorted().compactMap(sale) { visitor.visit(found) }
+        for found in transfers.keys.sorted().compactMap(transfer) { visitor.visit(found) }
         for (key, record) in storeRecords.sorted(by: { $0.key < $1.key }) {
             visitor.visit(record, key: key)
         }
-        for row in journal { visitor.visit(row) }
+        let horizon = horizon
+        for row in journal where row.logTime >= horizon { visitor.visit(row) }
         visitor.visit(header)
     }
 

@@ -1,7 +1,8 @@
 /// Sees every row of a ledger: the digest and the audit, whatever keeps the rows.
 ///
 /// Items and locations come first, then levels, offers, reservations, sales, transfers, what is kept for
-/// store agents, and the journal in the order of its sequence, the header last.
+/// store agents, and the journal in the order of its sequence, the header last. What has retired doesn't come, nor rows
+/// before the horizon.
 public protocol LedgerVisitor {
     /// An item of the catalogue.
     mutating func visit(_ item: Item, key: ItemKey)

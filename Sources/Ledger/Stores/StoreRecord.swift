@@ -10,8 +10,9 @@ public enum StoreRecord: Equatable, Sendable {
     case fact(hash: FactHash, fate: FactFate)
     indirect case conflict(Conflict)
     indirect case quarantined(QuarantinedFact)
-    /// Some of the grants; the only rows that are of no store.
+    /// Some of the grants; this and the next are of no store.
     case access([AccessGrant])
+    case retention(Retention)
 }
 
 /// Where a `StoreRecord` is kept: a kind and two numbers, in an order in which those of a store are
@@ -30,6 +31,7 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case fork = 9
         case quarantined = 10
         case access = 11
+        case retention = 12
     }
 
     /// What is kept there.
@@ -114,7 +116,7 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
     public var isConflict: Bool {
         switch kind {
         case .oversold, .negativeOnHand, .factConflict, .editConflict, .fork: true
-        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access: false
+        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention: false
         }
     }
 

@@ -98,6 +98,17 @@ extension Problem {
         )
     }
 
+    /// A question, or a return, needs a volume that the node lacks; nothing was written.
+    package static func volumeMissing(_ text: String, retryDelay: Milliseconds) -> Problem {
+        Problem(
+            reason: .volumeMissing,
+            message:
+                "this node lacks a volume of old history (\(text)); it fetches it from another that has it, "
+                + "or an admin puts it back",
+            retryDelay: retryDelay
+        )
+    }
+
     /// A read of an offer that was never made.
     package static func offerNotFound(_ sku: SKU, _ location: LocationID) -> Problem {
         Problem(
@@ -148,6 +159,7 @@ package enum MetadataName {
     package static let expectedSequence = "expected_sequence"
     package static let conflict = "conflict_id"
     package static let leader = "leader"
+    package static let room = "room"
     package static let method = "method"
     package static let stalenessMilliseconds = "staleness_ms"
     package static let appliedPosition = "applied_position"

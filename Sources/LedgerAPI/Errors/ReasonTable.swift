@@ -69,6 +69,8 @@ extension Reason {
     public static let factUnreadable = Reason("FACT_UNREADABLE", .failedPrecondition, 409, .askAdmin, "A fact that was put aside is still none that the node can read")
     public static let offerNotFound = Reason("OFFER_NOT_FOUND", .notFound, 404, .change, "Nothing is different about the item there", pt: "O produto não tem nada de diferente ali")
     public static let storeFailed = Reason("STORE_FAILED", .internal, 500, .askAdmin, "This node's database could not be read", inHTTP: "UNREADABLE", pt: "Não foi possível ler o banco de dados deste nó")
+    public static let volumeMissing = Reason("VOLUME_MISSING", .unavailable, 503, .retry(seconds: 5), "This node lacks a volume of old history; another may have it", pt: "Falta a este nó um volume do histórico antigo; outro pode tê-lo")
+    public static let notKept = Reason("NOT_KEPT", .outOfRange, 410, .change, "History or changes that old are not kept", pt: "Histórico ou mudanças tão antigos não são guardados")
 }
 
 /// Everything that kept a request from the ledger, or its answer from the client.
@@ -78,6 +80,7 @@ extension Reason {
     public static let noQuorum = Reason("NO_QUORUM", .unavailable, 503, .retry(seconds: 1), "No quorum confirmed the read in time", pt: "Nenhum quórum confirmou a leitura a tempo")
     public static let notReady = Reason("NOT_READY", .unavailable, 503, .retry(seconds: 5), "This node has not loaded its state yet", pt: "Este nó ainda não carregou seu estado")
     public static let overloaded = Reason("OVERLOADED", .resourceExhausted, 503, .retry(seconds: 1), "Too many reads are waiting", pt: "Há leituras demais esperando")
+    public static let tooManyConnections = Reason("TOO_MANY_CONNECTIONS", .unavailable, 503, .retry(seconds: 1), "This node has as many connections as it serves", pt: "Este nó está no limite de conexões")
     public static let outcomeUnknown = Reason("OUTCOME_UNKNOWN", .deadlineExceeded, 504, .retry(seconds: 1), "Nobody knows yet whether it was done", pt: "Ainda não se sabe se foi feito")
     public static let stale = Reason("STALE", .unavailable, 503, .retry(seconds: 1), "This node's state is older than asked for", pt: "O estado deste nó é mais antigo que o pedido")
     public static let sessionAhead = Reason("SESSION_AHEAD", .unavailable, 503, .retry(seconds: 1), "This node has not reached the position yet", pt: "Este nó ainda não chegou à posição")
@@ -108,7 +111,6 @@ extension Reason {
     package static let transferCodingUnknown = Reason("TRANSFER_CODING_UNKNOWN", .unimplemented, 501, .change, "The body must be sent plain or in chunks")
     package static let feedCompacted = Reason("FEED_COMPACTED", .outOfRange, 410, .reread, "Changes behind this cursor are not kept any more", pt: "As mudanças após este cursor não estão mais guardadas")
     package static let tooManyRequests = Reason("TOO_MANY_REQUESTS", .resourceExhausted, 429, .retry(seconds: 1), "Too many reads of this client are waiting", pt: "Há leituras demais deste cliente esperando")
-    package static let tooManyConnections = Reason("TOO_MANY_CONNECTIONS", .unavailable, 503, .retry(seconds: 1), "This node has as many connections as it serves", pt: "Este nó está no limite de conexões")
     package static let writesRefused = Reason("WRITES_REFUSED", .unavailable, 503, .retry(seconds: 5), "This node refuses writes", pt: "Este nó recusa gravações")
     package static let crossOrigin = Reason("CROSS_ORIGIN", .permissionDenied, 403, .change, "Pages of other origins may not write", pt: "Páginas de outras origens não podem gravar")
     package static let staffOnly = Reason("STAFF_ONLY", .permissionDenied, 403, .askAdmin, "What shops write isn't taken here from everybody", pt: "Aqui não se aceitam gravações de lojas de qualquer um")
@@ -127,11 +129,11 @@ extension Reason {
         .quantityOverflow, .quantityUnusual, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,
         .sequenceGap, .forked, .staleEpoch, .conflictNotFound, .conflictStands, .factNotFound, .changeInProgress,
         .configurationMoved, .termNotOpen, .leadershipMoving, .nodeNotFound, .nodeAlreadySo, .nodeIDRetired, .lastVoter,
-        .quorumAtRisk, .badAddress, .tooManyMembers, .memberBehind, .notAnotherVoter, .factUnreadable, .offerNotFound, .storeFailed, .malformed,
-        .notLeader, .noQuorum, .notReady, .overloaded, .outcomeUnknown, .stale, .sessionAhead, .unauthenticated, .storeScope,
+        .quorumAtRisk, .badAddress, .tooManyMembers, .memberBehind, .notAnotherVoter, .factUnreadable, .offerNotFound, .storeFailed, .volumeMissing, .notKept, .malformed,
+        .notLeader, .noQuorum, .notReady, .overloaded, .tooManyConnections, .outcomeUnknown, .stale, .sessionAhead, .unauthenticated, .storeScope,
         .role, .unreachable, .connectionLost, .unreadableAnswer, .cancelled, .malformedRequest, .bodyNotAllowed, .requestTimeout,
         .notFound, .methodNotAllowed, .bodyTooLarge, .targetTooLong, .unsupportedMediaType, .headersTooLarge,
-        .transferCodingUnknown, .feedCompacted, .tooManyRequests, .tooManyConnections, .writesRefused, .crossOrigin, .staffOnly,
+        .transferCodingUnknown, .feedCompacted, .tooManyRequests, .writesRefused, .crossOrigin, .staffOnly,
         .tooManyHolds, .outboxFull, .diskFull, .hostUnknown,
     ]
 }

@@ -84,6 +84,8 @@ extension JournalRow.Kind {
         case .returnAllotment: "RETURN_ALLOTMENT"
         case .setAsideFact: "SET_ASIDE_FACT"
         case .setAccess: "SET_ACCESS"
+        case .setRetention: "SET_RETENTION"
+        case .reopen: "REOPEN"
         }
     }
 }

@@ -821,6 +821,76 @@ package nonisolated struct ProtoBackupResponse: Sendable {
   package init() {}
 }
 
+package nonisolated struct ProtoSetRetentionRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  /// 8 to 36,500; 0 keeps everything from now on.
+  package var days: UInt32 = 0
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoGetRetentionRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoGetRetentionResponse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// 0: everything is kept.
+  package var days: UInt32 = 0
+
+  /// What was over before this time has retired; 0 when nothing has.
+  package var horizonUs: UInt64 = 0
+
+  /// Rows of the journal in this node's database, in its volumes, and dropped.
+  package var rowsInDatabase: UInt64 = 0
+
+  package var rowsInVolumes: UInt64 = 0
+
+  package var rowsDropped: UInt64 = 0
+
+  package var directory: String = String()
+
+  /// Those that are there, and those that should be and aren't.
+  package var volumes: UInt32 = 0
+
+  package var volumesMissing: UInt32 = 0
+
+  package var stamp: ProtoReadStamp {
+    get {_stamp ?? ProtoReadStamp()}
+    set {_stamp = newValue}
+  }
+  /// Returns true if `stamp` has been explicitly set.
+  package var hasStamp: Bool {self._stamp != nil}
+  /// Clears the value of `stamp`. Subsequent reads from it will return its default value.
+  package mutating func clearStamp() {self._stamp = nil}
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _stamp: ProtoReadStamp? = nil
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "estoque.v1"
@@ -2186,6 +2256,144 @@ nonisolated extension ProtoBackupResponse: SwiftProtobuf.Message, SwiftProtobuf.
 
   package static func ==(lhs: ProtoBackupResponse, rhs: ProtoBackupResponse) -> Bool {
     if lhs.event != rhs.event {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoSetRetentionRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".SetRetentionRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}days\0\u{4}\u{c}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.days) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if self.days != 0 {
+      try visitor.visitSingularUInt32Field(value: self.days, fieldNumber: 3)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoSetRetentionRequest, rhs: ProtoSetRetentionRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.days != rhs.days {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoGetRetentionRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".GetRetentionRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap()
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    // Load everything into unknown fields
+    while try decoder.nextFieldNumber() != nil {}
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoGetRetentionRequest, rhs: ProtoGetRetentionRequest) -> Bool {
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoGetRetentionResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".GetRetentionResponse"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}days\0\u{3}horizon_us\0\u{3}rows_in_database\0\u{3}rows_in_volumes\0\u{3}rows_dropped\0\u{1}directory\0\u{1}volumes\0\u{3}volumes_missing\0\u{1}stamp\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt32Field(value: &self.days) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.horizonUs) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.rowsInDatabase) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.rowsInVolumes) }()
+      case 5: try { try decoder.decodeSingularUInt64Field(value: &self.rowsDropped) }()
+      case 6: try { try decoder.decodeSingularStringField(value: &self.directory) }()
+      case 7: try { try decoder.decodeSingularUInt32Field(value: &self.volumes) }()
+      case 8: try { try decoder.decodeSingularUInt32Field(value: &self.volumesMissing) }()
+      case 9: try { try decoder.decodeSingularMessageField(value: &self._stamp) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.days != 0 {
+      try visitor.visitSingularUInt32Field(value: self.days, fieldNumber: 1)
+    }
+    if self.horizonUs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.horizonUs, fieldNumber: 2)
+    }
+    if self.rowsInDatabase != 0 {
+      try visitor.visitSingularUInt64Field(value: self.rowsInDatabase, fieldNumber: 3)
+    }
+    if self.rowsInVolumes != 0 {
+      try visitor.visitSingularUInt64Field(value: self.rowsInVolumes, fieldNumber: 4)
+    }
+    if self.rowsDropped != 0 {
+      try visitor.visitSingularUInt64Field(value: self.rowsDropped, fieldNumber: 5)
+    }
+    if !self.directory.isEmpty {
+      try visitor.visitSingularStringField(value: self.directory, fieldNumber: 6)
+    }
+    if self.volumes != 0 {
+      try visitor.visitSingularUInt32Field(value: self.volumes, fieldNumber: 7)
+    }
+    if self.volumesMissing != 0 {
+      try visitor.visitSingularUInt32Field(value: self.volumesMissing, fieldNumber: 8)
+    }
+    try { if let v = self._stamp {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 9)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoGetRetentionResponse, rhs: ProtoGetRetentionResponse) -> Bool {
+    if lhs.days != rhs.days {return false}
+    if lhs.horizonUs != rhs.horizonUs {return false}
+    if lhs.rowsInDatabase != rhs.rowsInDatabase {return false}
+    if lhs.rowsInVolumes != rhs.rowsInVolumes {return false}
+    if lhs.rowsDropped != rhs.rowsDropped {return false}
+    if lhs.directory != rhs.directory {return false}
+    if lhs.volumes != rhs.volumes {return false}
+    if lhs.volumesMissing != rhs.volumesMissing {return false}
+    if lhs._stamp != rhs._stamp {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

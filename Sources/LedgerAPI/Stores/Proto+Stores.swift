@@ -181,6 +181,7 @@ extension Request {
         case .resolveConflict(let inner): stamped(ProtoResolveConflictRequest(inner))
         case .replayFact(let inner): stamped(ProtoReplayFactRequest(inner))
         case .setAccess(let inner): stamped(ProtoSetAccessRequest(inner))
+        case .setRetention(let inner): stamped(ProtoSetRetentionRequest(inner))
         default: nil
         }
     }

@@ -2,7 +2,7 @@ package import Ledger
 import SwiftProtobuf
 
 /// The commands by name: a unary method each, of the LedgerService and a member of `Command`, or of the
-/// StoreService or AccessService.
+/// StoreService, AccessService or BookService.
 package enum CommandMethod: UInt8, CaseIterable, Sendable {
     // The raw values are the fields of `Command`.
     case upsertItem = 1
@@ -35,6 +35,7 @@ package enum CommandMethod: UInt8, CaseIterable, Sendable {
     case resolveConflict = 27
     case replayFact = 28
     case setAccess = 29
+    case setRetention = 30
 
     /// The method of a command.
     ///
@@ -71,6 +72,7 @@ package enum CommandMethod: UInt8, CaseIterable, Sendable {
             case .resolveConflict: .resolveConflict
             case .replayFact: .replayFact
             case .setAccess: .setAccess
+            case .setRetention: .setRetention
             case .returnAllotment: preconditionFailure("rights are given back in a fact")
             }
     }
@@ -107,6 +109,7 @@ package enum CommandMethod: UInt8, CaseIterable, Sendable {
         case .resolveConflict: "ResolveConflict"
         case .replayFact: "ReplayFact"
         case .setAccess: "SetAccess"
+        case .setRetention: "SetRetention"
         }
     }
 
@@ -116,6 +119,7 @@ package enum CommandMethod: UInt8, CaseIterable, Sendable {
     /// The method's path in HTTP/2.
     package var path: String {
         if self == .setAccess { return ServicePath.access(name) }
+        if self == .setRetention { return ServicePath.book(name) }
         return isOnlyUnary ? ServicePath.store(name) : ServicePath.ledger(name)
     }
 }
@@ -139,6 +143,7 @@ package enum ServicePath {
     package static let watchChanges = book("WatchChanges")
     package static let verify = book("Verify")
     package static let backup = book("Backup")
+    package static let getRetention = book("GetRetention")
     package static let listStores = store("ListStores")
     package static let listConflicts = store("ListConflicts")
     package static let listQuarantined = store("ListQuarantined")
@@ -225,6 +230,7 @@ extension CommandMethod {
         case .resolveConflict: ProtoResolveConflictRequest.self
         case .replayFact: ProtoReplayFactRequest.self
         case .setAccess: ProtoSetAccessRequest.self
+        case .setRetention: ProtoSetRetentionRequest.self
         }
     }
 }

@@ -32,7 +32,7 @@ extension Problem {
     var leavesOutcomeUnknown: Bool {
         switch reason {
         case .unreachable, .notLeader, .notReady, .overloaded, .malformed, .storeScope, .role,
-            .termNotOpen, .leadershipMoving:
+            .termNotOpen, .leadershipMoving, .volumeMissing, .tooManyConnections:
             false
         default:
             switch code {

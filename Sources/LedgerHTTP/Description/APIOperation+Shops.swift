@@ -160,6 +160,7 @@ extension APIOperation {
             body: body,
             problems: problems(of: command) + [.storeScope, .staffOnly]
                 + (path.contains("{") ? [.notFound] : [])
+                + (command == .returnGoods ? [.volumeMissing] : [])
         )
     }
 }

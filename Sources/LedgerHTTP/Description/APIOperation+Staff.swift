@@ -14,7 +14,10 @@ extension APIOperation {
                 """,
             example: "/v1/stock/lisbon/earl-grey",
             content: .json("Stock"),
-            problems: [.itemNotFound, .locationNotFound, .tooManyRequests, .storeFailed]
+            problems: [
+                .itemNotFound, .locationNotFound, .tooManyRequests, .storeFailed, .volumeMissing,
+                .notKept,
+            ]
         ),
         APIOperation(
             route: .offer,
@@ -39,7 +42,10 @@ extension APIOperation {
                 """,
             example: "/v1/movements?sku=earl-grey&order=oldest_first",
             content: .json("MovementList"),
-            problems: [.itemNotFound, .locationNotFound, .tooManyRequests, .storeFailed]
+            problems: [
+                .itemNotFound, .locationNotFound, .tooManyRequests, .storeFailed, .volumeMissing,
+                .notKept,
+            ]
         ),
         APIOperation(
             route: .reservation,
@@ -61,7 +67,7 @@ extension APIOperation {
             description: "",
             example: "/v1/transfers/t-1",
             content: .json("Transfer"),
-            problems: [.transferNotFound]
+            problems: [.transferNotFound, .volumeMissing]
         ),
         APIOperation(
             route: .sale,
@@ -72,7 +78,7 @@ extension APIOperation {
             description: "",
             example: "/v1/sales/receipt-881",
             content: .json("Sale"),
-            problems: [.saleNotFound]
+            problems: [.saleNotFound, .volumeMissing]
         ),
         APIOperation(
             route: .stores,

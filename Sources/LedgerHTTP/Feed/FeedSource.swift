@@ -156,6 +156,10 @@ final class FeedSource {
     }
 
     private func retry(after failure: BookFailure) {
+        // The node has taken a copy of the state that no longer has these rows.
+        if case .notKept = failure {
+            return jump(to: node.status.applied, "rows have left the database")
+        }
         logger.debug("feed can't read now", metadata: ["feed.error": "\(failure)"])
         // No claim about the age is renewed meanwhile: it grows.
         schedule(limits.retry)

@@ -47,6 +47,7 @@ extension SubmitResult {
             return answer
         case .noLeader: throw Problem(.notLeader)
         case .overloaded: throw Problem(.overloaded)
+        case .unreadable(let failure): throw Problem.unreadable(failure)
         case .unknown: throw Problem(.outcomeUnknown)
         }
     }
@@ -58,6 +59,7 @@ extension Problem {
         switch failure {
         case .notReady: Problem(.notReady)
         case .overloaded: Problem(.overloaded)
+        case .volumeMissing: Problem(.volumeMissing)
         default: Problem(.notLeader)
         }
     }

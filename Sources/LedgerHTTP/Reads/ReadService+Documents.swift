@@ -148,6 +148,7 @@ extension ReadResult.Outcome {
         case .itemNotFound: self = .refused(Problem(.itemNotFound))
         case .locationNotFound: self = .refused(Problem(.locationNotFound))
         case .ahead(let applied): self = .failed(.sessionAhead(applied: applied))
+        case .notKept: self = .refused(Problem(.notKept))
         case .store: self = .refused(Problem(.storeFailed))
         case .cancelled: self = .failed(.notReady)
         }

@@ -158,6 +158,7 @@ final class ReadService: Sendable {
                 Problem.Member(name: "position", value: .number(applied.rawValue))
             ]
         case .noQuorum: problem = Problem(.noQuorum)
+        case .volumeMissing: problem = Problem(.volumeMissing)
         case .notReady: problem = Problem(.notReady)
         case .overloaded: problem = Problem(.overloaded)
         }

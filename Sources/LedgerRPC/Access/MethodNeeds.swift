@@ -32,6 +32,7 @@ enum MethodNeeds {
             ServicePath.listStoreRows: .books,
             ServicePath.verify: .operations,
             ServicePath.backup: .operations,
+            ServicePath.getRetention: .operations,
             ServicePath.getDigest: .operations,
             ServicePath.listAccess: .operations,
             ServicePath.listStoreAccess: .shop,

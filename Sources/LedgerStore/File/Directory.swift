@@ -62,7 +62,7 @@ enum Directory {
         return overflow ? .max : Int(clamping: bytes)
     }
 
-    private static func parent(of path: String) -> String {
+    static func parent(of path: String) -> String {
         let parent = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
         return parent.isEmpty ? "/" : parent
     }

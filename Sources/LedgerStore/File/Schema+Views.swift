@@ -42,6 +42,7 @@ extension Schema {
                 WHEN 26 THEN 'RECALL_ALLOTMENT' WHEN 27 THEN 'REVOKE_ALLOTMENT'
                 WHEN 28 THEN 'RESOLVE_CONFLICT' WHEN 29 THEN 'REPLAY_FACT'
                 WHEN 30 THEN 'RETURN_ALLOTMENT' WHEN 31 THEN 'SET_ASIDE_FACT'
+                WHEN 32 THEN 'SET_ACCESS' WHEN 33 THEN 'SET_RETENTION' WHEN 34 THEN 'REOPEN'
                 ELSE kind END AS kind,
             length(body) AS bytes
         FROM journal;

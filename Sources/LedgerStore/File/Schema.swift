@@ -27,6 +27,7 @@ import Ledger
 ///                   and sorted within a segment, a leaf a row
 /// trace_segment     the segments: the rows of the journal that each covers
 /// trace_pending     traces that are not in a segment yet, a generation a row
+/// volume, …         what has left the database: see ``VolumeTables``
 /// meta              one row: the position up to which everything here is, and the counters, with a
 ///                   checksum: they decide from where the log is replayed
 /// ```
@@ -35,6 +36,8 @@ enum Schema {
     static let applicationID: Int64 = 0x4553_5451
     /// Raised with every change of the tables or of what is packed in them.
     static let version: Int64 = 5
+    /// Of a file from its first volume on: earlier programs would take the rows that it lacks for damage.
+    static let versionWithVolumes: Int64 = 6
     /// Files from this version on are brought up to date when they are opened for writing.
     static let oldestVersion: Int64 = 3
 
@@ -148,7 +151,7 @@ enum Schema {
         """
 
     /// What a level is, wherever it is kept.
-    private static let levelColumns = """
+    static let levelColumns = """
         on_hand INTEGER NOT NULL,
         reserved INTEGER NOT NULL,
         allotted INTEGER NOT NULL,
@@ -187,6 +190,7 @@ enum Schema {
     static let additions = """
         \(LaterFields.schema)
         \(LocationFields.schema)
+        \(VolumeTables.schema)
         CREATE INDEX IF NOT EXISTS offer_item ON offer (key & 4294967295);
         CREATE INDEX IF NOT EXISTS journal_transfer ON journal (sequence)
             WHERE kind = \(transferKind);

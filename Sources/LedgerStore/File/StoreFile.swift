@@ -9,13 +9,17 @@ package struct StoreFile: Sendable {
     package let limits: StoreLimits
     /// Checks its pages, from ``beginChecking()`` on; files that pass through have a checksum of the whole instead.
     let pageGuard: PageGuard?
+    /// Where the rows are that have left it.
+    package let shelf: VolumeShelf
 
     package init(
         path: String,
         cluster: String,
         limits: StoreLimits = StoreLimits(),
-        pageGuard: PageGuard? = nil
+        pageGuard: PageGuard? = nil,
+        shelf: VolumeShelf? = nil
     ) {
+        self.shelf = shelf ?? VolumeShelf(beside: path)
         self.path = path
         self.cluster = cluster
         self.limits = limits
@@ -45,14 +49,14 @@ package struct StoreFile: Sendable {
     package func openWriter() throws(StoreError) -> GenerationWriter {
         let connection = try openForWriting(user: "writer")
         try check(connection)
-        return try GenerationWriter(connection, limits)
+        return try GenerationWriter(connection, limits, shelf)
     }
 
     /// Opens a reader, for any other thread.
     package func openReader() throws(StoreError) -> StoreReader {
         let connection = try openForReading(cacheBytes: limits.readCacheBytes)
         try check(connection, mayMigrate: false)
-        return try StoreReader(connection, limits)
+        return try StoreReader(connection, limits, shelf)
     }
 
     // MARK: Connections
@@ -159,7 +163,7 @@ package struct StoreFile: Sendable {
             throw StoreError(.notAStore, "\(path) is another program's database")
         }
         let version = try connection.integer("PRAGMA user_version")
-        guard (Schema.oldestVersion...Schema.version).contains(version) else {
+        guard (Schema.oldestVersion...Schema.versionWithVolumes).contains(version) else {
             throw unknown(schema: version)
         }
     }
@@ -167,7 +171,7 @@ package struct StoreFile: Sendable {
     private func unknown(schema version: Int64) -> StoreError {
         StoreError(
             .unknownSchema,
-            "\(path) has schema \(version), this version knows \(Schema.version)"
+            "\(path) has schema \(version), this version knows \(Schema.versionWithVolumes)"
         )
     }
 

@@ -13,10 +13,10 @@ package enum BookTable: UInt8, Equatable, Sendable {
 package enum BookRows: Equatable, Sendable {
     case locations([Location])
     case levels([LevelView])
-    /// In the order of their creation.
+    /// Those in volumes as they ended, then the others in the order of their creation.
     case reservations([Reservation])
     case offers([Offer])
-    /// In the order of their creation.
+    /// Those in volumes as they ended, then the others in the order of their creation.
     case transfers([Transfer])
 }
 

@@ -61,7 +61,8 @@ extension JournalRow.Kind {
         case .upsertItem, .upsertLocation, .receive, .adjust, .sell, .reserve, .extend, .confirm,
             .fulfill, .release, .expire, .markUnavailable, .writeOff, .setStockPolicy,
             .returnGoods, .count, .createTransfer, .shipTransfer, .receiveTransfer,
-            .cancelTransfer, .setOffer, .batch, .resolveConflict, .returnAllotment, .setAccess:
+            .cancelTransfer, .setOffer, .batch, .resolveConflict, .returnAllotment, .setAccess,
+            .setRetention, .reopen:
             false
         }
     }

@@ -23,9 +23,6 @@ package struct LevelsAsOf: Equatable, Sendable {
 
 /// Levels of the past, from what the journal says they were after each movement.
 extension StoreReader {
-    /// Rows of a level that are asked for at once; the first one mostly moves it.
-    private static let rowsPerLook = 4
-
     /// An item's level at a location, or all levels of the item, and the position of the store.
     package func levels(
         _ sku: SKU,
@@ -42,10 +39,7 @@ extension StoreReader {
             if let location { places = [(location, try reader.knownLocation(location))] }
             if location == nil { places = try reader.places(of: item) }
             let end = try reader.end(moment, through: header.journalSequence)
-            var found = LevelsAsOf(
-                levels: [],
-                position: try reader.journalPlace(end - 1)?.position ?? Position(0)
-            )
+            var found = LevelsAsOf(levels: [], position: try reader.place(of: end - 1).position)
             for place in places {
                 let key = LevelKey(location: place.key, item: item)
                 guard let level = try reader.level(key, before: end) else { continue }
@@ -78,27 +72,17 @@ extension StoreReader {
 
     /// A level as the last row before `end` that moved it left it.
     private func level(_ key: LevelKey, before end: UInt64) throws(StoreError) -> StockLevel? {
-        guard end > 1 else { return nil }
-        var last = end - 1
-        while last > 0 {
-            let rows = try traces().find(
-                TraceRange(TraceTerm(key)),
-                in: 1...last,
-                newestFirst: true,
-                limit: Self.rowsPerLook
-            )
-            for sequence in rows {
-                guard let row = try journalRow(sequence) else {
-                    throw StoreError(.corrupt, "the journal's row \(sequence) is missing")
-                }
-                if let movement = row.movements.last(where: { $0.key == key }) {
-                    return movement.after
-                }
-            }
-            // Rows about a level's offer don't move it.
-            guard rows.count == Self.rowsPerLook, let first = rows.last else { return nil }
-            last = first - 1
+        let cut = try rows.cut().sequence
+        let floor = end > cut ? cut : 0
+        // Rows about a level's offer don't move it.
+        let row = try newestRow(TraceRange(TraceTerm(key)), before: end, behind: floor) {
+            $0.movements.contains { $0.key == key }
         }
+        if let row { return row.movements.last { $0.key == key }?.after }
+        let opening = try rows.volumes?.openingLevel(key)
+        guard end <= cut else { return opening }
+        // It has moved before the cut, and nobody knows any more whether before `end`.
+        if opening != nil, try shelf.dropped() > 0 { throw .dropped }
         return nil
     }
 }

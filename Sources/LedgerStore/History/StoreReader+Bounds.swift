@@ -10,35 +10,30 @@ extension StoreReader {
     ) throws(StoreError) -> ClosedRange<UInt64>? {
         var first: UInt64 = 1
         var end = last + 1
-        if let from { first = try firstRow(through: last, column: 1, from: from.microseconds) }
-        if let until { end = try firstRow(through: last, column: 1, from: until.microseconds) }
+        if let from { first = try firstRow(.time, from: from.microseconds, through: last) }
+        if let until { end = try firstRow(.time, from: until.microseconds, through: last) }
         return first < end ? first...end - 1 : nil
     }
 
     /// The first row of an entry after a position; the one after the last row if there is none.
     func firstRow(after position: Position, through last: UInt64) throws(StoreError) -> UInt64 {
         guard position.rawValue < UInt64(Int64.max) else { return last + 1 }
-        return try firstRow(through: last, column: 0, from: position.rawValue + 1)
+        return try firstRow(.position, from: position.rawValue + 1, through: last)
     }
 
-    /// The first row whose position (column 0) or time (column 1) is at least `value`.
-    private func firstRow(
-        through last: UInt64,
-        column: Int32,
-        from value: UInt64
+    /// The first row whose position or time is at least `value`.
+    func firstRow(
+        _ scale: JournalPlace.Scale,
+        from value: UInt64,
+        through last: UInt64
     ) throws(StoreError) -> UInt64 {
-        var low: UInt64 = 1
+        let cut = try rows.cut()
+        if cut.sequence > 0, value <= cut[scale] { return try firstCutRow(scale, from: value) }
+        var low = cut.sequence + 1
         var high = last + 1
         while low < high {
             let middle = low + (high - low) / 2
-            guard let place = try journalPlace(middle) else {
-                throw StoreError(.corrupt, "the journal's row \(middle) is missing")
-            }
-            if (column == 0 ? place.position.rawValue : place.logTime.microseconds) < value {
-                low = middle + 1
-            } else {
-                high = middle
-            }
+            if try place(of: middle)[scale] < value { low = middle + 1 } else { high = middle }
         }
         return low
     }

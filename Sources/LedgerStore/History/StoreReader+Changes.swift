@@ -2,12 +2,18 @@ package import Ledger
 
 /// The journal as a feed of changes.
 extension StoreReader {
+    private static let cutOff = StoreError(
+        .notKept,
+        "changes that old have left the database: read the present anew, or ask for history"
+    )
+
     /// About `limit` rows behind a sequence, all of each entry's; empty at the journal's end.
     package func changes(
         after sequence: UInt64,
         limit: Int
     ) throws(StoreError) -> [HistoryEntry] {
         try snapshot { (reader) throws(StoreError) in
+            guard sequence >= (try self.rows.cut().sequence) else { throw Self.cutOff }
             var rows = try reader.journal(sequence + 1...UInt64.max, limit: limit)
             if rows.count == limit, let last = rows.last {
                 // The rest of the last entry, which has a bounded number of rows.
@@ -29,6 +35,7 @@ extension StoreReader {
     /// The sequence of the last row at or before a position.
     package func sequence(at position: Position) throws(StoreError) -> UInt64 {
         try snapshot { (reader) throws(StoreError) in
+            guard position >= (try rows.cut().position) else { throw Self.cutOff }
             let last = try reader.header().ledger.journalSequence
             return try reader.firstRow(after: position, through: last) - 1
         }

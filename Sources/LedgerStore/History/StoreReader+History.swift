@@ -39,7 +39,12 @@ extension StoreReader {
         }
         guard let bounds else { return HistoryPage(entries: [], nextPageToken: nil) }
         let range = try traceRange(query.subject)
-        let sequences = try sequences(range, bounds, isBackwards, limit: query.pageSize + 1)
+        let sequences = try sequences(
+            range,
+            in: bounds,
+            newestFirst: isBackwards,
+            limit: query.pageSize + 1
+        )
         var entries: [HistoryEntry] = []
         var movements = 0
         for (index, sequence) in sequences.enumerated() {
@@ -47,7 +52,7 @@ extension StoreReader {
                 let token = PageToken(fingerprint: fingerprint, number: sequence)
                 return HistoryPage(entries: entries, nextPageToken: token.text)
             }
-            let entry = try self.entry(sequence)
+            let entry = try self.entry(try anyRow(sequence))
             // Two names may have one hash.
             guard entry.row.concerns(query.subject, entry.movements) else { continue }
             movements += entry.movements.count
@@ -58,22 +63,6 @@ extension StoreReader {
 
     private static func range(_ first: UInt64, _ last: UInt64) -> ClosedRange<UInt64>? {
         first <= last ? first...last : nil
-    }
-
-    private func sequences(
-        _ range: TraceRange?,
-        _ bounds: ClosedRange<UInt64>,
-        _ isBackwards: Bool,
-        limit: Int
-    ) throws(StoreError) -> [UInt64] {
-        guard let range else {
-            // All rows: no index has to say which.
-            let count = min(UInt64(limit), bounds.upperBound - bounds.lowerBound + 1)
-            return isBackwards
-                ? (0..<count).map { bounds.upperBound - $0 }
-                : (0..<count).map { bounds.lowerBound + $0 }
-        }
-        return try traces().find(range, in: bounds, newestFirst: isBackwards, limit: limit)
     }
 
     private func traceRange(
@@ -102,14 +91,6 @@ extension StoreReader {
     func knownLocation(_ id: LocationID) throws -> LocationKey {
         guard let key = try locationKey(id) else { throw QuestionError.locationNotFound(id) }
         return key
-    }
-
-    /// A row that an index names, with the names of what moved.
-    private func entry(_ sequence: UInt64) throws(StoreError) -> HistoryEntry {
-        guard let row = try journalRow(sequence) else {
-            throw StoreError(.corrupt, "the journal's row \(sequence) is missing")
-        }
-        return try entry(row)
     }
 }
 

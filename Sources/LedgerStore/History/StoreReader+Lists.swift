@@ -2,9 +2,6 @@ package import Ledger
 
 /// Whole tables, page by page, for exports.
 extension StoreReader {
-    /// Rows of the journal that one page looks at when it looks for what they have made.
-    private static let scannedRowsMax: UInt64 = 65_536
-
     /// A page of a table, and the position that it is as of.
     package func list(
         _ table: BookTable,
@@ -39,7 +36,7 @@ extension StoreReader {
         from first: UInt64,
         limit: Int,
         _ header: LedgerHeader
-    ) throws(StoreError) -> (rows: BookRows, next: UInt64?) {
+    ) throws -> (rows: BookRows, next: UInt64?) {
         switch table {
         case .locations:
             let (rows, next) = try locations(from: first, limit: limit)
@@ -51,20 +48,12 @@ extension StoreReader {
             let (rows, next) = try offers(from: first, limit: limit)
             return (.offers(rows), next)
         case .reservations:
-            let (rows, next) = try made(.reserve, from: first, limit, header) {
-                (key, row) throws(StoreError) -> Reservation? in
-                guard let created = row.reservation else { return nil }
-                if let newest = try newest(key) { return newest }
-                return created
-            }
+            let (found, next) = try documents(.reservations, from: first, limit, header)
+            let rows = found.compactMap { if case .reservation(let row) = $0 { row } else { nil } }
             return (.reservations(rows), next)
         case .transfers:
-            let (rows, next) = try made(.createTransfer, from: first, limit, header) {
-                (key, row) throws(StoreError) -> Transfer? in
-                guard row.transfer != nil, let carrier = try documentCarrier(key)
-                else { return row.transfer }
-                return try journalRow(carrier)?.transfer
-            }
+            let (found, next) = try documents(.transfers, from: first, limit, header)
+            let rows = found.compactMap { if case .transfer(let row) = $0 { row } else { nil } }
             return (.transfers(rows), next)
         }
     }
@@ -139,37 +128,6 @@ extension StoreReader {
             rows.append(LevelView(sku: sku, location: location, level: level))
         }
         return (rows, nil)
-    }
-
-    /// What rows of a kind have made: its key is the sequence of the row.
-    private func made<Row>(
-        _ kind: JournalRow.Kind,
-        from first: UInt64,
-        _ limit: Int,
-        _ header: LedgerHeader,
-        _ newest: (UInt64, JournalRow) throws(StoreError) -> Row?
-    ) throws(StoreError) -> ([Row], UInt64?) {
-        let last = header.journalSequence
-        let end = min(max(first, 1) + Self.scannedRowsMax, last + 1)
-        let statement = try prepare(
-            """
-            SELECT sequence, body FROM journal WHERE sequence >= ?1 AND sequence < ?2 AND kind = ?3
-            ORDER BY sequence
-            """
-        )
-        statement.bind(1, min(first, UInt64(Int64.max)))
-        statement.bind(2, end)
-        statement.bind(3, Int64(kind.rawValue))
-        var rows: [Row] = []
-        while try statement.step() {
-            let key = statement.unsigned(0)
-            guard rows.count < limit else { return (rows, key) }
-            let row = try statement.withBytes(1) { bytes throws(StoreError) in
-                try bytes.bytes.journalRow(key)
-            }
-            if let found = try newest(key, row) { rows.append(found) }
-        }
-        return (rows, end <= last ? end : nil)
     }
 
     /// What a reservation that changed is now.

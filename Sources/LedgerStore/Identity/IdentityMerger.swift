@@ -2,6 +2,7 @@ import Threads
 
 /// Merges slices of waiting identities into the leaves on disk; part of the writer's transaction.
 final class IdentityMerger {
+    private let rows: RowReader
     private let leaf: Statement
     private let update: Statement
     private let insert: Statement
@@ -11,7 +12,9 @@ final class IdentityMerger {
     private var packed: [UInt8] = []
 
     /// `pageBytes` bounds a leaf, so that one fills about a page of the file.
-    init(_ connection: Connection, pageBytes: Int) throws(StoreError) {
+    init(_ rows: RowReader, pageBytes: Int) throws(StoreError) {
+        self.rows = rows
+        let connection = rows.connection
         leaf = try connection.prepare(
             """
             SELECT first, entries,
@@ -41,9 +44,10 @@ final class IdentityMerger {
         var entries: [IdentityEntry] = []
         entries.reserveCapacity(slice.count)
         for bin in slice.bins { entries += bin.sorted() }
+        let cut = try rows.cut().sequence
         var next = 0
         while next < entries.count {
-            next = try mergeLeaf(entries, from: next, forgotten)
+            next = try mergeLeaf(entries, from: next, forgotten, cut)
         }
         if let row = slice.supersedes {
             dropPending.bind(1, row)
@@ -55,7 +59,8 @@ final class IdentityMerger {
     private func mergeLeaf(
         _ entries: [IdentityEntry],
         from start: Int,
-        _ forgotten: UInt64
+        _ forgotten: UInt64,
+        _ cut: UInt64
     ) throws(StoreError) -> Int {
         leaf.bind(1, entries[start].hash)
         defer { leaf.reset() }
@@ -66,10 +71,17 @@ final class IdentityMerger {
         let limit = leaf.isNull(2) ? UInt64.max : leaf.unsigned(2)
         var end = start
         while end < entries.count, entries[end].hash < limit { end += 1 }
-        let merged = try leaf.withBytes(1) { bytes throws(StoreError) in
+        var merged = try leaf.withBytes(1) { bytes throws(StoreError) in
             try IdentityLeaf.merge(bytes, entries[start..<end], forgotten: forgotten)
         }
         leaf.reset()
+        // Those of rows that have left the database go where a leaf is written anyway.
+        var kept = 0
+        for entry in merged where try rows.has(entry.sequence, cut: cut) {
+            merged[kept] = entry
+            kept += 1
+        }
+        merged.removeLast(merged.count - kept)
         for (piece, range) in IdentityLeaf.cuts(merged, entriesMax: entriesMax).enumerated() {
             let statement = piece == 0 ? update : insert
             packed.removeAll(keepingCapacity: true)

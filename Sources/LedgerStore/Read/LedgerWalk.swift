@@ -5,6 +5,8 @@ struct LedgerWalk {
     private let connection: Connection
     private let rows: RowReader
     private let overlay: LevelOverlay
+    /// What has retired is passed over, whether its rows are still here or not.
+    private let horizon: LogTime
     /// Asked at each row of what can be long.
     private let isCancelled: () -> Bool
 
@@ -13,7 +15,8 @@ struct LedgerWalk {
         _ rows: RowReader,
         _ overlay: LevelOverlay,
         isCancelled: @escaping () -> Bool
-    ) {
+    ) throws(StoreError) {
+        horizon = try rows.retention().horizon
         self.connection = connection
         self.rows = rows
         self.overlay = overlay
@@ -44,9 +47,9 @@ struct LedgerWalk {
         try visitLocations(&visitor)
         try visitLevels(&visitor)
         try visitOffers(&visitor)
-        try visitReservations(&visitor)
+        try visitMade(by: [.reserve, .reopen], &visitor)
         try visitSales(&visitor)
-        try visitTransfers(&visitor)
+        try visitMade(by: [.createTransfer], &visitor)
         try visitStoreRecords(&visitor)
         try visitJournal(&visitor, journalRow)
         visitor.visit(try StoreHeader.read(connection).ledger)
@@ -101,27 +104,36 @@ struct LedgerWalk {
         let statement = try connection.prepare("SELECT carrier FROM document ORDER BY key")
         while try statement.step() {
             try checkCancelled()
-            if let sale = try carried(statement.unsigned(0)).changedSale { visitor.visit(sale) }
+            guard let row = try rows.journalRow(statement.unsigned(0)) else {
+                throw StoreError(.corrupt, "journal row \(statement.unsigned(0)) is missing")
+            }
+            if let sale = row.changedSale, row.logTime >= horizon { visitor.visit(sale) }
         }
     }
 
-    private func visitTransfers(_ visitor: inout some LedgerVisitor) throws(StoreError) {
+    /// The reservations or transfers that rows of some kinds have made.
+    private func visitMade(
+        by kinds: [JournalRow.Kind],
+        _ visitor: inout some LedgerVisitor
+    ) throws(StoreError) {
+        let numbers = kinds.map { "\($0.rawValue)" }.joined(separator: ", ")
         let statement = try connection.prepare(
-            """
-            SELECT j.sequence, j.body, d.carrier FROM journal j
-            LEFT JOIN document d ON d.key = j.sequence WHERE j.kind = ?1 ORDER BY j.sequence
-            """
+            "SELECT sequence, body FROM journal WHERE kind IN (\(numbers)) ORDER BY sequence"
         )
-        statement.bind(1, Int64(JournalRow.Kind.createTransfer.rawValue))
         while try statement.step() {
             try checkCancelled()
             let sequence = statement.unsigned(0)
-            let row =
-                statement.isNull(2)
-                ? try statement.withBytes(1) { bytes throws(StoreError) in
-                    try bytes.bytes.journalRow(sequence)
-                } : try carried(statement.unsigned(2))
-            if let transfer = row.transfer { visitor.visit(transfer) }
+            let row = try statement.withBytes(1) { bytes throws(StoreError) in
+                try bytes.bytes.journalRow(sequence)
+            }
+            guard let now = try rows.newest(madeBy: row), !now.isRetired(by: horizon) else {
+                continue
+            }
+            switch now.document {
+            case .reservation(let reservation): visitor.visit(reservation)
+            case .transfer(let transfer): visitor.visit(transfer)
+            case .sale: break
+            }
         }
     }
 
@@ -139,61 +151,14 @@ struct LedgerWalk {
         }
     }
 
-    private func carried(_ carrier: UInt64) throws(StoreError) -> JournalRow {
-        guard let row = try rows.journalRow(carrier) else {
-            throw StoreError(.corrupt, "journal row \(carrier) is missing")
-        }
-        return row
-    }
-
-    /// Those that never changed are in the journal rows that created them, and their keys are in
-    /// no `reservation` row: the two tables are walked side by side, by key.
-    private func visitReservations(_ visitor: inout some LedgerVisitor) throws(StoreError) {
-        let changed = try connection.prepare(
-            "SELECT key, carrier, body FROM reservation ORDER BY key"
-        )
-        var changedKey = try changed.step() ? changed.unsigned(0) : nil
-        func visitChanged(_ key: UInt64, _ visitor: inout some LedgerVisitor) throws(StoreError) {
-            switch try ReservationPlace(changed, carrier: 1, body: 2, key: key) {
-            case .body(let reservation):
-                visitor.visit(reservation)
-            case .journal(let carrier):
-                guard let reservation = try rows.journalRow(carrier)?.reservation else {
-                    throw StoreError(.corrupt, "journal row \(carrier) carries no reservation")
-                }
-                visitor.visit(reservation)
-            }
-        }
-        let creating = try connection.prepare(
-            "SELECT sequence, body FROM journal WHERE kind = ?1 ORDER BY sequence"
-        )
-        creating.bind(1, Int64(JournalRow.Kind.reserve.rawValue))
-        while try creating.step() {
-            try checkCancelled()
-            let sequence = creating.unsigned(0)
-            while let key = changedKey, key < sequence {
-                try visitChanged(key, &visitor)
-                changedKey = try changed.step() ? changed.unsigned(0) : nil
-            }
-            if sequence == changedKey { continue }
-            let row = try creating.withBytes(1) { bytes throws(StoreError) in
-                try bytes.bytes.journalRow(sequence)
-            }
-            if let reservation = row.reservation { visitor.visit(reservation) }
-        }
-        while let key = changedKey {
-            try visitChanged(key, &visitor)
-            changedKey = try changed.step() ? changed.unsigned(0) : nil
-        }
-    }
-
     private func visitJournal<Visitor: LedgerVisitor>(
         _ visitor: inout Visitor,
         _ show: (inout Visitor, UInt64, RawSpan) throws(StoreError) -> Void
     ) throws(StoreError) {
         let statement = try connection.prepare(
-            "SELECT sequence, body FROM journal ORDER BY sequence"
+            "SELECT sequence, body FROM journal WHERE log_time >= ?1 ORDER BY sequence"
         )
+        statement.bind(1, horizon.microseconds)
         while try statement.step() {
             try checkCancelled()
             let sequence = statement.unsigned(0)

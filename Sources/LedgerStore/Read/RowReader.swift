@@ -8,6 +8,7 @@ final class RowReader {
     let connection: Connection
     let laterFields: LaterFields?
     let locationFields: LocationFields?
+    let volumes: VolumeTables?
     private let begin: Statement
     private let end: Statement
     private let itemKeyBySKU: Statement
@@ -33,6 +34,7 @@ final class RowReader {
         self.connection = connection
         laterFields = try LaterFields(connection)
         locationFields = try LocationFields(connection)
+        volumes = try VolumeTables(connection)
         begin = try connection.prepare("BEGIN")
         end = try connection.prepare("ROLLBACK")
         itemKeyBySKU = try connection.prepare("SELECT key, state FROM item WHERE sku = ?1")
@@ -94,9 +96,9 @@ final class RowReader {
         precondition(!connection.isInTransaction, "a read transaction ends when it is asked to")
     }
 
-    /// The last row of the journal at or before a time, looked for by halves; 0 if there is none.
+    /// The last row of the journal at or before a time, looked for by halves; the cut if there is none behind that.
     func rows(through time: LogTime, of last: UInt64) throws(StoreError) -> UInt64 {
-        var low: UInt64 = 0
+        var low = try cut().sequence
         var high = last
         while low < high {
             let middle = low + (high - low + 1) / 2

@@ -7,6 +7,9 @@ package final class StoreReader {
     private let connection: Connection
     let rows: RowReader
     let hasher: IdentityHasher
+    let limits: StoreLimits
+    let shelf: VolumeShelf
+    var openVolume: VolumeFile?
     private let pending: LevelOverlay
     /// No level was read yet in the read transaction under way.
     private var isOverlayStale = true
@@ -16,7 +19,9 @@ package final class StoreReader {
     /// Names that are kept, of each kind.
     private static let namesMax = 16_384
 
-    init(_ connection: Connection, _ limits: StoreLimits) throws(StoreError) {
+    init(_ connection: Connection, _ limits: StoreLimits, _ shelf: VolumeShelf) throws(StoreError) {
+        self.limits = limits
+        self.shelf = shelf
         self.connection = connection
         rows = try RowReader(connection)
         pending = try LevelOverlay(connection)
@@ -31,6 +36,8 @@ package final class StoreReader {
         _ body: (StoreReader) throws(StoreError) -> R
     ) throws(StoreError) -> R {
         if !connection.isInTransaction { isOverlayStale = true }
+        // A volume that is dropped frees its room only once nobody has it open.
+        defer { openVolume = nil }
         return try connection.snapshot { () throws(StoreError) in try body(self) }
     }
 
@@ -126,13 +133,6 @@ package final class StoreReader {
 
     /// A statement for one use.
     func prepare(_ sql: String) throws(StoreError) -> Statement { try connection.prepare(sql) }
-
-    /// The position and the time of a row of the journal.
-    func journalPlace(
-        _ sequence: UInt64
-    ) throws(StoreError) -> (position: Position, logTime: LogTime)? {
-        try rows.journalPlace(sequence)
-    }
 
     package func location(_ key: LocationKey) throws(StoreError) -> Location? {
         try rows.location(key)
@@ -250,6 +250,6 @@ package final class StoreReader {
     }
 
     private func walk(isCancelled: @escaping () -> Bool) throws(StoreError) -> LedgerWalk {
-        LedgerWalk(connection, rows, try overlay(), isCancelled: isCancelled)
+        try LedgerWalk(connection, rows, overlay(), isCancelled: isCancelled)
     }
 }

@@ -35,6 +35,8 @@ extension SQLiteLedgerState {
 
     /// Moves on what is forgotten, by strides: a few point reads a generation.
     mutating func advanceForgottenRows() throws(StoreError) {
+        cutRows = try reader.cut().sequence
+        answers.forgottenRows = max(answers.forgottenRows, cutRows)
         for _ in 0..<AnswerRetention.strides {
             let next = answers.forgottenRows + UInt64(max(limits.forgottenStrideRows, 1))
             guard next <= header.journalSequence, arena(of: next) == nil,

@@ -7,7 +7,7 @@ struct LoadedStore {
     let identityIndex: IdentityIndex
     let filter: IdentityFilter
     let pending: PendingIdentities
-    let identityCount: Int
+    let cutRows: UInt64
     let lastPendingRow: UInt64
     let holds: OpenHolds
     let online: [OnlineLocation]
@@ -23,9 +23,9 @@ struct LoadedStore {
         let loaded = try connection.transaction("BEGIN") { () throws(StoreError) in
             let header = try StoreHeader.read(connection)
             // A row of the journal brings two identities at most: a request's and a reservation's.
-            let expected = 2 * Int(header.ledger.journalSequence)
+            let cut = try rows.cut().sequence
             let identities = try index.load(
-                expected: expected,
+                expected: 2 * Int(header.ledger.journalSequence - cut),
                 filterBytesMax: limits.filterBytesMax
             )
             let forgotten = try rows.rows(
@@ -34,10 +34,10 @@ struct LoadedStore {
             )
             let catalogue = (try Self.online(connection), forgotten)
             let changed = try Self.changedLevels(connection)
-            return (header, expected, identities, try Self.holds(connection), catalogue, changed)
+            return (header, cut, identities, try Self.holds(connection), catalogue, changed)
         }
         header = loaded.0
-        identityCount = loaded.1
+        cutRows = loaded.1
         filter = loaded.2.filter
         pending = loaded.2.pending
         lastPendingRow = loaded.2.lastPendingRow

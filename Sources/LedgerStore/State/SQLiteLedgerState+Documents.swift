@@ -1,28 +1,11 @@
 package import Ledger
 
-/// The name of what the journal's rows carry whole, whenever it changes.
-enum DocumentName: Hashable {
-    case sale(SaleID)
-    case transfer(TransferID)
-}
-
 /// A sale or a transfer in memory.
 struct CachedDocument {
-    enum Content {
-        case sale(Sale)
-        case transfer(Transfer)
-    }
-
-    var content: Content
+    var content: Document
     /// The journal row that carries it as it is.
     var carrier: UInt64
-
-    var name: DocumentName {
-        switch content {
-        case .sale(let sale): .sale(sale.id)
-        case .transfer(let transfer): .transfer(transfer.id)
-        }
-    }
+    var changedAt: LogTime
 }
 
 /// Sales and transfers.
@@ -31,51 +14,62 @@ struct CachedDocument {
 /// the first change on, a `document` row under that key names the journal row that carries it now.
 extension SQLiteLedgerState {
     package mutating func sale(_ id: SaleID) throws(StoreError) -> Sale? {
-        guard case .sale(let sale)? = try document(.sale(id), hash: hasher.hash(id))
-        else { return nil }
+        guard case .sale(let sale)? = try unretired(.sale(id)) else { return nil }
         return sale
     }
 
-    /// The row that makes it comes next, and is its identity.
-    package mutating func createSale(_ id: SaleID) {}
-
-    package mutating func setSale(_ sale: Sale) {
-        change(.sale(sale), .sale(sale.id))
+    /// The row that makes it comes next, and is its identity; one of that name may have retired.
+    package mutating func createSale(_ id: SaleID) {
+        if !documentsInUse.isEmpty { documentsInUse[.sale(id)] = nil }
     }
 
+    package mutating func setSale(_ sale: Sale) { change(.sale(sale)) }
+
     package mutating func transfer(_ id: TransferID) throws(StoreError) -> Transfer? {
-        guard case .transfer(let transfer)? = try document(.transfer(id), hash: hasher.hash(id))
-        else { return nil }
+        guard case .transfer(let transfer)? = try unretired(.transfer(id)) else { return nil }
         return transfer
     }
 
     package mutating func setTransfer(_ transfer: Transfer) {
         // A new one is in the row that comes next, and found by its identity.
-        guard transfer.version > 1 else { return }
-        change(.transfer(transfer), .transfer(transfer.id))
+        guard transfer.version > 1 else {
+            documentsInUse[.transfer(transfer.id)] = nil
+            return
+        }
+        change(.transfer(transfer))
     }
 
-    private mutating func change(_ content: CachedDocument.Content, _ name: DocumentName) {
-        guard let key = documentsInUse[name] else {
+    private mutating func change(_ content: Document) {
+        guard let key = documentsInUse[content.name] else {
             preconditionFailure("a sale or transfer is read before it is changed")
         }
-        let document = CachedDocument(content: content, carrier: header.journalSequence + 1)
+        let document = CachedDocument(
+            content: content,
+            carrier: header.journalSequence + 1,
+            changedAt: header.logTime
+        )
         if case .first = documents.write(document, for: key, generation: open.number) {
             open.documents.append(key)
         }
     }
 
-    private mutating func document(
-        _ name: DocumentName,
-        hash: UInt64
-    ) throws(StoreError) -> CachedDocument.Content? {
+    private mutating func unretired(_ name: Document.Name) throws(StoreError) -> Document? {
+        guard let found = try cached(name) else { return nil }
+        let horizon = try retention().horizon
+        return found.content.isRetired(changed: found.changedAt, horizon: horizon)
+            ? nil : found.content
+    }
+
+    /// The newest of a name, retired or not.
+    mutating func cached(_ name: Document.Name) throws(StoreError) -> CachedDocument? {
         if let key = documentsInUse[name] { return try load(key, as: name) }
+        let hash = hasher.hash(name)
         guard filter.mayContain(hash) else { return nil }
         for key in waitingSequences(hash) {
-            if let content = try load(key, as: name) { return content }
+            if let found = try load(key, as: name) { return found }
         }
         for key in try storedSequences(hash) {
-            if let content = try load(key, as: name) { return content }
+            if let found = try load(key, as: name) { return found }
         }
         return nil
     }
@@ -85,12 +79,12 @@ extension SQLiteLedgerState {
     /// It stays in memory until the open generation is committed, since a write must find it.
     private mutating func load(
         _ key: UInt64,
-        as name: DocumentName
-    ) throws(StoreError) -> CachedDocument.Content? {
+        as name: Document.Name
+    ) throws(StoreError) -> CachedDocument? {
         if let cached = documents.find(key, pinning: open.number) {
-            guard cached.name == name else { return nil }
+            guard cached.content.name == name else { return nil }
             documentsInUse[name] = key
-            return cached.content
+            return cached
         }
         // A row that isn't committed can't have a committed change, and one that isn't would be
         // in the cache.
@@ -98,26 +92,18 @@ extension SQLiteLedgerState {
         if arena(of: key) == nil, let changed = try reader.documentCarrier(key) {
             carrier = changed
         }
-        guard let row = try journalRow(carrier), let content = row.content else {
-            guard carrier == key else {
+        guard let row = try journalRow(carrier), let content = row.carried else {
+            // Outside of a transaction its rows may have been cut out between the two reads.
+            if carrier != key, try reader.documentCarrier(key) != nil {
                 throw StoreError(.corrupt, "journal row \(carrier) carries no sale or transfer")
             }
             return nil
         }
-        let found = CachedDocument(content: content, carrier: carrier)
-        guard found.name == name else { return nil }
+        guard content.name == name else { return nil }
+        let found = CachedDocument(content: content, carrier: carrier, changedAt: row.logTime)
         documents.insert(found, for: key, pinning: open.number)
         documentsInUse[name] = key
-        return content
-    }
-}
-
-extension JournalRow {
-    /// The sale or transfer that the row carries.
-    var content: CachedDocument.Content? {
-        if let transfer { return .transfer(transfer) }
-        if let sale = changedSale ?? madeSale { return .sale(sale) }
-        return nil
+        return found
     }
 }
 

@@ -64,7 +64,7 @@ extension SQLiteLedgerState {
             merge: pending.take(
                 keeping: max(
                     limits.identitiesPendingMin,
-                    identityCount / limits.identitiesPendingFraction
+                    2 * Int(header.journalSequence - cutRows) / limits.identitiesPendingFraction
                 ),
                 limit: max(limits.identitiesMergedMin, 2 * open.identities.count),
                 pendingRow: pendingRow

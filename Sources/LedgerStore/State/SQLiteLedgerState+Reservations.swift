@@ -10,6 +10,20 @@ extension SQLiteLedgerState {
         _ id: ReservationID
     ) throws(StoreError) -> Reservation? {
         if let created, created.reservation.id == id { return created.reservation }
+        guard let found = try newest(id) else { return nil }
+        guard !found.isOpen, let changed = changeTime(ofReservation: id) else { return found }
+        return changed < (try retention().horizon) ? nil : found
+    }
+
+    /// Of one that was just read.
+    func changeTime(ofReservation id: ReservationID) -> LogTime? {
+        keysInUse[id].flatMap { reservations.peek($0) }.map {
+            $0.carriedAt ?? $0.reservation.takenAt
+        }
+    }
+
+    /// Retired or not.
+    private mutating func newest(_ id: ReservationID) throws(StoreError) -> Reservation? {
         if let key = keysInUse[id] { return try load(key, as: id) }
         let hash = hasher.hash(id)
         guard filter.mayContain(hash) else { return nil }
@@ -42,15 +56,21 @@ extension SQLiteLedgerState {
         case .body(let reservation):
             found = CachedReservation(reservation: reservation, carrier: nil)
         case .journal(let carrier):
-            guard let carried = try journalRow(carrier)?.reservation else {
+            guard let row = try journalRow(carrier), let carried = row.reservation else {
+                // Outside of a transaction its rows may have been cut out between the two reads.
+                if try reader.reservation(key) == nil { return nil }
                 throw StoreError(.corrupt, "journal row \(carrier) carries no reservation")
             }
-            found = CachedReservation(reservation: carried, carrier: carrier)
+            found = CachedReservation(
+                reservation: carried,
+                carrier: carrier,
+                carriedAt: row.logTime
+            )
         case nil:
-            guard let row = try journalRow(key), row.kind == .reserve,
+            guard let row = try journalRow(key), row.makesDocument,
                 let carried = row.reservation
             else { return nil }
-            found = CachedReservation(reservation: carried, carrier: key)
+            found = CachedReservation(reservation: carried, carrier: key, carriedAt: row.logTime)
         }
         guard id == nil || found.reservation.id == id else { return nil }
         reservations.insert(found, for: key, pinning: open.number)
@@ -64,10 +84,8 @@ extension SQLiteLedgerState {
             settleCreated()
             // The row that answers the request comes next, and carries the reservation.
             key = header.journalSequence + 1
-            precondition(
-                keysInUse[reservation.id] == nil && created == nil,
-                "a journal row creates one reservation at most"
-            )
+            // One of that name may have retired.
+            keysInUse[reservation.id] = nil
             created = CreatedReservation(reservation: reservation, key: key)
             note(hasher.hash(reservation.id), key)
         } else {
@@ -87,14 +105,17 @@ extension SQLiteLedgerState {
     }
 
     /// Takes note of the journal row that carries a reservation as it is.
-    mutating func carry(_ reservation: Reservation, _ sequence: UInt64) {
+    mutating func carry(_ reservation: Reservation, _ sequence: UInt64, _ time: LogTime) {
         if let created, created.key == sequence, created.reservation == reservation {
             self.created = nil
         } else if let key = keysInUse[reservation.id],
             let cached = reservations.peek(key), cached.carrier == nil,
             cached.reservation == reservation
         {
-            write(CachedReservation(reservation: reservation, carrier: sequence), key)
+            write(
+                CachedReservation(reservation: reservation, carrier: sequence, carriedAt: time),
+                key
+            )
         }
     }
 

@@ -48,7 +48,7 @@ package struct SQLiteLedgerState: LedgerState {
     var created: CreatedReservation?
     var documents: RowCache<UInt64, CachedDocument>
     /// Keys of the sales and transfers that were read or changed since the last seal.
-    var documentsInUse: [DocumentName: UInt64] = [:]
+    var documentsInUse: [Document.Name: UInt64] = [:]
     /// Nil: there is no offer.
     var offers: RowCache<LevelKey, Offer?>
     /// Nil: there is none, or none any more.
@@ -59,8 +59,8 @@ package struct SQLiteLedgerState: LedgerState {
     var holds: OpenHolds
     var filter: IdentityFilter
     var pending: PendingIdentities
-    /// Identities ever given to `pending` or found at start; it scales what may wait.
-    var identityCount: Int
+    /// Rows that have left the database, as of the last seal.
+    var cutRows: UInt64
     /// The last row of `identity_pending`.
     var pendingRow: UInt64
     var pendingLevels = PendingLevels()
@@ -83,6 +83,8 @@ package struct SQLiteLedgerState: LedgerState {
         var reservation: Reservation
         /// The journal row that carries it as it is; nil when none does.
         var carrier: UInt64?
+        /// That row's time.
+        var carriedAt: LogTime?
     }
 
     struct CreatedReservation {
@@ -112,7 +114,7 @@ package struct SQLiteLedgerState: LedgerState {
         holds = loaded.holds
         filter = loaded.filter
         pending = loaded.pending
-        identityCount = loaded.identityCount
+        cutRows = loaded.cutRows
         pendingRow = loaded.lastPendingRow
         lastLevelNumber = loaded.changedLevels.last?.number ?? 0
         open = OpenGeneration(number: 1)
@@ -149,7 +151,7 @@ package struct SQLiteLedgerState: LedgerState {
         if row.kind == .createTransfer, let transfer = row.transfer {
             note(hasher.hash(transfer.id), row.sequence)
         }
-        if let reservation = row.reservation { carry(reservation, row.sequence) }
+        if let reservation = row.reservation { carry(reservation, row.sequence, row.logTime) }
     }
 
     package mutating func rememberedAnswer(
@@ -203,7 +205,6 @@ package struct SQLiteLedgerState: LedgerState {
         filter.insert(hash)
         pending.insert(entry)
         open.identities.append(entry)
-        identityCount += 1
     }
 
     /// Sequences under a hash that are not in the index on disk yet, the newest first.

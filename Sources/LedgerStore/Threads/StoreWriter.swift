@@ -21,6 +21,7 @@ package final class StoreWriter: Sendable {
 
     private struct Queue: Sendable {
         var waiting: [Waiting] = []
+        var chore: WaitingChore?
         var isStopping = false
         var isAbandoned = false
     }
@@ -28,6 +29,11 @@ package final class StoreWriter: Sendable {
     private struct Waiting: Sendable {
         var generation: Generation
         var mayJoinNext: Bool
+    }
+
+    private struct WaitingChore: Sendable {
+        var chore: GenerationWriter.Chore
+        var done: @Sendable (Result<Void, StoreError>) -> Void
     }
 
     private let queue = Monitor(Queue())
@@ -64,6 +70,14 @@ package final class StoreWriter: Sendable {
         }
     }
 
+    /// Has a chore done between two transactions, one at a time; after a stop `done` isn't called.
+    func perform(
+        _ chore: GenerationWriter.Chore,
+        done: @escaping @Sendable (Result<Void, StoreError>) -> Void
+    ) {
+        queue.update { $0.chore = WaitingChore(chore: chore, done: done) }
+    }
+
     /// Ends the thread once everything that was handed over is committed, and waits for that.
     ///
     /// With `abandoning`, what is not begun is not written: the log has it.
@@ -95,14 +109,24 @@ package final class StoreWriter: Sendable {
         func run() {
             while let batch = nextBatch() {
                 guard write(batch) else { return }
+                if let waiting = queue.update({ $0.chore.take() }) { perform(waiting) }
             }
+        }
+
+        private func perform(_ waiting: WaitingChore) {
+            waitForCheckpoint()
+            let result = Result { () throws(StoreError) in try writer.perform(waiting.chore) }
+            let pages = writer.walPages
+            progress.monitor.update { $0.walPages = pages }
+            waiting.done(result)
         }
 
         /// What goes into one transaction; nil when there is nothing more to do.
         private func nextBatch() -> [Generation]? {
             queue.wait { queue -> [Generation]?? in
                 if queue.isAbandoned { return .some(nil) }
-                if queue.waiting.isEmpty { return queue.isStopping ? .some(nil) : nil }
+                if queue.waiting.isEmpty, queue.isStopping { return .some(nil) }
+                if queue.waiting.isEmpty { return queue.chore == nil ? nil : [] }
                 let count = Self.batchCount(queue.waiting, limits)
                 defer { queue.waiting.removeFirst(count) }
                 return queue.waiting.prefix(count).map(\.generation)

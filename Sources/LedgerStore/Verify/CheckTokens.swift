@@ -7,15 +7,29 @@ enum Bucket {
     static let incoming: UInt64 = 3
 }
 
-/// Hashes of the names of what is edited.
-enum EditedName {
-    static func item(_ sku: SKU) -> UInt64 { BalanceHash.of(SlotHash.of(sku.text), 1) }
+/// An item, a location, or with both an offer.
+struct EditedName {
+    var sku = ""
+    var location = ""
 
-    static func location(_ id: LocationID) -> UInt64 { BalanceHash.of(SlotHash.of(id.text), 2) }
+    var hash: UInt64 { BalanceHash.of(SlotHash.of(sku), SlotHash.of(location)) }
 
-    static func offer(_ sku: SKU, _ location: LocationID) -> UInt64 {
-        BalanceHash.of(StoreCheckWalk.names(sku, location), 3)
+    var words: String {
+        if sku.isEmpty { return "location \(location)" }
+        return location.isEmpty ? "item \(sku)" : "the offer of \(sku) at \(location)"
     }
+}
+
+extension Item {
+    var editedName: EditedName { EditedName(sku: sku.text) }
+}
+
+extension Location {
+    var editedName: EditedName { EditedName(location: id.text) }
+}
+
+extension Offer {
+    var editedName: EditedName { EditedName(sku: sku.text, location: location.text) }
 }
 
 extension StockLevel {
@@ -48,12 +62,12 @@ extension Movement {
 }
 
 extension JournalRow {
-    /// The name of what the row has edited; the row is no refusal.
-    var editedName: UInt64? {
+    /// What the row has made a version of in the catalogue.
+    var edited: EditedName? {
         switch kind {
-        case .upsertItem: document.map { EditedName.item(SKU(unchecked: $0.text)) }
-        case .upsertLocation: document.map { EditedName.location(LocationID(unchecked: $0.text)) }
-        case .setOffer, .resolveConflict: offer.map { EditedName.offer($0.sku, $0.location) }
+        case .upsertItem where refusal == nil: document.map { EditedName(sku: $0.text) }
+        case .upsertLocation where refusal == nil: document.map { EditedName(location: $0.text) }
+        case .setOffer, .resolveConflict: offer?.editedName
         default: nil
         }
     }
@@ -64,12 +78,7 @@ extension JournalRow {
         if case .request(let id, digest: _, actor: _, outcome: _) = cause, sequence > forgotten {
             hashes.append(hasher.hash(id))
         }
-        switch kind {
-        case .reserve: if let reservation { hashes.append(hasher.hash(reservation.id)) }
-        case .sell: if let saleID { hashes.append(hasher.hash(saleID)) }
-        case .createTransfer: if let transfer { hashes.append(hasher.hash(transfer.id)) }
-        default: break
-        }
+        if makesDocument, let name = carried?.name { hashes.append(hasher.hash(name)) }
         return hashes
     }
 }
@@ -88,6 +97,13 @@ struct LevelSettings {
         guard level.safetyStock | level.backorderLimit != 0, !isOverfull else { return }
         stored[key] = (level.safetyStock, level.backorderLimit)
         isOverfull = stored.count > Self.levelsMax
+    }
+
+    /// As the rows up to the cut have left it.
+    mutating func open(_ level: StockLevel, _ key: LevelKey) {
+        guard level.safetyStock | level.backorderLimit != 0, !isOverfull else { return }
+        rows[key] = (level.safetyStock, level.backorderLimit)
+        isOverfull = rows.count > Self.levelsMax
     }
 
     /// What is wrong with a movement's settings.

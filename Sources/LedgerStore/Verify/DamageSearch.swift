@@ -123,22 +123,32 @@ struct DamageSearch: StoreCheckVisitor {
         for movement in row.movements where chain.contains(SlotHash.of(movement.key.rawValue)) {
             follow(movement, row.sequence)
         }
-        if row.outcome?.isRefusal != true {
-            if let name = row.versioned(hasher) { step(name, row.sequence) }
-            if let name = row.editedName, edits.contains(name) {
-                let text = row.document?.text ?? row.offer.map { "the offer of \($0.sku)" } ?? ""
-                edited[name, default: (0, 0, text)].count += 1
-            }
+        if let name = row.edited, edits.contains(name.hash) {
+            edited[name.hash, default: (0, 0, name.words)].count += 1
         }
-        if !identities.chosen.isEmpty {
-            for hash in row.identities(hasher, forgotten: forgotten)
-            where identities.contains(SlotHash.of(hash)) {
-                wantedIdentities.insert(IdentityKey(hash: hash, sequence: row.sequence))
-            }
-        }
+        visit(kept: row)
         guard !traces.chosen.isEmpty else { return }
         for term in try tracer.terms(of: row) where traces.contains(SlotHash.of(term.rawValue)) {
             wantedTraces.insert(TraceKey(term: term, sequence: row.sequence))
+        }
+    }
+
+    mutating func visit(kept row: JournalRow) {
+        if let name = row.versioned(hasher) { step(name, row) }
+        guard !identities.chosen.isEmpty else { return }
+        for hash in row.identities(hasher, forgotten: forgotten)
+        where identities.contains(SlotHash.of(hash)) {
+            wantedIdentities.insert(IdentityKey(hash: hash, sequence: row.sequence))
+        }
+    }
+
+    mutating func open(_ level: StockLevel, key: LevelKey) {
+        if chain.contains(SlotHash.of(key.rawValue)) { moved[key] = level }
+    }
+
+    mutating func open(_ name: EditedName, edits count: Int64) {
+        if edits.contains(name.hash) {
+            edited[name.hash, default: (0, 0, name.words)].count += count
         }
     }
 
@@ -159,14 +169,14 @@ struct DamageSearch: StoreCheckVisitor {
 
     private mutating func step(
         _ name: (hash: UInt64, version: UInt64, text: String),
-        _ sequence: UInt64
+        _ row: JournalRow
     ) {
         guard versions.contains(name.hash << 1) else { return }
         let before = known[name.hash]?.version ?? (name.text.hasPrefix("sale") ? 1 : 0)
-        if name.version != before + 1 {
+        if name.version != before + 1, row.kind != .reopen {
             report(
                 10,
-                "\(name.text): journal row \(sequence) makes version \(name.version) of "
+                "\(name.text): journal row \(row.sequence) makes version \(name.version) of "
                     + "version \(before)"
             )
         }
@@ -181,7 +191,15 @@ struct DamageSearch: StoreCheckVisitor {
         }
     }
 
-    mutating func visit(_ reservation: Reservation, key: UInt64, isCarried: Bool) {
+    mutating func visit(_ now: NewestDocument) {
+        switch now.document {
+        case .reservation(let reservation): visit(reservation, isCarried: now.carrier != nil)
+        case .sale(let sale): visit(sale)
+        case .transfer(let transfer): visit(transfer)
+        }
+    }
+
+    private mutating func visit(_ reservation: Reservation, isCarried: Bool) {
         let made = isCarried ? reservation.version : reservation.version - 1
         // Rows behind the one that made it may come; what it is now is compared at the end.
         if versions.contains(hasher.hash(reservation.id) << 1) {
@@ -206,12 +224,12 @@ struct DamageSearch: StoreCheckVisitor {
         promises[hash, default: Promise(bucket: bucket, name: name)].open += quantity
     }
 
-    mutating func visit(_ sale: Sale) {
+    private mutating func visit(_ sale: Sale) {
         guard versions.contains(hasher.hash(sale.id) << 1) else { return }
         settled.append((hasher.hash(sale.id), sale.version, "sale \(sale.id)"))
     }
 
-    mutating func visit(_ transfer: Transfer) {
+    private mutating func visit(_ transfer: Transfer) {
         if versions.contains(hasher.hash(transfer.id) << 1) {
             settled.append((hasher.hash(transfer.id), transfer.version, "transfer \(transfer.id)"))
         }
@@ -222,22 +240,17 @@ struct DamageSearch: StoreCheckVisitor {
 
     // MARK: - Edits
 
-    mutating func visit(_ item: Item, key: ItemKey) {
-        edit(EditedName.item(item.sku), item.version, "item \(item.sku)")
-    }
+    mutating func visit(_ item: Item, key: ItemKey) { edit(item.editedName, item.version) }
 
     mutating func visit(_ location: Location, key: LocationKey) {
-        edit(EditedName.location(location.id), location.version, "location \(location.id)")
+        edit(location.editedName, location.version)
     }
 
-    mutating func visit(_ offer: Offer, key: LevelKey) {
-        let name = EditedName.offer(offer.sku, offer.location)
-        edit(name, offer.version, "the offer of \(offer.sku) at \(offer.location)")
-    }
+    mutating func visit(_ offer: Offer, key: LevelKey) { edit(offer.editedName, offer.version) }
 
-    private mutating func edit(_ name: UInt64, _ version: UInt64, _ text: String) {
-        guard edits.contains(name) else { return }
-        edited[name, default: (0, 0, text)].version = Int64(version)
+    private mutating func edit(_ name: EditedName, _ version: UInt64) {
+        guard edits.contains(name.hash) else { return }
+        edited[name.hash, default: (0, 0, name.words)].version = Int64(version)
     }
 
     // MARK: - Indexes

@@ -6,6 +6,7 @@ struct IndexCheck {
     let walk: StoreCheckWalk
     let hasher: IdentityHasher
     let forgotten: UInt64
+    let horizon: LogTime
 
     private var connection: Connection { walk.connection }
 
@@ -85,6 +86,8 @@ struct IndexCheck {
         try walk.step("identities", of: 0)
         // One that was merged may wait on disk as well.
         guard entry != last, !entry.isForgotten(through: forgotten) else { return }
+        // Those of rows that were cut out go when their leaf is written.
+        guard try walk.rows.has(entry.sequence, cut: walk.cut) else { return }
         check.visit(entry)
         if let last, last.hash == entry.hash { try compare(last, entry, &check) }
         last = entry
@@ -98,6 +101,8 @@ struct IndexCheck {
     ) throws(StoreError) {
         guard let first = try readable(left.sequence), let second = try readable(right.sequence)
         else { return }
+        // The name of what has retired is free.
+        guard first.logTime >= horizon else { return }
         if left.hash & IdentityHasher.permanent == 0 {
             if case .request(let id, _, _, _) = first.cause,
                 case .request(id, _, _, _) = second.cause
@@ -134,14 +139,17 @@ struct IndexCheck {
         let segments = try connection.prepare(
             "SELECT first, last, number FROM trace_segment ORDER BY first"
         )
-        var expected: UInt64 = 1
+        var expected: UInt64?
         while try segments.step() {
-            if segments.unsigned(0) != expected {
-                check.fault(10, "no segment of the journal's index covers row \(expected)")
+            let base = segments.unsigned(0)
+            if expected.map({ base != $0 }) ?? (base > walk.cut + 1) {
+                check.fault(
+                    10,
+                    "no segment of the journal's index covers row \(expected ?? walk.cut + 1)"
+                )
             }
             expected = segments.unsigned(1) + 1
-            let base = segments.unsigned(0)
-            try segment(segments.unsigned(2), base: base, through: expected - 1, &check)
+            try segment(segments.unsigned(2), base: base, &check)
         }
         try pendingTraces(&check)
     }
@@ -149,7 +157,6 @@ struct IndexCheck {
     private func segment(
         _ number: UInt64,
         base: UInt64,
-        through last: UInt64,
         _ check: inout some StoreCheckVisitor
     ) throws(StoreError) {
         let leaves = try connection.prepare(
@@ -172,7 +179,7 @@ struct IndexCheck {
             if let first = found.first, first.term.prefix != prefix {
                 check.fault(10, "leaf \(prefix) of segment \(number) begins elsewhere")
             }
-            for entry in found { check.visit(entry) }
+            for entry in found where entry.sequence > walk.cut { check.visit(entry) }
         }
     }
 
@@ -198,7 +205,7 @@ struct IndexCheck {
         }
         TraceSort.sort(&waiting)
         var last: TraceEntry?
-        for entry in waiting where entry != last {
+        for entry in waiting where entry != last && entry.sequence > walk.cut {
             check.visit(entry)
             last = entry
         }

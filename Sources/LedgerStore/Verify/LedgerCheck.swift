@@ -30,6 +30,8 @@ struct LedgerCheck: StoreCheckVisitor {
     private let header: LedgerHeader
     /// Answers in rows up to here are forgotten.
     private let forgotten: UInt64
+    /// What is before it is checked while it is here, and is no part of the digest.
+    private let horizon: LogTime
     private let describe: (LevelKey) -> String
     private let tracer: TraceTerms
 
@@ -48,12 +50,14 @@ struct LedgerCheck: StoreCheckVisitor {
         _ header: LedgerHeader,
         hasher: IdentityHasher,
         forgotten: UInt64,
+        horizon: LogTime,
         describe: @escaping (LevelKey) -> String,
         tracer: TraceTerms
     ) {
         self.header = header
         self.hasher = hasher
         self.forgotten = forgotten
+        self.horizon = horizon
         self.describe = describe
         self.tracer = tracer
         report.position = header.position
@@ -100,19 +104,19 @@ struct LedgerCheck: StoreCheckVisitor {
     mutating func visit(_ item: Item, key: ItemKey) {
         report.items += 1
         digester.visit(item, key: key)
-        edits.add(quantity: Int64(item.version), EditedName.item(item.sku))
+        edits.add(quantity: Int64(item.version), item.editedName.hash)
     }
 
     mutating func visit(_ location: Location, key: LocationKey) {
         report.locations += 1
         digester.visit(location, key: key)
-        edits.add(quantity: Int64(location.version), EditedName.location(location.id))
+        edits.add(quantity: Int64(location.version), location.editedName.hash)
     }
 
     mutating func visit(_ offer: Offer, key: LevelKey) {
         report.offers += 1
         digester.visit(offer, key: key)
-        edits.add(quantity: Int64(offer.version), EditedName.offer(offer.sku, offer.location))
+        edits.add(quantity: Int64(offer.version), offer.editedName.hash)
     }
 
     // MARK: - Stores
@@ -144,9 +148,33 @@ struct LedgerCheck: StoreCheckVisitor {
 
     // MARK: - Journal
 
+    mutating func open(_ level: StockLevel, key: LevelKey) {
+        let part = SlotHash.of(key.rawValue)
+        chain.add(level.token(key), part)
+        chain.take(StockLevel().token(key), part)
+        goods -= level.onHand + level.incoming
+        settings.open(level, key)
+    }
+
+    mutating func open(_ edited: EditedName, edits count: Int64) {
+        edits.add(quantity: -count, edited.hash)
+    }
+
+    mutating func visit(kept row: JournalRow) {
+        if row.carried == nil { fault(10, "journal row \(row.sequence) is kept for no document") }
+        followDocuments(row)
+        noteIdentities(of: row)
+    }
+
+    private mutating func noteIdentities(of row: JournalRow) {
+        for hash in row.identities(hasher, forgotten: forgotten) {
+            identities.add(BalanceHash.of(hash, row.sequence), SlotHash.of(hash))
+        }
+    }
+
     mutating func visit(_ row: JournalRow, bytes: RawSpan) throws(StoreError) {
         report.journalRows += 1
-        digester.visit(encodedRow: bytes)
+        if row.logTime >= horizon { digester.visit(encodedRow: bytes) }
         checkOrder(row)
         checkBatch(row)
         for violation in row.violations() {
@@ -163,9 +191,7 @@ struct LedgerCheck: StoreCheckVisitor {
         }
         stores.follow(row)
         if row.outcome?.isRefusal != true { followDocuments(row) }
-        for hash in row.identities(hasher, forgotten: forgotten) {
-            identities.add(BalanceHash.of(hash, row.sequence), SlotHash.of(hash))
-        }
+        noteIdentities(of: row)
         for term in try tracer.terms(of: row) {
             traces.add(BalanceHash.of(term.rawValue, row.sequence), SlotHash.of(term.rawValue))
         }
@@ -187,6 +213,7 @@ struct LedgerCheck: StoreCheckVisitor {
     private mutating func checkBatch(_ row: JournalRow) {
         switch row.cause {
         case .expiry, .fact, .cure: break
+        case .part where row.kind == .reopen: break
         case .part(of: let id, let index, actor: _, outcome: _):
             if index != (batch?.count ?? 0) || batch.map({ $0.id != id }) ?? false {
                 fault(10, "journal row \(row.sequence): a part of batch \(id) out of its order")
@@ -204,7 +231,12 @@ struct LedgerCheck: StoreCheckVisitor {
 
     /// Each version has its row: the row of a version stands for it and against the one before.
     private mutating func followDocuments(_ row: JournalRow) {
-        if let reservation = row.reservation {
+        if row.kind == .reopen, let document = row.carried {
+            // It stands for all versions until then.
+            let name = hasher.hash(document.name)
+            versions.add(BalanceHash.of(name, document.version), name << 1)
+            versions.take(BalanceHash.of(name, row.changedSale == nil ? 0 : 1), name << 1)
+        } else if let reservation = row.reservation {
             step(hasher.hash(reservation.id), to: reservation.version)
             if row.kind == .reserve, let document = row.document {
                 replaced.insert(hasher.hash(ReservationID(unchecked: document.text)))
@@ -213,8 +245,8 @@ struct LedgerCheck: StoreCheckVisitor {
             step(hasher.hash(transfer.id), to: transfer.version)
         } else if let sale = row.changedSale {
             step(hasher.hash(sale.id), to: sale.version)
-        } else if let edited = row.editedName {
-            edits.add(quantity: -1, edited)
+        } else if let edited = row.edited {
+            edits.add(quantity: -1, edited.hash)
         }
     }
 
@@ -246,9 +278,26 @@ struct LedgerCheck: StoreCheckVisitor {
 
     // MARK: - What rows have made
 
-    mutating func visit(_ reservation: Reservation, key: UInt64, isCarried: Bool) {
-        report.reservations += 1
-        digester.visit(reservation)
+    mutating func visit(_ now: NewestDocument) {
+        let isKnown = !now.isRetired(by: horizon)
+        switch now.document {
+        case .reservation(let reservation):
+            check(reservation, isCarried: now.carrier != nil)
+            guard isKnown else { return }
+            report.reservations += 1
+            digester.visit(reservation)
+        case .sale(let sale):
+            check(sale)
+            if isKnown, now.carrier != now.key { digester.visit(sale) }
+        case .transfer(let transfer):
+            check(transfer)
+            guard isKnown else { return }
+            report.transfers += 1
+            digester.visit(transfer)
+        }
+    }
+
+    private mutating func check(_ reservation: Reservation, isCarried: Bool) {
         let name = hasher.hash(reservation.id)
         settle(name, at: reservation.version, from: 0)
         if !isCarried {
@@ -280,17 +329,14 @@ struct LedgerCheck: StoreCheckVisitor {
         fault(10, "\(reservation.id) changed, and no row of the journal says how")
     }
 
-    mutating func visit(_ sale: Sale) {
-        digester.visit(sale)
+    private mutating func check(_ sale: Sale) {
         settle(hasher.hash(sale.id), at: sale.version, from: 1)
         for line in sale.lines where !(0...max(0, line.sold)).contains(line.returned) {
             fault(7, "\(sale.id): \(line)")
         }
     }
 
-    mutating func visit(_ transfer: Transfer) {
-        report.transfers += 1
-        digester.visit(transfer)
+    private mutating func check(_ transfer: Transfer) {
         settle(hasher.hash(transfer.id), at: transfer.version, from: 0)
         for line in transfer.lines {
             if line.inTransit < 0 || line.unshipped < 0 || line.received < 0 || line.rejected < 0

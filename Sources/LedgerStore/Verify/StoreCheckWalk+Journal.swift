@@ -53,18 +53,18 @@ extension StoreCheckWalk {
             documents: try documents(),
             holds: try holds { damagedChunks.append($0) }
         )
-        var expected: UInt64 = 1
+        var expected = cut + 1
         let statement = try connection.prepare(
             "SELECT sequence, position, log_time, kind, body FROM journal ORDER BY sequence"
         )
         while try statement.step() {
             try step(phase, of: header.journalSequence)
             let sequence = statement.unsigned(0)
-            if sequence != expected {
+            if sequence > expected {
                 let last = sequence - 1
                 visitor.fault(10, "journal rows \(expected) to \(last) are missing")
             }
-            expected = sequence + 1
+            expected = max(expected, sequence + 1)
             do throws(StoreError) {
                 let row = try statement.withBytes(4) { bytes throws(StoreError) in
                     let row = try bytes.bytes.journalRow(sequence)
@@ -76,8 +76,12 @@ extension StoreCheckWalk {
                 {
                     visitor.fault(10, "journal row \(sequence): its columns say other than it does")
                 }
-                let bytes = statement.bytes(4)
-                try visitor.visit(row, bytes: bytes.span.bytes)
+                if sequence > cut {
+                    let bytes = statement.bytes(4)
+                    try visitor.visit(row, bytes: bytes.span.bytes)
+                } else {
+                    visitor.visit(kept: row)
+                }
                 try visitMade(row, &sides, &visitor)
             } catch {
                 try survive(error, "journal row \(sequence)", &visitor)
@@ -105,16 +109,13 @@ extension StoreCheckWalk {
         _ sides: inout Sides,
         _ visitor: inout some StoreCheckVisitor
     ) throws(StoreError) {
-        switch row.kind {
-        case .reserve:
-            if let created = row.reservation { try visitMade(created, row, &sides, &visitor) }
-        case .sell, .createTransfer:
-            guard let made = row.content else { return }
-            let (carrier, strays) = try Self.take(row.sequence, &sides.documents)
-            name(strays, "a changed sale or transfer", &visitor)
-            try visit(made, row, carrier, &visitor)
-        default: return
+        guard row.makesDocument, let made = row.carried else { return }
+        if case .reservation(let created) = made {
+            return try visitMade(created, row, &sides, &visitor)
         }
+        let (carrier, strays) = try Self.take(row.sequence, &sides.documents)
+        name(strays, "a changed sale or transfer", &visitor)
+        try visit(made, row, carrier, &visitor)
     }
 
     private static func take<Row>(
@@ -146,18 +147,19 @@ extension StoreCheckWalk {
         let (hold, strayHolds) = try Self.take(key, &sides.holds)
         name(strayHolds, "an open hold", &visitor)
         var newest = created
-        var isCarried = true
+        var last: (carrier: UInt64?, time: LogTime) = (key, row.logTime)
         switch place {
         case nil: break
         case .success(.body(let reservation)):
             newest = reservation
-            isCarried = false
+            last = (nil, reservation.takenAt)
         case .success(.journal(let carrier)):
-            guard let carried = try rows.journalRow(carrier)?.reservation else {
+            guard let later = try rows.journalRow(carrier), let carried = later.reservation else {
                 visitor.fault(10, "\(created.id): row \(carrier) should carry it, and doesn't")
                 return
             }
             newest = carried
+            last = (carrier, later.logTime)
         case .failure(let error):
             try survive(error, "reservation \(created.id)", &visitor)
             return
@@ -167,7 +169,14 @@ extension StoreCheckWalk {
             return
         }
         check(newest, hold, &visitor)
-        visitor.visit(newest, key: key, isCarried: isCarried)
+        visitor.visit(
+            NewestDocument(
+                document: .reservation(newest),
+                key: key,
+                carrier: last.carrier,
+                changedAt: last.time
+            )
+        )
     }
 
     private func check(
@@ -193,27 +202,30 @@ extension StoreCheckWalk {
     }
 
     private func visit(
-        _ made: CachedDocument.Content,
+        _ made: Document,
         _ row: JournalRow,
         _ carrier: UInt64?,
         _ visitor: inout some StoreCheckVisitor
     ) throws(StoreError) {
-        var newest = made
+        var now = NewestDocument(
+            document: made,
+            key: row.sequence,
+            carrier: row.sequence,
+            changedAt: row.logTime
+        )
         if let carrier {
-            let name = CachedDocument(content: made, carrier: row.sequence).name
-            guard let content = try rows.journalRow(carrier)?.content,
-                CachedDocument(content: content, carrier: carrier).name == name
+            guard let later = try rows.journalRow(carrier), let content = later.carried,
+                content.name == made.name
             else {
-                visitor.fault(10, "row \(carrier) should carry \(name), and doesn't")
+                visitor.fault(10, "row \(carrier) should carry \(made.name.text), and doesn't")
                 return
             }
-            newest = content
+            (now.document, now.carrier, now.changedAt) = (content, carrier, later.logTime)
+        } else if row.kind == .sell {
+            // What nothing came back of is as its row made it.
+            return
         }
-        switch newest {
-        // What nothing came back of is as its row made it.
-        case .sale(let sale): if carrier != nil { visitor.visit(sale) }
-        case .transfer(let transfer): visitor.visit(transfer)
-        }
+        visitor.visit(now)
     }
 
     private func finish(

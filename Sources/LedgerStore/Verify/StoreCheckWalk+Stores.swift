@@ -85,6 +85,7 @@ extension StoreCheckWalk {
 
     private func describe(_ key: StoreRecordKey) -> String {
         if key.kind == .access { return "a list of grants" }
+        if key.kind == .retention { return "the retention" }
         if key.kind.isOfLevel { return describe(LevelKey(rawValue: key.place)) }
         let id = try? rows.location(key.location)?.id.text
         return id ?? "location \(key.location.rawValue)"
@@ -95,7 +96,7 @@ extension StoreCheckWalk {
         of key: StoreRecordKey,
         _ visitor: inout some StoreCheckVisitor
     ) -> UInt64 {
-        if key.kind == .access { return 0 }
+        if key.kind == .access || key.kind == .retention { return 0 }
         let location = Int(key.location.rawValue)
         guard locationHashes.indices.contains(location), location > 0 else {
             visitor.fault(10, "the store record \(key) is of a location unknown")
@@ -116,7 +117,8 @@ extension StoreRecordKey.Kind {
     fileprivate var isOfLevel: Bool {
         switch self {
         case .allotment, .oversold, .negativeOnHand, .editConflict: true
-        case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access: false
+        case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access, .retention:
+            false
         }
     }
 }

@@ -12,12 +12,15 @@ protocol StoreCheckVisitor {
     /// What is kept for a store's agent, with words for the level or store whose it is, and the hash of
     /// the names of the level.
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey, names: UInt64, name: String)
+    /// What the rows up to the cut came to.
+    mutating func open(_ level: StockLevel, key: LevelKey)
+    mutating func open(_ edited: EditedName, edits: Int64)
+    /// A row up to the cut that is still there for its document, before what it has made.
+    mutating func visit(kept row: JournalRow)
     /// A row of the journal, before what it has made.
     mutating func visit(_ row: JournalRow, bytes: RawSpan) throws(StoreError)
     /// What a row made, as it is now.
-    mutating func visit(_ reservation: Reservation, key: UInt64, isCarried: Bool)
-    mutating func visit(_ sale: Sale)
-    mutating func visit(_ transfer: Transfer)
+    mutating func visit(_ now: NewestDocument)
     /// What the index of identities has, but for what is forgotten.
     mutating func visit(_ identity: IdentityEntry)
     /// What the journal's index has.
@@ -31,6 +34,8 @@ protocol StoreCheckVisitor {
 final class StoreCheckWalk {
     let connection: Connection
     let rows: RowReader
+    /// The journal is whole behind this row.
+    let cut: UInt64
     private let overlay: LevelOverlay
     private let isCancelled: () -> Bool
     private let progress: (VerifyProgress) -> Void
@@ -45,7 +50,8 @@ final class StoreCheckWalk {
         _ overlay: LevelOverlay,
         progress: @escaping (VerifyProgress) -> Void,
         isCancelled: @escaping () -> Bool
-    ) {
+    ) throws(StoreError) {
+        cut = try rows.cut().sequence
         self.connection = connection
         self.rows = rows
         self.overlay = overlay
@@ -63,7 +69,23 @@ final class StoreCheckWalk {
         try visitLevels(&visitor)
         try visitOffers(&visitor)
         try visitStoreRecords(&visitor)
+        if cut > 0 { try visitOpening(&visitor) }
         try visitJournal(header, phase, &visitor)
+    }
+
+    private func visitOpening(_ visitor: inout some StoreCheckVisitor) throws(StoreError) {
+        beginPhase()
+        let levels = try connection.prepare("SELECT \(LevelColumns.names), key FROM opening_level")
+        while try levels.step() {
+            try step("opening levels", of: 0)
+            let key = LevelKey(rawValue: levels.unsigned(LevelColumns.count))
+            visitor.open(LevelColumns.level(levels), key: key)
+        }
+        let edits = try connection.prepare("SELECT sku, location, count FROM opening_edit")
+        while try edits.step() {
+            let name = EditedName(sku: edits.text(0), location: edits.text(1))
+            visitor.open(name, edits: edits.integer(2))
+        }
     }
 
     /// Called for each row; looks up from the work now and then.

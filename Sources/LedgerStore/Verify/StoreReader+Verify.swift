@@ -12,22 +12,30 @@ extension StoreReader {
         try snapshot { (reader) throws(StoreError) in
             let header = try reader.header().ledger
             let (connection, rows) = reader.parts
-            let walk = StoreCheckWalk(
+            let walk = try StoreCheckWalk(
                 connection,
                 rows,
-                try reader.overlay(),
+                reader.overlay(),
                 progress: progress,
                 isCancelled: isCancelled
             )
-            let horizon = header.logTime.earlier(by: LedgerLimits.answerRetention)
+            let dayAgo = header.logTime.earlier(by: LedgerLimits.answerRetention)
             // What a missing row makes unknown is forgotten: the row is named anyway.
-            let forgotten = (try? rows.rows(through: horizon, of: header.journalSequence)) ?? 0
+            let forgotten = (try? rows.rows(through: dayAgo, of: header.journalSequence)) ?? 0
+            // A record that can't be read is named by the walk.
+            let horizon = ((try? rows.retention()) ?? Retention()).horizon
             let tracer = TraceTerms(reader.hasher, rows)
-            let index = IndexCheck(walk: walk, hasher: reader.hasher, forgotten: forgotten)
+            let index = IndexCheck(
+                walk: walk,
+                hasher: reader.hasher,
+                forgotten: forgotten,
+                horizon: horizon
+            )
             var check = LedgerCheck(
                 header,
                 hasher: reader.hasher,
                 forgotten: forgotten,
+                horizon: horizon,
                 describe: { walk.describe($0) },
                 tracer: tracer
             )
@@ -36,6 +44,11 @@ extension StoreReader {
             try index.identities(&check)
             try index.traces(&check)
             var report = check.finish()
+            if walk.cut > 0 {
+                report.unchecked.append(
+                    "rows 1 to \(walk.cut), which are in volumes: the books are checked from what those left"
+                )
+            }
             var search = DamageSearch(
                 check,
                 hasher: reader.hasher,

@@ -21,6 +21,8 @@ struct StoreRecordCheck {
 
     private var stores: [LocationKey: Store] = [:]
     private var lastFacts: [Epoch: (sequence: UInt64, hash: FactHash)] = [:]
+    /// The epoch that was met last for the first time, and in which entry.
+    private var newest: (epoch: Epoch, position: Position)?
     /// There were more epochs than could be followed.
     private(set) var isOverfull = false
     private(set) var faults: [LedgerViolation] = []
@@ -41,7 +43,7 @@ struct StoreRecordCheck {
             {
                 report(10, "\(name): the fact put aside as \(key) is another")
             }
-        case (.closedEpoch, .closedEpoch), (.access, .access): break
+        case (.closedEpoch, .closedEpoch), (.access, .access), (.retention, .retention): break
         default: report(10, "\(name): a record of another kind is kept as \(key)")
         }
     }
@@ -75,6 +77,10 @@ struct StoreRecordCheck {
 
     /// Each fact comes once, without a gap; a replay comes later again, for a fact that came before.
     mutating func follow(_ row: JournalRow) {
+        if row.kind == .replayFact, let newest, newest.position == row.position {
+            // Behind the cut the first fact that is met may be an old one, which says nothing of the chain's end.
+            lastFacts[newest.epoch] = nil
+        }
         guard case .fact(let trace, actor: _, outcome: _) = row.cause else { return }
         let epoch = Epoch(location: trace.mark.location, epoch: trace.mark.epoch)
         guard let last = lastFacts[epoch] else {
@@ -84,6 +90,7 @@ struct StoreRecordCheck {
                 return
             }
             lastFacts[epoch] = (trace.mark.sequence, trace.hash)
+            newest = (epoch, row.position)
             return
         }
         guard trace.mark.sequence > last.sequence else { return }

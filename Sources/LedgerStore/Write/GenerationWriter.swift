@@ -10,6 +10,7 @@ package final class GenerationWriter {
     private let rows: RowWriter
     private let identities: IdentityMerger
     private let traces: TraceWriter
+    private let cutter: JournalCutter
     private let setHeader: Statement
     private let cluster: String
     private let begin: Statement
@@ -17,10 +18,20 @@ package final class GenerationWriter {
     private let rollback: Statement
     package private(set) var header: StoreHeader
 
-    init(_ connection: Connection, _ limits: StoreLimits) throws(StoreError) {
+    /// What is written beside the generations; it changes nothing that the rules can see.
+    package enum Chore: Sendable {
+        /// Lists a volume that was sealed.
+        case record(SealedVolume)
+        /// Takes some of the last volume's rows out.
+        case cut
+    }
+
+    init(_ connection: Connection, _ limits: StoreLimits, _ shelf: VolumeShelf) throws(StoreError) {
+        let reader = try StoreReader(connection, limits, shelf)
+        cutter = JournalCutter(reader)
         self.connection = connection
         rows = try RowWriter(connection)
-        identities = try IdentityMerger(connection, pageBytes: limits.pageBytes)
+        identities = try IdentityMerger(reader.rows, pageBytes: limits.pageBytes)
         traces = try TraceWriter(connection, limits)
         setHeader = try connection.prepare(StoreHeader.update)
         begin = try connection.prepare("BEGIN IMMEDIATE")
@@ -64,6 +75,16 @@ package final class GenerationWriter {
             throw error
         }
         header = last.header
+    }
+
+    /// Does a chore in a transaction of its own.
+    package func perform(_ chore: Chore) throws(StoreError) {
+        try connection.transaction { () throws(StoreError) in
+            switch chore {
+            case .record(let sealed): try cutter.record(sealed)
+            case .cut: try cutter.cut()
+            }
+        }
     }
 
     private func writeRows(_ generations: [Generation]) throws(StoreError) {

@@ -19,6 +19,7 @@ final class RowWriter {
     private let storeRecordDelete: Statement
     private let holdReplace: Statement
     private let holdDelete: Statement
+    private let reopenedReplace: Statement
 
     init(_ connection: Connection) throws(StoreError) {
         journalInsert = try BulkInsert(connection, into: "journal", columns: 5)
@@ -72,6 +73,9 @@ final class RowWriter {
         )
         holdReplace = try connection.prepare("INSERT OR REPLACE INTO hold VALUES (?1, ?2)")
         holdDelete = try connection.prepare("DELETE FROM hold WHERE chunk = ?1")
+        reopenedReplace = try connection.prepare(
+            "INSERT OR REPLACE INTO reopened VALUES (?1, ?2, ?3)"
+        )
     }
 
     func write(_ journal: JournalArena) throws(StoreError) {
@@ -87,6 +91,14 @@ final class RowWriter {
                     borrowing: UnsafeRawBufferPointer(rebasing: bytes[journal.extent(index)])
                 )
             }
+        }
+        for index in journal.rows.indices where journal.rows[index].kind == .reopen {
+            let row = try journal.row(journal.firstSequence + UInt64(index))
+            guard let reservation = row.reservation else { continue }
+            reopenedReplace.bind(1, reservation.id.text)
+            reopenedReplace.bind(2, reservation.takenAt.microseconds)
+            reopenedReplace.bind(3, row.sequence)
+            try reopenedReplace.run()
         }
     }
 

@@ -4,6 +4,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import LedgerRPC
+import LedgerStore
 import Logging
 import NIOCore
 import NIOPosix
@@ -77,6 +78,8 @@ struct StoppedNode {
             clusterName: "copy"
         )
         settings.clusterID = cluster.id
+        settings.shelf = VolumeShelf(beside: DataDirectory(path: data).database)
+        settings.shelf.isReadOnly = true
         // It never leads, so nothing is written and no hold expires.
         settings.limits.electionTicks = 1 << 30
         return try await ReplicaNode.start(settings, on: loop, logger: Self.logger) { _ in }

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import LedgerClient
 import Synchronization
 
@@ -57,6 +58,8 @@ struct WatchFollower: Sendable {
             let failure = await attempt(node, stream)
             if progress.value.withLock({ $0.left == 0 }) { return }
             try Task.checkCancellation()
+            // No other node keeps them longer.
+            if let failure = failure as? EstoqueError, failure.reason == .notKept { throw failure }
             let silence = progress.value.withLock { ContinuousClock.now - $0.heardAt }
             if let failure, silence > max(patience, silenceMax) { throw failure }
             if let failure { notes("\(node): \(failure); going on elsewhere") }

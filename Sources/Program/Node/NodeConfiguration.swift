@@ -1,7 +1,9 @@
 import ArgumentParser
 import Foundation
+import GRPCWire
 import LedgerHTTP
 import LedgerRPC
+import LedgerStore
 import Logging
 import Raft
 import RaftTransport
@@ -29,6 +31,7 @@ struct NodeConfiguration {
     var trustedProxies = TrustedProxies()
     var storefront = Storefront()
     var rpcLimits = LedgerServiceLimits()
+    var wireLimits = GRPCLimits()
 
     init(_ settings: Settings) throws {
         let id = try Self.nodeID(try settings.required("id", flag: "--id"), "--id")
@@ -95,6 +98,13 @@ struct NodeConfiguration {
         ) {
             httpLimits.feed.recordsMax = kept
         }
+        if let most = try settings.number(
+            "connectionsMax",
+            in: 8...30_000,
+            flag: "--connections-max"
+        ) {
+            wireLimits.connectionsMax = most
+        }
         if let share = try settings.number("factsShare", in: 1...100, flag: "--facts-share") {
             rpcLimits.facts.share = share
         }
@@ -116,6 +126,16 @@ struct NodeConfiguration {
         if let path = settings.text("storefront") { storefront = try Self.storefront(path) }
         archive = try Self.archive(settings)
         node.isArchived = archive != nil
+        if let directory = settings.text("volumes") {
+            guard FileManager.default.isWritableFile(atPath: directory + "/.") else {
+                throw ValidationError(
+                    "--volumes \(directory): there is no such directory, or this user may not write into it"
+                )
+            }
+            node.shelf = VolumeShelf(directory: directory)
+        }
+        node.shelf.days = try settings.number("volumesDays", in: 0...36_500, flag: "--volumes-days")
+            .map(UInt32.init)
         node.version = Estoque.version
         wire = try Self.wire(settings)
         node.peerSecurity = wire.map { PeerSecurity($0) }
@@ -177,6 +197,7 @@ struct NodeConfiguration {
         proxies       \(trustedProxies)
         storefront    \(storefront.name)
         archive       \(archive?.description ?? "none")
+        volumes       in \(node.shelf.directory), \(node.shelf.days.map { "dropped after \($0) days" } ?? "for good")
         certificates  \(wire.map { "valid until \($0.validUntil.formatted(.iso8601))" } ?? "none")
         """
     }

@@ -74,6 +74,13 @@ struct NodeOptions: ParsableArguments {
 
     @Option(
         name: .long,
+        help:
+            "Connections at once for gRPC, of which each store's agent has one; 8 to 30000 (default: 4096)."
+    )
+    var connectionsMax: String?
+
+    @Option(
+        name: .long,
         help: "Changes kept in memory for those who come back, 16 to 10000000 (default: 131072)."
     )
     var changesKept: String?
@@ -196,6 +203,27 @@ struct NodeOptions: ParsableArguments {
     )
     var archiveSeconds: String?
 
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            """
+            Where old rows are kept once 'estoque retention' lets them leave the database; it must be there, and nodes \
+            may share it (default: volumes, in the data directory).
+            """,
+            valueName: "directory"
+        )
+    )
+    var volumes: String?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "So many days later they are dropped for good, 0 to 36500 (default: never).",
+            valueName: "days"
+        )
+    )
+    var volumesDays: String?
+
     @Option(name: .long, help: "trace, debug, info, notice, warning, error or critical.")
     var logLevel: String?
 
@@ -214,7 +242,8 @@ struct NodeOptions: ParsableArguments {
             "visitorHolds": visitorHolds, "visitorShare": visitorShare,
             "visitorHoldsAll": visitorHoldsAll, "trustedProxies": trustedProxies,
             "peerListen": peerListen, "archive": archive, "archiveCommand": archiveCommand,
-            "archiveSeconds": archiveSeconds, "storefront": storefront,
+            "archiveSeconds": archiveSeconds, "storefront": storefront, "volumes": volumes,
+            "volumesDays": volumesDays, "connectionsMax": connectionsMax,
         ]
     }
 

@@ -94,10 +94,17 @@ struct NodeProcess {
             limits: configuration.rpcLimits
         )
         let health = ServiceHealth(of: node)
-        let router = try GRPCRouter(services, health, on: loops.next())
-        var rpc = RPCService.listening(router, at: configuration.rpc, configuration.wire, on: loops)
+        var router = try GRPCRouter(services, health, on: loops.next())
+        router.whenFull = { services.fullStatus(room: node.rooms.others) }
+        let acceptor = GRPCAcceptor(router: router, limits: configuration.wireLimits)
+        node.rooms.measure { acceptor.room }
+        var rpc = RPCService.listening(
+            acceptor,
+            at: configuration.rpc,
+            configuration.wire,
+            on: loops
+        )
         if configuration.sharesPort {
-            let acceptor = GRPCAcceptor(router: router)
             http.takeHTTP2 = { try acceptor.take($0) }
             rpc = .sharing(acceptor)
         }
@@ -118,7 +125,15 @@ struct NodeProcess {
                         doorkeeper?.samples, archive?.samples, wire.map { [$0.expirySample] },
                         MachineSamples.read(disk: data.path),
                     ]
-                    return services.samples + optional.flatMap { $0 ?? [] } + [Self.versionSample]
+                    let connections = NodeMetrics.Sample(
+                        "estoque_rpc_connections",
+                        .gauge,
+                        Double(acceptor.connectionCount),
+                        help: "Connections that this node holds for gRPC."
+                    )
+                    return services.samples + [connections] + optional.flatMap { $0 ?? [] } + [
+                        Self.versionSample
+                    ]
                 }
             ),
         ]

@@ -9,7 +9,7 @@ import ServiceLifecycle
 /// The gRPC server of a node.
 enum RPCService: Service {
     /// At a port of its own, on the node's loop.
-    case listening(GRPCRouter, at: PeerAddress, SecureWire?, on: any EventLoopGroup)
+    case listening(GRPCAcceptor, at: PeerAddress, SecureWire?, on: any EventLoopGroup)
     /// With the connections that the HTTP server hands over, on that one's loops.
     case sharing(GRPCAcceptor)
 
@@ -17,12 +17,12 @@ enum RPCService: Service {
 
     func run() async throws {
         switch self {
-        case .listening(let router, let address, let wire, let loops):
+        case .listening(let acceptor, let address, let wire, let loops):
             let server = try await GRPCServer.start(
                 on: loops,
                 host: address.host,
                 port: address.port,
-                router: router,
+                acceptor: acceptor,
                 prepareChannel: wire?.preparation(for: .rpc)
             )
             try? await gracefulShutdown()

@@ -201,7 +201,7 @@ struct ChangeBook: Sendable {
                 answer(question, changes, next: last.sequence, last.position)
             }
         } catch {
-            fail(question, .store(error.description))
+            fail(question, BookFailure(.store(error)))
         }
     }
 
@@ -263,7 +263,7 @@ struct ChangeBook: Sendable {
                 answer(question, told.map(SharedChange.init), next: last.sequence, last.position)
             }
         } catch {
-            fail(question, .store(error.description))
+            fail(question, BookFailure(.store(error)))
         }
     }
 

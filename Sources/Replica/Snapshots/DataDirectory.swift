@@ -3,6 +3,7 @@
 /// ```
 /// DATA/log/…                segments, hard state, the directory's identity
 /// DATA/ledger.sqlite        the ledger, with the position it holds
+/// DATA/volumes/…            rows that have left it, unless they are kept elsewhere
 /// DATA/peers                the incarnation of each member's directory, as first met
 /// DATA/marks                how far this disk and the neighbours' have come
 /// DATA/archived             the position up to which entries are in the archive

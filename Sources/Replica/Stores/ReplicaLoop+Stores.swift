@@ -45,14 +45,15 @@ extension ReplicaLoop {
         return answer.value
     }
 
-    /// Tells the other nodes once a second which agents were heard of here.
+    /// Tells the other nodes once a second which agents were heard of here, and for how many more there is room.
     func tellContacts() {
         let now = SystemClock.monotonic()
         guard now.nanoseconds(since: contactsToldAt) >= 1_000_000_000 else { return }
         contactsToldAt = now
+        let members = core.raftStatus.configuration.configuration.members
+        tellRoom(to: members)
         let contacts = shared.contacts.takeUntold()
         guard !contacts.isEmpty else { return }
-        let members = core.raftStatus.configuration.configuration.members
         let peers = members.filter { network.version(of: $0) ?? 0 >= FrameKinds.contactsSince }
         for start in stride(from: 0, to: contacts.count, by: StoreContactsFrame.countMax) {
             let end = min(start + StoreContactsFrame.countMax, contacts.count)

@@ -186,8 +186,7 @@ package final class LedgerClientCentre: StoreCentre {
                     return goesOn
                 }
             } catch {
-                // The journal is kept for good, so there is no other way for a feed to end; what it can't
-                // tell is no longer asked for.
+                // Cut off for longer than the ledger's retention: the agent copies its location anew.
                 if error.code == .outOfRange { return .compacted }
             }
             let reached = feed.withLock { $0 }

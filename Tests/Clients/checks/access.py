@@ -133,6 +133,9 @@ METHODS = {
     "TransferLeadership": (ADMIN, lambda p: cluster_pb2.TransferLeadershipRequest(node_id="none")),
     "SetAccess": (ADMIN, lambda p: access_pb2.SetAccessRequest(
         request_id=new_id(), actor="checks", name="x", role=5, validate_only=True)),
+    "SetRetention": (ADMIN, lambda p: books_pb2.SetRetentionRequest(
+        request_id=new_id(), actor="checks", days=90, validate_only=True)),
+    "GetRetention": (OPERATIONS, lambda p: books_pb2.GetRetentionRequest()),
     "ListAccess": (OPERATIONS, lambda p: access_pb2.ListAccessRequest()),
     "ListStoreAccess": (SHOP, lambda p: access_pb2.ListStoreAccessRequest(location_id=p.location)),
 }

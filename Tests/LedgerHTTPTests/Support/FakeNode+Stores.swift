@@ -108,6 +108,13 @@ extension FakeNode {
         finish(with { $0.books.stores[table] }.map { .success($0) }, completion)
     }
 
+    func retention(
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, BookFailure>) -> Void
+    ) {
+        completion(.failure(.cancelled))
+    }
+
     func storeSummary(
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<StoreSummary>, BookFailure>) -> Void

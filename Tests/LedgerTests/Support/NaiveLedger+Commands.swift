@@ -52,7 +52,7 @@ extension NaiveLedger {
         case .setOffer(let offer): return set(offer)
         case .batch: preconditionFailure("a batch in a batch is malformed")
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
-            .resolveConflict, .replayFact, .returnAllotment, .setAccess:
+            .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention:
             preconditionFailure("stores have tests of their own")
         }
     }

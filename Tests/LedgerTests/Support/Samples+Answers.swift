@@ -95,7 +95,7 @@ extension Samples {
         let outcome: Outcome = random.once(in: 3) ? .levels(moved) : outcome()
         let kind: JournalRow.Kind = random.pick([
             .expire, .upsertItem, .receive, .reserve, .sell, .release, .count, .shipTransfer,
-            .batch, .submitFacts, .setAsideFact, .setAccess,
+            .batch, .submitFacts, .setAsideFact, .setAccess, .setRetention, .reopen,
         ])
         return JournalRow(
             sequence: number(),
@@ -120,7 +120,8 @@ extension Samples {
         if kind == .setAsideFact || canBeFact && random.once(in: 3) {
             return .fact(trace(), actor: identifier(), outcome: outcome)
         }
-        guard kind != .batch, kind != .setAccess, random.once(in: 3) else {
+        let canBePart = ![.batch, .setAccess, .setRetention].contains(kind)
+        guard kind == .reopen || canBePart && random.once(in: 3) else {
             return .request(identifier(), digest: number(), actor: identifier(), outcome: outcome)
         }
         let index = Int.random(in: 0...200, using: &random)

@@ -4,7 +4,8 @@ import TestSupport
 /// Random values about store agents.
 extension Samples {
     mutating func storeCommand() -> Command {
-        switch Int.random(in: 0..<8, using: &random) {
+        switch Int.random(in: 0..<9, using: &random) {
+        case 8: .setRetention(SetRetention(days: UInt32.random(in: 0...UInt32.max, using: &random)))
         case 7:
             .setAccess(
                 SetAccess(

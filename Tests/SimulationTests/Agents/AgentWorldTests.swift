@@ -33,6 +33,12 @@ import Testing
         #expect(total.forks + total.oldCopies > 0)
     }
 
+    @Test func `a chain of two hundred stores keeps every promise`() {
+        let run = AgentRun.run(seed: 3, stores: 200)
+        #expect(run.failure.map { "\($0.violation)" } == nil)
+        #expect(run.statistics.facts > 600)
+    }
+
     private func check(_ seed: UInt64) {
         guard let failure = AgentRun.run(seed: seed).failure else { return }
         Issue.record(

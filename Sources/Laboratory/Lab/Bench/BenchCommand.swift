@@ -141,8 +141,10 @@ struct BenchCommand: AsyncParsableCommand {
         }
     }
 
-    private func addresses() throws -> [NodeAddress]? {
-        try node?.split(separator: ",", omittingEmptySubsequences: false).map { text in
+    private func addresses() throws -> [NodeAddress]? { try node.map(Self.addresses) }
+
+    static func addresses(_ list: String) throws -> [NodeAddress] {
+        try list.split(separator: ",", omittingEmptySubsequences: false).map { text in
             guard let address = NodeAddress(String(text)) else {
                 throw ValidationError("--node: '\(text)' must be HOST:PORT")
             }

@@ -98,12 +98,28 @@ final class BenchStores: Sendable {
     ) async throws {
         while true {
             let status = try await store.agent.status()
-            if !status.isCutOff, !status.isCopying, status.head.copy != nil { return }
+            if !status.isCutOff, !status.isCopying, status.head.copy != nil,
+                status.head.outboxDepth == 0
+            {
+                return
+            }
             guard ContinuousClock.now < deadline else {
                 throw CommandFailure("the agent of \(store.agent.location) isn't connected")
             }
             try await Task.sleep(for: .milliseconds(20))
         }
+    }
+
+    /// Each store takes in a unit of an item, which is a fact; returns when the ledger has all of them.
+    func tell(of sku: SKU) async throws {
+        let line = ItemLine(sku: sku, quantity: 1)
+        for store in stores {
+            guard case .done = try await store.agent.receive([line], id: .mint()) else {
+                throw CommandFailure("the agent of \(store.agent.location) takes no goods")
+            }
+        }
+        let deadline = ContinuousClock.now + Self.startLimit
+        for store in stores { try await Self.wait(for: store, until: deadline) }
     }
 
     /// Ends them, and deletes what they kept.

@@ -6,12 +6,14 @@ import Simulation
 struct AgentSeedRun {
     private let first: UInt64
     private let count: UInt64
+    private let stores: Int?
     private let isTraced: Bool
 
     init(_ options: SeedOptions, isTraced: Bool) {
         count = options.seeds ?? 1
         // Few digits are enough for a seed that people pass on.
         first = options.seed ?? .random(in: 0..<1_000_000_000)
+        stores = options.stores
         self.isTraced = isTraced
     }
 
@@ -22,7 +24,7 @@ struct AgentSeedRun {
         var total = AgentStatistics()
         var failures = 0
         for seed in first..<first + count {
-            let run = AgentRun.run(seed: seed, trace: isTraced ? print : nil)
+            let run = AgentRun.run(seed: seed, stores: stores, trace: isTraced ? print : nil)
             total.add(run.statistics)
             if count == 1 {
                 Terminal.out(
@@ -58,6 +60,7 @@ struct AgentSeedRun {
         Terminal.out("  \(failure.violation)")
         Terminal.out(
             "  to see it again: estoque simulate --agents --seed \(failure.seed) --trace"
+                + (stores.map { " --stores \($0)" } ?? "")
         )
     }
 }

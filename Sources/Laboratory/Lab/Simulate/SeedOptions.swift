@@ -24,6 +24,12 @@ struct SeedOptions: ParsableArguments {
     )
     var agents = false
 
+    @Option(
+        name: .long,
+        help: "With --agents: a chain of so many stores, 10 to 1000 (default: one to three)."
+    )
+    var stores: Int?
+
     /// Whether worlds are to run at all.
     var isAsked: Bool { seed != nil || seeds != nil }
 
@@ -37,6 +43,9 @@ struct SeedOptions: ParsableArguments {
         }
         if agents, nodes != nil {
             throw ValidationError("--nodes is for clusters; with --agents the ledger is one.")
+        }
+        if let stores, !agents || !(10...1_000).contains(stores) {
+            throw ValidationError("--stores goes with --agents, and must be between 10 and 1000.")
         }
         if let nodes, !(1...5).contains(nodes) {
             throw ValidationError("--nodes must be between 1 and 5.")

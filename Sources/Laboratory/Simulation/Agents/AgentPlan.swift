@@ -35,6 +35,8 @@ struct AgentPlan: Sendable {
     var corrects: Bool
     var settings: AgentSettings
     var onlineShare: UInt8
+    /// Of a chain: how often all feeds move on. Elsewhere they do with every entry.
+    var feedsEvery: Nanoseconds?
 
     init(_ chance: inout Chance) {
         stores = chance.number(in: 1...3)
@@ -63,6 +65,23 @@ struct AgentPlan: Sendable {
         settings.marks.lowMin = chance.pick([1, 2])
         settings.answersMax = chance.pick([20, 20_000])
         settings.factsKept = chance.pick([16, LedgerLimits.factsKept])
+    }
+
+    /// The same world with so many stores, six requests at each in as many minutes, and a fault for every fourth.
+    mutating func becomeChain(of count: Int) {
+        let scale = Span.seconds(60)
+        stores = count
+        requests = 6 * count
+        tillEvery = scale / Nanoseconds(count)
+        onlineEvery = 3 * tillEvery
+        adminEvery = 20 * tillEvery
+        faultEvery = 24 * tillEvery
+        // A ledger that is restored a dozen times a minute would never get anywhere.
+        faults.removeAll { $0 == .centreRestored }
+        feedsEvery = scale / 4
+        settings.headEvery = Milliseconds(120_000)
+        settings.reviewEvery = Milliseconds(600_000)
+        settings.behindEntriesMax = UInt64(4 * count)
     }
 
     /// Whether nothing can happen in it that takes goods which were promised to others.

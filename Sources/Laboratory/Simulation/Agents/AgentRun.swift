@@ -18,12 +18,13 @@ package struct AgentRun: Sendable {
     /// The fingerprint in sixteen hexadecimal digits.
     package var fingerprintText: String { RunningHash(fingerprint).text }
 
-    /// Runs a world to its end, or to the first violation.
+    /// Runs a world to its end, or to the first violation; with a number of stores, a chain.
     package static func run(
         seed: UInt64,
+        stores: Int? = nil,
         trace: (@Sendable (String) -> Void)? = nil
     ) -> AgentRun {
-        let world = AgentWorld(seed: seed, trace: trace)
+        let world = AgentWorld(seed: seed, stores: stores, trace: trace)
         var failure: Failure?
         do throws(Violation) {
             try world.run()

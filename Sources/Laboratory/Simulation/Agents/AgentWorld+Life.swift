@@ -156,7 +156,7 @@ extension AgentWorld {
             fingerprint.add(applied.position.rawValue)
         }
         if centre.state.header.position > before { try check(after: before) }
-        feedAll()
+        feed(plan.feedsEvery == nil ? agents : [agent])
         guard agent.lives(life), isMending || !chance.permille(plan.lostPermille) else { return }
         schedule(
             .answer(agent: agent.index, life: life, call: call.id, answer),
@@ -165,6 +165,10 @@ extension AgentWorld {
     }
 
     func feedAll() {
+        if plan.feedsEvery == nil { feed(agents) }
+    }
+
+    func feed(_ agents: [SimulatedAgent]) {
         for agent in agents where agent.feedAfter != nil && agent.isReachable { feedSoon(agent) }
     }
 
@@ -190,7 +194,7 @@ extension AgentWorld {
         let (rows, through) = centre.rows(
             after: after,
             at: agent.location,
-            entries: isMending ? 1_000 : chance.number(in: 1...20)
+            entries: isMending || plan.feedsEvery != nil ? 1_000 : chance.number(in: 1...20)
         )
         agent.feedAfter = through
         try handle([.changes(rows, after: after, through: through)], agent)

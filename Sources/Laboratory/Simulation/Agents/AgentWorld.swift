@@ -25,6 +25,7 @@ final class AgentWorld {
         case fault
         case reconnect(agent: Int)
         case reprovision(agent: Int)
+        case feeds
         case look
     }
 
@@ -55,9 +56,11 @@ final class AgentWorld {
 
     static func store(_ index: Int) -> LocationID { LocationID(unchecked: "store-\(index)") }
 
-    init(seed: UInt64, trace: (@Sendable (String) -> Void)? = nil) {
+    init(seed: UInt64, stores: Int? = nil, trace: (@Sendable (String) -> Void)? = nil) {
         chance = Chance(seed: seed)
-        plan = AgentPlan(&chance)
+        var plan = AgentPlan(&chance)
+        if let stores { plan.becomeChain(of: stores) }
+        self.plan = plan
         sink = trace
         keepsPromises = plan.keepsPromises
         requestsLeft = plan.requests
@@ -66,7 +69,9 @@ final class AgentWorld {
         for index in 0..<plan.stores {
             addAgent(at: Self.store(index), takesOver: false)
         }
-        schedule(.till, after: plan.tillEvery)
+        if let span = plan.feedsEvery { schedule(.feeds, after: span) }
+        // A chain's agents have registered before its tills open.
+        schedule(.till, after: plan.tillEvery + 4 * (plan.feedsEvery ?? 0))
         schedule(.online, after: plan.onlineEvery)
         schedule(.admin, after: plan.adminEvery)
         if !plan.faults.isEmpty { schedule(.fault, after: plan.faultEvery) }
@@ -117,6 +122,9 @@ final class AgentWorld {
         case .fault: try strike()
         case .reconnect(let agent): try reconnect(agents[agent])
         case .reprovision(let agent): reprovision(agents[agent])
+        case .feeds:
+            feed(agents)
+            if let span = plan.feedsEvery { schedule(.feeds, after: span) }
         case .look: break
         }
     }

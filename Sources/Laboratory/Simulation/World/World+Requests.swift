@@ -113,7 +113,7 @@ extension World {
         case .boundary(let position):
             try checks.reached(position, call.wish, at: now)
             return .boundary(position)
-        case .result(.noLeader), .result(.overloaded): return .notApplied
+        case .result(.noLeader), .result(.overloaded), .result(.unreadable): return .notApplied
         case .result(.unknown): return .unknown
         }
     }

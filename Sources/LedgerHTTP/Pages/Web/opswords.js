@@ -130,7 +130,7 @@ Object.assign(words.en, {
   SET_OFFER: "offer", BATCH: "batch",
   REGISTER_STORE: "store’s agent", SUBMIT_FACTS: "facts", GRANT_ALLOTMENT: "allotment", RECALL_ALLOTMENT: "recall",
   REVOKE_ALLOTMENT: "revocation", RESOLVE_CONFLICT: "decision", REPLAY_FACT: "replayed fact", RETURN_ALLOTMENT: "rights given back",
-  SET_ASIDE_FACT: "fact put aside",
+  SET_ASIDE_FACT: "fact put aside", SET_RETENTION: "days kept", REOPEN: "reopened for a return",
 });
 
 Object.assign(words["pt-BR"], {
@@ -262,5 +262,5 @@ Object.assign(words["pt-BR"], {
   SET_OFFER: "oferta", BATCH: "lote",
   REGISTER_STORE: "agente da loja", SUBMIT_FACTS: "fatos", GRANT_ALLOTMENT: "alocação", RECALL_ALLOTMENT: "pedido de volta",
   REVOKE_ALLOTMENT: "revogação", RESOLVE_CONFLICT: "decisão", REPLAY_FACT: "fato retomado", RETURN_ALLOTMENT: "direitos devolvidos",
-  SET_ASIDE_FACT: "fato posto de lado",
+  SET_ASIDE_FACT: "fato posto de lado", SET_RETENTION: "dias guardados", REOPEN: "reaberto para devolução",
 });

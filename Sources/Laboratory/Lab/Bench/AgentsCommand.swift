@@ -1,0 +1,64 @@
+import ArgumentParser
+import Foundation
+import Ledger
+import LedgerClient
+import Program
+
+/// The agents of a chain, for a script that measures the nodes meanwhile.
+struct AgentsCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "agents",
+        abstract:
+            "Connect the agents of many stores, all in this process, until standard input ends.",
+        discussion: """
+            It prints 'connected' once all are. For each line that it reads, every store takes in a unit of an item; \
+            it prints 'told' once the ledger has them all.
+
+            Example: estoque-lab agents --stores 1000 --node 127.0.0.1:7011,127.0.0.1:7012,127.0.0.1:7013
+            """
+    )
+
+    @Option(name: .long, help: "How many, 1 to 10000.")
+    var stores: Int
+
+    @Option(name: .long, help: "HOST:PORT,… for gRPC.")
+    var node: String
+
+    func validate() throws { try BenchPlan.check(stores, "--stores", 1...10_000) }
+
+    func run() async throws {
+        let probe = ClusterProbe(try BenchCommand.addresses(node), certificates: nil)
+        let client = EstoqueClient(nodes: probe.addresses, actor: LoadNames.actor)
+        let run = BenchStock.newRun()
+        let sku = SKU(unchecked: "bench-\(run)-told")
+        _ = try await client.send(
+            .upsertItem(UpsertItem(sku: sku, title: "Told", price: 1, currency: "EUR")),
+            id: .mint()
+        )
+        let chain = try await BenchStores.start(stores, run: run, at: probe, client)
+        var failure: (any Error)?
+        do {
+            Terminal.out("connected")
+            for await _ in Self.lines {
+                try await chain.tell(of: sku)
+                Terminal.out("told")
+            }
+        } catch {
+            failure = error
+        }
+        await chain.stop()
+        await client.close()
+        await probe.close()
+        if let failure { throw failure }
+    }
+
+    /// Read on a thread of their own: the agents need the pool's.
+    private static var lines: AsyncStream<String> {
+        AsyncStream { lines in
+            Thread.detachNewThread {
+                while let line = readLine() { lines.yield(line) }
+                lines.finish()
+            }
+        }
+    }
+}

@@ -1,0 +1,51 @@
+import Bytes
+
+extension [UInt8] {
+    /// Each as the record of an outcome, with its length.
+    mutating func append(copies: [DocumentCopy]) {
+        append(count: copies.count)
+        for copy in copies {
+            var record: [UInt8] = []
+            copy.document.outcome.encode(into: &record)
+            append(varint: copy.asOf.microseconds)
+            append(count: record.count)
+            append(contentsOf: record)
+        }
+    }
+}
+
+extension ByteCursor {
+    mutating func copies(_ bytes: RawSpan) throws(LedgerCodecError) -> [DocumentCopy] {
+        let count = try count(ofAtLeast: 4, bytes)
+        guard count > 0 else { throw .notCanonical }
+        var copies: [DocumentCopy] = []
+        for _ in 0..<count {
+            let asOf = try logTime(bytes)
+            let start = try skip(try self.count(ofAtLeast: 1, bytes), bytes)
+            guard let document = Document(try Outcome.decode(bytes.extracting(start..<offset)))
+            else { throw .outOfRange }
+            copies.append(DocumentCopy(document, asOf: asOf))
+        }
+        return copies
+    }
+}
+
+/// A document is stored as the outcome that tells of it.
+extension Document {
+    package var outcome: Outcome {
+        switch self {
+        case .reservation(let reservation): .reservation(reservation)
+        case .sale(let sale): .sale(sale)
+        case .transfer(let transfer): .transfer(transfer)
+        }
+    }
+
+    package init?(_ outcome: Outcome) {
+        switch outcome {
+        case .reservation(let reservation): self = .reservation(reservation)
+        case .sale(let sale): self = .sale(sale)
+        case .transfer(let transfer): self = .transfer(transfer)
+        default: return nil
+        }
+    }
+}

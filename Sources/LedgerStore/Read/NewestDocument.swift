@@ -1,0 +1,50 @@
+import Ledger
+
+/// A document as it is now.
+struct NewestDocument {
+    var document: Document
+    /// The row that made it.
+    var key: UInt64
+    /// The row that carries it as it is; nil for a reservation that another has replaced.
+    var carrier: UInt64?
+    var changedAt: LogTime
+
+    func isRetired(by horizon: LogTime) -> Bool {
+        document.isRetired(changed: changedAt, horizon: horizon)
+    }
+}
+
+extension RowReader {
+    /// What has become of the document that a row made; nil when it made none.
+    func newest(madeBy row: JournalRow) throws(StoreError) -> NewestDocument? {
+        guard row.makesDocument, let made = row.carried else { return nil }
+        let key = row.sequence
+        var carrier = key
+        if case .reservation = made {
+            switch try reservation(key) {
+            case nil: break
+            case .journal(let sequence): carrier = sequence
+            case .body(let replaced):
+                return NewestDocument(
+                    document: .reservation(replaced),
+                    key: key,
+                    changedAt: replaced.takenAt
+                )
+            }
+        } else {
+            carrier = try documentCarrier(key) ?? key
+        }
+        guard let last = carrier == key ? row : try journalRow(carrier),
+            let document = last.carried,
+            document.name == made.name
+        else {
+            throw StoreError(.corrupt, "journal row \(carrier) doesn't carry \(made.name.text)")
+        }
+        return NewestDocument(
+            document: document,
+            key: key,
+            carrier: carrier,
+            changedAt: last.logTime
+        )
+    }
+}

@@ -1,0 +1,74 @@
+import Ledger
+
+/// Follows rows behind the cut, in their order and before the horizon, and tells with which of them documents end.
+///
+/// A document's rows stay in the database until its last one goes, and then all go together.
+struct DocumentFates {
+    enum Fate {
+        /// The row carries none.
+        case none
+        case goesOn(Document.Name)
+        /// As it last was, with the row that made it.
+        case ends(Document, key: UInt64)
+    }
+
+    private let rows: RowReader
+    private let firstKept: Statement
+    /// Of those that were met here and go on.
+    private var keys: [Document.Name: UInt64] = [:]
+
+    init(_ rows: RowReader) throws(StoreError) {
+        self.rows = rows
+        firstKept = try rows.connection.prepare(
+            "SELECT min(sequence) FROM kept WHERE document = ?1"
+        )
+    }
+
+    mutating func follow(_ row: JournalRow) throws(StoreError) -> Fate {
+        guard let carried = row.carried else { return .none }
+        let key = row.makesDocument ? row.sequence : try key(of: carried.name)
+        guard let last = try end(of: carried, in: row.sequence, key: key), !last.isOpen else {
+            keys[carried.name] = key
+            return .goesOn(carried.name)
+        }
+        keys[carried.name] = nil
+        return .ends(last, key: key)
+    }
+
+    private func key(of name: Document.Name) throws(StoreError) -> UInt64 {
+        if let key = keys[name] { return key }
+        firstKept.bind(1, name.text)
+        defer { firstKept.reset() }
+        guard try firstKept.step(), !firstKept.isNull(0) else {
+            throw StoreError(.corrupt, "the row that made \(name.text) is missing")
+        }
+        return firstKept.unsigned(0)
+    }
+
+    /// What the document is now, if no later row carries it.
+    private func end(
+        of carried: Document,
+        in sequence: UInt64,
+        key: UInt64
+    ) throws(StoreError) -> Document? {
+        guard case .reservation = carried else {
+            return try rows.documentCarrier(key) ?? key == sequence ? carried : nil
+        }
+        switch try rows.reservation(key) ?? .journal(key) {
+        case .journal(let carrier): return carrier == sequence ? carried : nil
+        case .body(let replaced):
+            return replaced.version == carried.version + 1 ? .reservation(replaced) : nil
+        }
+    }
+}
+
+extension Document.Name {
+    /// As the table `kept` has it.
+    var text: String {
+        switch self {
+        case .reservation(let id): "reservation \(id.text)"
+        case .sale(let id): "sale \(id.text)"
+        case .transfer(let id): "transfer \(id.text)"
+        }
+    }
+}

@@ -1,0 +1,127 @@
+import Ledger
+
+/// Takes the rows of sealed volumes out of the database, on the writer's connection and within its transaction.
+struct JournalCutter {
+    private let reader: StoreReader
+    private var connection: Connection { reader.rows.connection }
+
+    init(_ reader: StoreReader) { self.reader = reader }
+
+    /// Lists a volume that is durable, or dropped.
+    func record(_ sealed: SealedVolume) throws(StoreError) {
+        let end = try reader.rows.volumes?.last()?.end.sequence ?? 0
+        precondition(sealed.volume.rows.lowerBound == end + 1, "volumes have no gaps")
+        let insert = try connection.prepare("INSERT INTO volume VALUES (?1, ?2, ?3, ?4, ?5)")
+        Self.bind(sealed.end, insert)
+        insert.bind(4, sealed.volume.rows.lowerBound)
+        insert.bind(5, sealed.volume.checksum)
+        try insert.run()
+        try connection.execute("PRAGMA user_version = \(Schema.versionWithVolumes)")
+    }
+
+    /// Moves the cut towards the last volume's end, by whole entries.
+    func cut() throws(StoreError) {
+        let cut = try reader.rows.cut().sequence
+        guard let sealed = try reader.rows.volumes?.last()?.end.sequence, cut < sealed else {
+            return
+        }
+        let about = try reader.place(of: min(sealed, cut + reader.limits.cutRows))
+        let last = try reader.firstRow(after: about.position, through: sealed) - 1
+        let rows = try reader.journal(cut + 1...last, limit: .max)
+        try open(with: rows)
+        try remove(rows)
+        let move = try connection.prepare(
+            "INSERT OR REPLACE INTO journal_cut VALUES (1, ?1, ?2, ?3)"
+        )
+        Self.bind(
+            JournalPlace(sequence: last, position: about.position, logTime: about.logTime),
+            move
+        )
+        try move.run()
+        try removeTraces(through: last)
+    }
+
+    /// Brings what the books open with up to the end of the rows.
+    private func open(with rows: [JournalRow]) throws(StoreError) {
+        let edit = try connection.prepare(
+            "INSERT INTO opening_edit VALUES (?1, ?2, 1) ON CONFLICT DO UPDATE SET count = count + 1"
+        )
+        var levels: [LevelKey: StockLevel] = [:]
+        for row in rows {
+            for movement in row.movements { levels[movement.key] = movement.after }
+            guard let edited = row.edited else { continue }
+            edit.bind(1, edited.sku)
+            edit.bind(2, edited.location)
+            try edit.run()
+        }
+        let open = try connection.prepare(
+            "INSERT OR REPLACE INTO opening_level VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)"
+        )
+        for (key, level) in levels.sorted(by: { $0.key < $1.key }) {
+            open.bind(1, key.rawValue)
+            LevelColumns.bind(level, open, from: 2)
+            try open.run()
+        }
+    }
+
+    private func remove(_ rows: [JournalRow]) throws(StoreError) {
+        let keep = try connection.prepare("INSERT INTO kept VALUES (?1, ?2)")
+        let removeRow = try connection.prepare("DELETE FROM journal WHERE sequence = ?1")
+        let byName = [
+            try connection.prepare(
+                "DELETE FROM journal WHERE sequence IN (SELECT sequence FROM kept WHERE document = ?1)"
+            ),
+            try connection.prepare("DELETE FROM kept WHERE document = ?1"),
+        ]
+        let byKey = [
+            try connection.prepare("DELETE FROM reservation WHERE key = ?1"),
+            try connection.prepare("DELETE FROM document WHERE key = ?1"),
+        ]
+        var fates = try DocumentFates(reader.rows)
+        for row in rows {
+            switch try fates.follow(row) {
+            case .none: break
+            case .goesOn(let name):
+                keep.bind(1, name.text)
+                keep.bind(2, row.sequence)
+                try keep.run()
+                continue
+            // Most rows are sales of which nothing came back.
+            case .ends(.sale, key: row.sequence): break
+            case .ends(let document, let key):
+                for statement in byName {
+                    statement.bind(1, document.name.text)
+                    try statement.run()
+                }
+                for statement in byKey {
+                    statement.bind(1, key)
+                    try statement.run()
+                }
+            }
+            removeRow.bind(1, row.sequence)
+            try removeRow.run()
+        }
+    }
+
+    /// Whole segments of the journal's index; the newest stays, since the next one goes on from it.
+    private func removeTraces(through sequence: UInt64) throws(StoreError) {
+        let last = try connection.integer(
+            """
+            SELECT coalesce(max(number), 0) FROM trace_segment
+            WHERE last <= \(sequence) AND first < (SELECT max(first) FROM trace_segment)
+            """
+        )
+        try connection.execute(
+            """
+            DELETE FROM trace WHERE key < \((last + 1) << TraceTerm.prefixBits);
+            DELETE FROM trace_segment WHERE number <= \(last);
+            """
+        )
+    }
+
+    private static func bind(_ place: JournalPlace, _ statement: Statement) {
+        statement.bind(1, place.sequence)
+        statement.bind(2, place.position.rawValue)
+        statement.bind(3, place.logTime.microseconds)
+    }
+}

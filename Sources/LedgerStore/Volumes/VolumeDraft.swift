@@ -1,0 +1,75 @@
+import Glibc
+import Ledger
+
+/// A volume's file while it is written; it is removed unless it is shelved.
+final class VolumeDraft {
+    private let shelf: VolumeShelf
+    private let descriptor: Int32
+    private(set) var byteCount = 0
+    private var unsynced = 0
+    private var entries: [VolumeFormat.Entry] = []
+
+    /// So much may wait for the disk: the log's syncs would stand behind it.
+    private static let unsyncedMax = 4 << 20
+
+    init(on shelf: VolumeShelf) throws(StoreError) {
+        try shelf.prepare()
+        descriptor = open(shelf.draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o644)
+        guard descriptor >= 0 else { throw Directory.failure("open", shelf.draft) }
+        self.shelf = shelf
+    }
+
+    deinit {
+        close(descriptor)
+        Directory.removeIfThere(shelf.draft)
+    }
+
+    func write(_ bytes: [UInt8]) throws(StoreError) {
+        var done = 0
+        while done < bytes.count {
+            let count = bytes[done...].withUnsafeBytes {
+                Glibc.write(descriptor, $0.baseAddress, $0.count)
+            }
+            guard count > 0 else { throw Directory.failure("write", shelf.draft) }
+            done += count
+        }
+        byteCount += done
+        unsynced += done
+        guard unsynced >= Self.unsyncedMax else { return }
+        unsynced = 0
+        guard fdatasync(descriptor) == 0 else { throw Directory.failure("fsync", shelf.draft) }
+    }
+
+    /// Packs and writes a part.
+    func add(_ plain: [UInt8], key: UInt64, end: JournalPlace = JournalPlace()) throws(StoreError) {
+        let packed = VolumeFormat.pack(plain)
+        entries.append(
+            VolumeFormat.Entry(
+                key: key,
+                position: end.position.rawValue,
+                time: end.logTime.microseconds,
+                offset: UInt64(byteCount),
+                packedBytes: UInt32(packed.count),
+                plainBytes: UInt32(plain.count),
+                checksum: CRC.of(packed)
+            )
+        )
+        try write(packed)
+    }
+
+    /// Ends the file with the directory of the parts that were added.
+    func finish(as volume: Volume) throws(StoreError) {
+        var bytes: [UInt8] = []
+        for (index, entry) in entries.sorted(by: { $0.key < $1.key }).enumerated() {
+            bytes += entry.encoded(seed: VolumeFormat.seed(volume, entry: index, of: entries.count))
+        }
+        bytes.append(littleEndian: UInt64(entries.count))
+        try write(bytes + VolumeFormat.magic)
+    }
+
+    /// Reads it back, and gives it its name: the rows may leave the database after this.
+    func shelve(as volume: Volume) throws(StoreError) {
+        try VolumeFile(volume, at: shelf.draft).check()
+        try shelf.shelve(volume)
+    }
+}

@@ -1,0 +1,163 @@
+import Bytes
+import Glibc
+import Ledger
+
+/// A volume, open for reading.
+///
+/// One that turns out to be damaged gets another name, so that the node misses it and fetches a sound one.
+final class VolumeFile {
+    private typealias Entry = VolumeFormat.Entry
+
+    let volume: Volume
+    private let path: String
+    private let descriptor: Int32
+    private var directory = 0
+    private var count = 0
+    /// The block of rows that was read last.
+    private var block: [JournalRow] = []
+
+    init(_ volume: Volume, at path: String) throws(StoreError) {
+        let descriptor = open(path, O_RDONLY | O_CLOEXEC)
+        guard descriptor >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
+        self.descriptor = descriptor
+        self.volume = volume
+        self.path = path
+        let end = Int(lseek(descriptor, 0, SEEK_END)) - VolumeFormat.trailerBytes
+        guard end >= 0 else { throw damaged() }
+        var trailer = ByteReader(try read(at: end, VolumeFormat.trailerBytes))
+        guard let count = trailer.number(), trailer.rest() == VolumeFormat.magic, count > 0,
+            count <= end / Entry.bytes
+        else { throw damaged() }
+        self.count = Int(count)
+        directory = end - self.count * Entry.bytes
+    }
+
+    deinit { close(descriptor) }
+
+    /// Holds every byte against its checksum.
+    func check() throws(StoreError) {
+        for index in 0..<count { _ = try packed(try entry(index)) }
+    }
+
+    func row(_ sequence: UInt64) throws(StoreError) -> JournalRow {
+        if let first = block.first?.sequence,
+            (first..<first + UInt64(block.count)).contains(sequence)
+        {
+            return block[Int(sequence - first)]
+        }
+        return try firstRow(.sequence, from: sequence)
+    }
+
+    /// The first row that is at a place or behind it, of which there is one.
+    func firstRow(_ scale: JournalPlace.Scale, from value: UInt64) throws(StoreError) -> JournalRow
+    {
+        let entry = try entry(try firstEntry { $0.section != .rows || $0.end[scale] >= value })
+        block = try records(entry) { (bytes) throws(LedgerCodecError) in
+            try JournalRow.decode(bytes)
+        }
+        guard let row = block.first(where: { $0.place[scale] >= value }) else { throw damaged() }
+        return row
+    }
+
+    /// The rows within bounds that concern something, in their order.
+    func sequences(
+        _ range: TraceRange,
+        in bounds: ClosedRange<UInt64>
+    ) throws(StoreError) -> [UInt64] {
+        let key = VolumeFormat.Section.leaves.key(range.terms.lowerBound.prefix)
+        let leaf = try entry(try firstEntry { $0.key > key } - 1)
+        guard leaf.section == .leaves else { return [] }
+        var found: [UInt64] = []
+        let plain = try plain(leaf)
+        try plain.span.bytes.withUnsafeBytes { bytes throws(StoreError) in
+            try TraceLeaf.find(
+                range,
+                in: bytes,
+                base: volume.rows.lowerBound,
+                bounds: bounds,
+                into: &found
+            )
+        }
+        return Set(found).sorted()
+    }
+
+    /// A block of the documents that end in it; nil behind the last.
+    func documents(_ section: VolumeFormat.Section, block: UInt64) throws(StoreError) -> [Document]?
+    {
+        let index = try firstEntry { $0.key >= section.key(block) }
+        guard index < count else { return nil }
+        let entry = try entry(index)
+        guard entry.key == section.key(block) else { return nil }
+        return try records(entry) { (bytes) throws(LedgerCodecError) in try Outcome.decode(bytes) }
+            .compactMap(Document.init)
+    }
+
+    // MARK: Parts
+
+    /// By halves; `count` when it is so of none.
+    private func firstEntry(where isSo: (Entry) -> Bool) throws(StoreError) -> Int {
+        var (low, high) = (0, count)
+        while low < high {
+            let middle = (low + high) / 2
+            if isSo(try entry(middle)) { high = middle } else { low = middle + 1 }
+        }
+        return low
+    }
+
+    private func entry(_ index: Int) throws(StoreError) -> Entry {
+        guard (0..<count).contains(index),
+            let entry = Entry(
+                try read(at: directory + index * Entry.bytes, Entry.bytes),
+                seed: VolumeFormat.seed(volume, entry: index, of: count)
+            ), entry.offset <= directory, entry.packedBytes <= directory - Int(entry.offset)
+        else { throw damaged() }
+        return entry
+    }
+
+    private func packed(_ entry: Entry) throws(StoreError) -> [UInt8] {
+        let packed = try read(at: Int(entry.offset), Int(entry.packedBytes))
+        guard CRC.of(packed) == entry.checksum else { throw damaged() }
+        return packed
+    }
+
+    private func plain(_ entry: Entry) throws(StoreError) -> [UInt8] {
+        guard let plain = VolumeFormat.unpack(try packed(entry), to: Int(entry.plainBytes))
+        else { throw damaged() }
+        return plain
+    }
+
+    private func records<Record>(
+        _ entry: Entry,
+        _ decode: (RawSpan) throws(LedgerCodecError) -> Record
+    ) throws(StoreError) -> [Record] {
+        var reader = ByteReader(try plain(entry))
+        var records: [Record] = []
+        while !reader.isAtEnd {
+            guard let length: UInt32 = reader.integer(), let bytes = reader.take(Int(length))
+            else { throw damaged() }
+            do {
+                records.append(try decode(bytes.span.bytes))
+            } catch {
+                throw Self.missing(path, "\(error)")
+            }
+        }
+        return records
+    }
+
+    private func read(at offset: Int, _ count: Int) throws(StoreError) -> [UInt8] {
+        var bytes = [UInt8](repeating: 0, count: count)
+        let found = pread(descriptor, &bytes, count, off_t(offset))
+        guard found >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
+        guard found == count else { throw damaged() }
+        return bytes
+    }
+
+    private func damaged() -> StoreError {
+        if path.hasSuffix(volume.name) { rename(path, path + ".damaged") }
+        return Self.missing(path, "it is damaged")
+    }
+
+    private static func missing(_ path: String, _ reason: String) -> StoreError {
+        StoreError(.volumeMissing, "\(path): \(reason)")
+    }
+}

@@ -1,0 +1,182 @@
+import Ledger
+import Threads
+
+/// The thread that seals old rows into volumes, has them cut out of the database, drops volumes that are too old, and
+/// fetches those that are missing.
+///
+/// It rests for as long as it has worked. Whatever fails is tried again in the next round, and nothing else waits for it.
+package final class VolumeKeeper: Sendable {
+    /// What another node has said to the question for a piece of a volume.
+    package enum Piece: Sendable {
+        /// Empty at the file's end.
+        case bytes([UInt8])
+        /// It lacks the volume, or doesn't answer.
+        case lacking
+        /// There is no node with that number.
+        case nobody
+    }
+
+    /// Asks the other node with a number, counted from 0; `answer` is called at most once.
+    package typealias Source =
+        @Sendable (
+            _ volume: Volume, _ node: Int, _ offset: Int,
+            _ answer: @escaping @Sendable (Piece) -> Void
+        ) -> Void
+
+    /// What a round has come to: how it stands, and what has failed.
+    package typealias Report = @Sendable (RetentionReport, StoreError?) -> Void
+
+    private let isStopping = Monitor(false)
+    private let thread: PlatformThread
+
+    package init(
+        _ file: StoreFile,
+        writer: StoreWriter,
+        source: @escaping Source,
+        report: @escaping Report
+    ) {
+        let isStopping = isStopping
+        thread = PlatformThread(name: "store-volumes", priority: .background) {
+            var round = Round(file: file, writer: writer, source: source, isStopping: isStopping)
+            repeat {
+                round.run(report)
+            } while round.rest(.milliseconds(file.limits.volumeRoundMilliseconds))
+        }
+    }
+
+    /// Returns when it has the database open no more.
+    package func stop() {
+        isStopping.update { $0 = true }
+        thread.join()
+    }
+
+    private struct Round {
+        let file: StoreFile
+        let writer: StoreWriter
+        let source: Source
+        let isStopping: Monitor<Bool>
+        var restedAt = ContinuousClock.now
+        var number = 0
+
+        /// One volume is read whole in so many rounds, so that damage is found while other nodes have it.
+        static let roundsPerCheck = 6
+        static let patience = Duration.seconds(5)
+
+        mutating func run(_ report: Report) {
+            number += 1
+            // Damage to the database is the patrol's to tell.
+            guard let reader = try? file.openReader() else { return }
+            var failure: StoreError?
+            do throws(StoreError) {
+                if !file.shelf.isReadOnly { try keep(reader, report) }
+            } catch {
+                if error.code == .cancelled { return }
+                failure = error
+            }
+            if let standing = try? reader.retentionReport().report { report(standing, failure) }
+        }
+
+        private mutating func keep(_ reader: StoreReader, _ report: Report) throws(StoreError) {
+            let horizon = try reader.rows.retention().horizon
+            guard horizon.microseconds > 0 else { return }
+            let sealed = try reader.rows.volumes?.all() ?? []
+            try drop(sealed.prefix { !file.shelf.wants($0.end.logTime, horizon: horizon) })
+            let missing = try reader.retentionReport().report.missing
+            if !missing.isEmpty { report(try reader.retentionReport().report, nil) }
+            // Where nobody has one, hardly anybody has the next; each round begins with another.
+            var lacking = 0
+            for index in missing.indices where lacking < 16 {
+                let start = number == 1 ? 0 : number * 16
+                if !(try fetch(missing[(start + index) % missing.count])) { lacking += 1 }
+            }
+            try cut(reader)
+            while let next = try reader.sealVolume(pause: { restAfterWork() }) {
+                try perform(.record(next))
+                try cut(reader)
+            }
+            guard number.isMultiple(of: Self.roundsPerCheck), !sealed.isEmpty else { return }
+            let volume = sealed[Int.random(in: sealed.indices)].volume
+            // One that is damaged is put aside, and missed in the next round.
+            try? VolumeFile(volume, at: file.shelf.path(volume)).check()
+        }
+
+        private func drop(_ old: ArraySlice<SealedVolume>) throws(StoreError) {
+            guard let last = old.last else { return }
+            try file.shelf.drop(through: last.end.sequence)
+            let names = file.shelf.names()
+            for sealed in old {
+                for name in [sealed.volume.name, sealed.volume.name + ".damaged"]
+                where names.contains(name) {
+                    Directory.removeIfThere("\(file.shelf.directory)/\(name)")
+                }
+            }
+        }
+
+        private mutating func cut(_ reader: StoreReader) throws(StoreError) {
+            while try reader.rows.cut().sequence < reader.rows.volumes?.last()?.end.sequence ?? 0 {
+                try perform(.cut)
+                guard restAfterWork() else { throw Self.stopped }
+            }
+        }
+
+        /// All of it from one node, since their files may be packed differently; false if none has it.
+        private mutating func fetch(_ volume: Volume) throws(StoreError) -> Bool {
+            var draft: VolumeDraft?
+            var node = 0
+            while restAfterWork() {
+                let offset = draft?.byteCount ?? 0
+                switch try wait(Self.patience, { source(volume, node, offset, $0) }) ?? .lacking {
+                case .nobody: return false
+                case .bytes(let bytes) where !bytes.isEmpty:
+                    if draft == nil { draft = try VolumeDraft(on: file.shelf) }
+                    try draft?.write(bytes)
+                    continue
+                case .bytes:
+                    do {
+                        try draft?.shelve(as: volume)
+                        if draft != nil { return true }
+                    } catch {
+                        guard error.code == .volumeMissing else { throw error }
+                    }
+                case .lacking: break
+                }
+                (draft, node) = (nil, node + 1)
+            }
+            throw Self.stopped
+        }
+
+        private func perform(_ chore: GenerationWriter.Chore) throws(StoreError) {
+            let result: Result<Void, StoreError>? = try wait(nil) {
+                writer.perform(chore, done: $0)
+            }
+            try result?.get()
+        }
+
+        /// For an answer from another thread; nil when the time is over.
+        private func wait<Value: Sendable>(
+            _ limit: Duration?,
+            _ ask: (@escaping @Sendable (Value) -> Void) -> Void
+        ) throws(StoreError) -> Value? {
+            let answer = Monitor<Value?>(nil)
+            ask { [isStopping] value in
+                answer.update { $0 = value }
+                isStopping.update { _ in }
+            }
+            _ = isStopping.wait(timeout: limit) { $0 || answer.current != nil ? true : nil }
+            guard !isStopping.current else { throw Self.stopped }
+            return answer.current
+        }
+
+        private mutating func restAfterWork() -> Bool {
+            rest(min(.now - restedAt, .milliseconds(250)))
+        }
+
+        /// False when it is to end.
+        mutating func rest(_ time: Duration) -> Bool {
+            defer { restedAt = .now }
+            return isStopping.wait(timeout: time) { $0 ? true : nil } == nil
+        }
+
+        static let stopped = StoreError(.cancelled, "the store is closed")
+    }
+}

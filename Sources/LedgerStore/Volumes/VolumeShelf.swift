@@ -1,0 +1,82 @@
+import Glibc
+import Ledger
+
+/// The directory of a node's volumes, and how long they stay there.
+///
+/// Volumes never change, and several nodes may share a directory. The file `dropped` has the last row that is no longer
+/// wanted: what is missing up to there was dropped, and what is missing behind it is missed.
+package struct VolumeShelf: Equatable, Sendable {
+    package var directory: String
+    /// Days beyond the horizon that a volume is kept for; nil: for good.
+    package var days: UInt32?
+    /// Whose drafts these are.
+    package var owner = "node"
+    /// Volumes are read, and none is written or dropped.
+    package var isReadOnly = false
+    /// A directory that somebody has named isn't made: a disk that isn't mounted must not be stood in for.
+    private var isMade = false
+
+    package init(directory: String) { self.directory = directory }
+
+    /// In the directory of a database.
+    package init(beside database: String) {
+        directory = Directory.parent(of: database) + "/volumes"
+        isMade = true
+    }
+
+    func path(_ volume: Volume) -> String { "\(directory)/\(volume.name)" }
+
+    /// Where a volume is until it is whole and durable.
+    var draft: String { "\(directory)/\(String(CRC.of(Array(owner.utf8)), radix: 16)).draft" }
+    private var note: String { directory + "/dropped" }
+
+    /// The last row that was dropped.
+    func dropped() throws(StoreError) -> UInt64 {
+        let bytes = try Directory.read(note, at: 0, count: 32) ?? []
+        return UInt64(String(decoding: bytes.prefix { $0 != 10 }, as: UTF8.self)) ?? 0
+    }
+
+    /// The note comes first: a volume that is gone without it would be missed.
+    func drop(through sequence: UInt64) throws(StoreError) {
+        guard sequence > (try dropped()) else { return }
+        try prepare()
+        try Directory.write(Array("\(sequence)\n".utf8), to: note)
+    }
+
+    /// Whether a volume that ends at a time is kept, with the horizon where it is.
+    func wants(_ end: LogTime, horizon: LogTime) -> Bool {
+        days.map { end >= horizon.earlier(by: .days($0)) } ?? true
+    }
+
+    func prepare() throws(StoreError) {
+        guard isMade, access(directory, F_OK) != 0 else { return }
+        guard mkdir(directory, 0o755) == 0 else { throw Directory.failure("mkdir", directory) }
+        try Directory.sync(containing: directory)
+    }
+
+    /// The names of the files that are there.
+    func names() -> Set<String> {
+        guard let listing = opendir(directory) else { return [] }
+        defer { closedir(listing) }
+        var names: Set<String> = []
+        while let entry = readdir(listing) {
+            // An entry ends with its name, however long the type says that is.
+            let offset = MemoryLayout<dirent>.offset(of: \.d_name) ?? 0
+            let name = (UnsafeRawPointer(entry) + offset).assumingMemoryBound(to: CChar.self)
+            names.insert(String(cString: name))
+        }
+        return names
+    }
+
+    /// Gives the draft a volume's name, durably.
+    func shelve(_ volume: Volume) throws(StoreError) {
+        try Directory.syncContents(of: draft)
+        guard rename(draft, path(volume)) == 0 else { throw Directory.failure("rename", draft) }
+        try Directory.sync(containing: draft)
+    }
+
+    /// A piece of a volume's file for another node, empty at its end; nil when it isn't here.
+    package func piece(of volume: Volume, at offset: Int, count: Int) -> [UInt8]? {
+        try? Directory.read(path(volume), at: offset, count: count)
+    }
+}

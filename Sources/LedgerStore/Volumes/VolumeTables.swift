@@ -1,0 +1,146 @@
+import Ledger
+
+/// What the database knows of the rows that have left it.
+///
+/// ```
+/// volume         the volumes that were sealed, without a gap from the first row on
+/// journal_cut    one row: the journal is whole behind it. It follows the last volume's end in steps
+/// kept           rows up to the cut that are still in `journal`, since their document goes on
+/// opening_level  the levels as the rows up to the cut left them
+/// opening_edit   how often those rows edited an item, a location or an offer
+/// reopened       reservations that were made anew, so that a list leaves out what they were before
+/// ```
+final class VolumeTables {
+    static let schema = """
+        CREATE TABLE IF NOT EXISTS volume (
+            last INTEGER PRIMARY KEY,
+            position INTEGER NOT NULL,
+            log_time INTEGER NOT NULL,
+            first INTEGER NOT NULL,
+            checksum INTEGER NOT NULL
+        ) STRICT;
+        CREATE TABLE IF NOT EXISTS journal_cut (
+            id INTEGER PRIMARY KEY CHECK (id = 1),
+            sequence INTEGER NOT NULL,
+            position INTEGER NOT NULL,
+            log_time INTEGER NOT NULL
+        ) STRICT;
+        CREATE TABLE IF NOT EXISTS kept (
+            document TEXT NOT NULL,
+            sequence INTEGER NOT NULL,
+            PRIMARY KEY (document, sequence)
+        ) STRICT, WITHOUT ROWID;
+        CREATE TABLE IF NOT EXISTS opening_level (
+            key INTEGER PRIMARY KEY,
+            \(Schema.levelColumns)
+        ) STRICT;
+        CREATE TABLE IF NOT EXISTS opening_edit (
+            sku TEXT NOT NULL,
+            location TEXT NOT NULL,
+            count INTEGER NOT NULL,
+            PRIMARY KEY (sku, location)
+        ) STRICT, WITHOUT ROWID;
+        CREATE TABLE IF NOT EXISTS reopened (
+            reservation TEXT NOT NULL,
+            taken_at INTEGER NOT NULL,
+            sequence INTEGER NOT NULL,
+            PRIMARY KEY (reservation, taken_at)
+        ) STRICT, WITHOUT ROWID;
+        """
+
+    private let connection: Connection
+    private let cutRow: Statement
+    private let next: Statement
+    private let previous: Statement
+    private let opening: Statement
+    private let reopening: Statement
+
+    /// Nil in an earlier program's file that is only looked at.
+    init?(_ connection: Connection) throws(StoreError) {
+        guard
+            try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'reopened'")
+                == 1
+        else { return nil }
+        self.connection = connection
+        cutRow = try connection.prepare("SELECT sequence, position, log_time FROM journal_cut")
+        next = try connection.prepare("SELECT * FROM volume WHERE last >= ?1 ORDER BY last LIMIT 1")
+        previous = try connection.prepare("SELECT * FROM volume ORDER BY last DESC LIMIT 1")
+        opening = try connection.prepare(
+            "SELECT \(LevelColumns.names) FROM opening_level WHERE key = ?1"
+        )
+        reopening = try connection.prepare(
+            "SELECT sequence FROM reopened WHERE reservation = ?1 AND taken_at = ?2"
+        )
+    }
+
+    func cut() throws(StoreError) -> JournalPlace {
+        defer { cutRow.reset() }
+        return try cutRow.step() ? Self.place(cutRow) : JournalPlace()
+    }
+
+    /// The volume that has a row; nil when it is behind them all.
+    func volume(with sequence: UInt64) throws(StoreError) -> SealedVolume? {
+        next.bind(1, sequence)
+        defer { next.reset() }
+        return try next.step() ? Self.volume(next) : nil
+    }
+
+    func last() throws(StoreError) -> SealedVolume? {
+        defer { previous.reset() }
+        return try previous.step() ? Self.volume(previous) : nil
+    }
+
+    func all() throws(StoreError) -> [SealedVolume] {
+        let rows = try connection.prepare("SELECT * FROM volume ORDER BY last")
+        var all: [SealedVolume] = []
+        while try rows.step() { all.append(Self.volume(rows)) }
+        return all
+    }
+
+    func openingLevel(_ key: LevelKey) throws(StoreError) -> StockLevel? {
+        opening.bind(1, key.rawValue)
+        defer { opening.reset() }
+        return try opening.step() ? LevelColumns.level(opening) : nil
+    }
+
+    /// Whether the reservation was made anew behind a row.
+    func isReopened(_ reservation: Reservation, after sequence: UInt64) throws(StoreError) -> Bool {
+        reopening.bind(1, reservation.id.text)
+        reopening.bind(2, reservation.takenAt.microseconds)
+        defer { reopening.reset() }
+        return try reopening.step() && reopening.unsigned(0) > sequence
+    }
+
+    private static func place(_ row: Statement) -> JournalPlace {
+        JournalPlace(
+            sequence: row.unsigned(0),
+            position: Position(row.unsigned(1)),
+            logTime: LogTime(microseconds: row.unsigned(2))
+        )
+    }
+
+    private static func volume(_ row: Statement) -> SealedVolume {
+        let end = place(row)
+        let rows = min(row.unsigned(3), end.sequence)...end.sequence
+        return SealedVolume(
+            volume: Volume(rows: rows, checksum: UInt32(truncatingIfNeeded: row.integer(4))),
+            end: end
+        )
+    }
+}
+
+extension RowReader {
+    /// The last row that has left the database, or is there only for its document; all zeros when none has.
+    func cut() throws(StoreError) -> JournalPlace { try volumes?.cut() ?? JournalPlace() }
+
+    /// Whether a row is still in the database.
+    func has(_ sequence: UInt64, cut: UInt64) throws(StoreError) -> Bool {
+        if sequence > cut { return true }
+        return try journalKind(sequence) != nil
+    }
+
+    func retention() throws(StoreError) -> Retention {
+        guard case .retention(let found)? = try storeRecord(.retention) else { return Retention() }
+        return found
+    }
+}

@@ -1,0 +1,162 @@
+"""Old rows leave the databases of real nodes, whose clocks are set back for a past of some weeks."""
+import contextlib
+import csv
+import os
+import subprocess
+
+import grpc
+
+from checks.backup import kill, killed_later, run
+from checks.runner import check, eventually
+from estoque.v1 import books_pb2, cluster_pb2, cluster_pb2_grpc
+
+SHIFTED_CLOCK = r"""
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <stdlib.h>
+#include <time.h>
+
+static int (*real)(clockid_t, struct timespec *);
+static long back;
+
+int clock_gettime(clockid_t clock, struct timespec *time) {
+    if (!real) {
+        back = atol(getenv("SECONDS_BACK"));
+        real = dlsym(RTLD_NEXT, "clock_gettime");
+    }
+    int result = real(clock, time);
+    if (clock == CLOCK_REALTIME) time->tv_sec -= back;
+    return result;
+}
+"""
+
+
+@contextlib.contextmanager
+def days_ago(directory, days):
+    """Processes that start meanwhile live so many days in the past."""
+    library = directory / "shifted-clock.so"
+    if not library.exists():
+        subprocess.run(["clang", "-shared", "-fPIC", "-x", "c", "-", "-o", library, "-ldl"],
+                       input=SHIFTED_CLOCK, text=True, check=True, timeout=60)
+    os.environ.update(LD_PRELOAD=str(library), SECONDS_BACK=str(days * 86_400))
+    try:
+        yield
+    finally:
+        del os.environ["LD_PRELOAD"], os.environ["SECONDS_BACK"]
+
+
+class Shop:
+    """Three nodes, of which the last drops its volumes, and the commands of somebody at a terminal."""
+
+    def __init__(self, own):
+        self.own = own
+        self.directory = own.nodes[0].directory
+
+    def __call__(self, *words, at=None, code=0):
+        return run(self.own, *words, "--node", f"127.0.0.1:{(at or self.own.nodes[0]).rpc_port}", code=code)
+
+    def live(self, days):
+        for node in self.own.nodes:
+            kill(node)
+        with days_ago(self.directory, days):
+            for node in self.own.nodes:
+                dropping = ("--volumes-days", "0") if node is self.own.nodes[2] else ()
+                node.start(self.own.binary, self.own.members, settings=dropping)
+        for node in self.own.nodes:
+            self.own.wait_ready(node, 30)
+
+    def kinds(self, *words, at=None):
+        return [row["kind"] for row in self("history", "--oldest-first", *words, at=at)["entries"]]
+
+    def exported(self, table, *source):
+        file = self.directory / f"{table}.csv"
+        subprocess.run([self.own.binary, "export", table, file, *source], check=True, capture_output=True, timeout=60)
+        return list(csv.DictReader(file.read_text(encoding="utf-8-sig").splitlines()))
+
+
+@check
+def old_rows_move_into_volumes_that_history_exports_returns_and_new_nodes_use(cluster):
+    with days_ago(cluster.nodes[0].directory, 40), contextlib.ExitStack() as stack:
+        own = stack.enter_context(killed_later(cluster, ("v1", "v2", "v3")))
+        later = stack.pop_all()
+    with later:
+        shop, (first, second, dropper) = Shop(own), own.nodes
+        shop("item", "upsert", "tea", "--title", "Tea", "--price", "2", "--currency", "EUR")
+        shop("location", "upsert", "shop", "--name", "Shop")
+        shop("stock", "receive", "tea@shop=100")
+        sold = shop("stock", "sell", "tea@shop=2", "--request-id", "old-sale")
+        for name in ("done", "open"):
+            shop("reservation", "reserve", "--id", name, "--owner", "customer:c", "--ttl", "10m", "tea@shop=3")
+            shop("reservation", "confirm", name)
+        shop("reservation", "fulfill", "done")
+        assert "8 to 36500" in shop("retention", "keep", "7", code=2)
+        shop("retention", "keep", "10")
+        for days in (20, 0):
+            shop.live(days)
+            shop("stock", "sell", "tea@shop=1")
+
+        for node in own.nodes:
+            eventually(lambda: shop("retention", "show", at=node)["rowsInDatabase"] == 2, 60, "rows have left")
+        shown = shop("retention", "show")
+        assert (shown["days"], shown["rowsDropped"], shown["volumesMissing"]) == (10, 0, 0), shown
+        assert shop("retention", "show", at=dropper)["rowsDropped"] == shown["rowsInVolumes"] == 10
+        names = sorted(os.listdir(first.directory / first.name / "volumes"))
+        assert names == sorted(os.listdir(second.directory / second.name / "volumes"))
+
+        assert shop.kinds("--reservation", "done") == ["RESERVE", "CONFIRM", "FULFILL"]
+        assert shop.kinds("--item", "tea", at=dropper) == ["SELL", "SELL"]
+        then = books_pb2.GetStockAsOfRequest(sku="tea", position=sold["position"])
+        assert first.books.GetStockAsOf(then, timeout=10).levels[0].on_hand == 98
+        assert dropper.books.GetStockAsOf.future(then, timeout=10).code() == grpc.StatusCode.OUT_OF_RANGE
+        assert shop("sale", "get", "old-sale")["sale"]["lines"][0]["sold"] == 2
+        assert "NOT_KEPT" in shop("watch", "--after", "1", code=1)
+
+        # The node that takes a return brings the sale along, also to the one that has dropped it.
+        back = ("sale", "return", "old-sale", "tea@shop=1")
+        shop(*back, "--validate-only")
+        shop(*back)
+        shop(*back, at=dropper)
+        assert "EXCEEDS_SOLD_QUANTITY" in shop(*back, at=second, code=1)
+        shop("reservation", "return", "done", "tea@shop=1")
+        shop("reservation", "fulfill", "open")
+        at_first = ("--node", f"127.0.0.1:{first.rpc_port}")
+        assert sorted(row["reservation"] for row in shop.exported("reservations", *at_first)) == ["done", "open"]
+
+        # A damaged volume is put aside, and fetched anew.
+        volume = second.directory / second.name / "volumes" / names[0]
+        sound = volume.read_bytes()
+        volume.write_bytes(sound[:9] + bytes([sound[9] ^ 1]) + sound[10:])
+        shop.kinds("--reservation", "done", "--timeout", "40s", at=second)
+        assert volume.read_bytes() == sound and volume.with_name(volume.name + ".damaged").exists()
+
+        with own.joiner("v4") as new:
+            shop("cluster", "add", f"v4=127.0.0.1:{new.peer_port}", "--learner", "--timeout", "40s")
+            eventually(lambda: shop("retention", "show", at=new)["rowsInDatabase"] < 15, 60, "a new node's volumes")
+            assert shop.kinds("--sale", "old-sale", at=new)[:4] == ["SELL", "REOPEN", "RETURN", "RETURN"]
+            nodes = ",".join(f"127.0.0.1:{node.rpc_port}" for node in [*own.nodes, new])
+            assert run(own, "cluster", "verify", "--node", nodes)["isWell"]
+
+        backup = shop.directory / "volumes.backup"
+        shop("backup", "create", backup)
+        assert run(own, "backup", "verify", backup)["isWell"]
+        journal = shop.exported("journal", *at_first)
+        kill(first)
+        assert shop.exported("journal", "--data", first.directory / first.name) == journal and journal[0]["sequence"] == "1"
+
+
+@check
+def a_node_that_is_full_says_where_there_is_room(cluster):
+    with killed_later(cluster, ("f1", "f2", "f3")) as own:
+        full = own.nodes[0]
+        kill(full)
+        full.start(own.binary, own.members, settings=("--connections-max", "8"))
+        own.wait_ready(full, 30)
+        with contextlib.ExitStack() as stack:
+            for _ in range(7):
+                stub = cluster_pb2_grpc.ClusterServiceStub(stack.enter_context(full.connect()))
+                stub.GetStatus(cluster_pb2.GetStatusRequest(), timeout=10)
+            alone = ("location", "upsert", "x", "--name", "X", "--node", f"127.0.0.1:{full.rpc_port}")
+            eventually(lambda: "there is room at f2, f3" in run(own, *alone, "--timeout", "1s", code=69).replace(
+                "f3, f2", "f2, f3"), 20, "the others are named")
+            run(own, *alone[:-1], f"{alone[-1]},127.0.0.1:{own.nodes[1].rpc_port}")
+        run(own, *alone)
