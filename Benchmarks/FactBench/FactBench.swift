@@ -19,6 +19,8 @@ struct FactBench: AsyncParsableCommand {
     var stores = 20
     @Option(help: "Facts, of all stores together.")
     var facts = 100_000
+    @Option(help: "Facts in a submission at most; 1 is a store that tells each sale as it is made.")
+    var atOnce = LedgerLimits.factsMax
     @Option(help: "Items that they sell.")
     var skus = 1_000
     @Option(help: "Other writes a second.")
@@ -30,7 +32,8 @@ struct FactBench: AsyncParsableCommand {
 
     func validate() throws {
         guard (1...1_000).contains(stores), (stores...100_000_000).contains(facts),
-            (1...100_000).contains(skus), (1...50_000).contains(rate), (1...600).contains(seconds)
+            (1...100_000).contains(skus), (1...50_000).contains(rate), (1...600).contains(seconds),
+            (1...LedgerLimits.factsMax).contains(atOnce)
         else { throw ValidationError("a number is out of bounds") }
     }
 
@@ -46,13 +49,16 @@ struct FactBench: AsyncParsableCommand {
         let stop = StopFlag()
         async let beside = writer.run(seconds: 600, until: stop)
         let begun = NIODeadline.now()
-        // Each store is a machine with a connection of its own.
+        // Each store is a machine with a connection of its own, to the node that its agent would choose.
         let tallies = try await chains.concurrently { chain in
+            var options = ClientOptions()
+            options.spreadBy = chain.location.text
             let own = EstoqueClient(
                 nodes: addresses,
-                actor: Ledger.Actor(unchecked: chain.location.text)
+                actor: Ledger.Actor(unchecked: chain.location.text),
+                options: options
             )
-            let tally = try await chain.tell(own)
+            let tally = try await chain.tell(own, atOnce: atOnce)
             await own.close()
             return tally
         }

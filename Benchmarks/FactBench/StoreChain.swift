@@ -66,10 +66,10 @@ struct StoreChain: Sendable {
     }
 
     /// Tells all of them, as many at once as the credit allows and an agent has under way.
-    func tell(_ client: EstoqueClient) async throws -> FactTally {
+    func tell(_ client: EstoqueClient, atOnce: Int) async throws -> FactTally {
         var tally = FactTally()
         var next = 0
-        var size = 16
+        var size = min(16, atOnce)
         while next < facts.count {
             let end = min(next + size, facts.count)
             let submission = FactSubmission(
@@ -81,7 +81,7 @@ struct StoreChain: Sendable {
             )
             do {
                 let taken = try await client.submitFacts(submission, timeout: .seconds(60))
-                size = max(1, min(LedgerLimits.factsMax, taken.value.credit))
+                size = max(1, min(atOnce, taken.value.credit))
                 next = Int(taken.value.receipt.lastSequence)
                 tally.submissions += 1
             } catch {

@@ -28,6 +28,8 @@ final class SegmentSupply: Sendable {
 
     /// Asks the background thread to make a segment, unless it is made or being made.
     func prepareAhead(_ number: UInt64) {
+        // It is asked after every sync, and an update would wake that thread each time.
+        guard case .idle = monitor.current else { return }
         monitor.update { state in
             if case .idle = state { state = .requested(number) }
         }
@@ -35,9 +37,7 @@ final class SegmentSupply: Sendable {
 
     /// Why the next segment could not be prepared at the last try, if so.
     var failure: FileSystemError? {
-        monitor.update { state in
-            if case .failed(_, let error) = state { error } else { nil }
-        }
+        if case .failed(_, let error) = monitor.current { error } else { nil }
     }
 
     /// Gives out a segment, made now unless it has been made ahead.
