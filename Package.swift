@@ -256,6 +256,15 @@ let package = Package(
             ],
             path: "Benchmarks/WatchBench"
         ),
+        // Single sales, beside whatever else is measured.
+        .executableTarget(
+            name: "SaleBench",
+            dependencies: [
+                "BenchSupport", "Ledger", "LedgerClient",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+            ],
+            path: "Benchmarks/SaleBench"
+        ),
         // Facts of many stores at once.
         .executableTarget(
             name: "FactBench",

@@ -100,6 +100,34 @@ class Cluster:
             sys.exit(f"estoque {' '.join(words)}: {done.stdout}{done.stderr}")
         return json.loads(done.stdout)
 
+    def stock(self, count):
+        """Items for `sales`."""
+        files = {
+            "items": "sku,title,price,currency\n" + "".join(f"item-{n},Thing {n},2.50,EUR\n" for n in range(count)),
+            "stock": "sku,location,receive\n" + "".join(f"item-{n},online,100000000\n" for n in range(count))}
+        self.run("location", "upsert", "online", "--name", "Online")
+        for table, text in files.items():
+            file = pathlib.Path(self.directory) / f"{table}.csv"
+            file.write_text(text)
+            self.run("import", table, str(file))
+
+    def sales(self, *words, first=None):
+        """Starts SaleBench, at the leader unless another is named; gives what waits for its figures."""
+        first = first or self.leader()
+        nodes = self.rpc([first] + [name for name in self.members if name != first])
+        process = self.processes["sales"] = subprocess.Popen(
+            [pathlib.Path(ESTOQUE).with_name("SaleBench"), "--node", nodes, *map(str, words)], stdout=subprocess.PIPE)
+        return lambda: json.loads(process.communicate(timeout=900)[0])
+
+    def processor_seconds(self, name):
+        fields = pathlib.Path(f"/proc/{self.processes[name].pid}/stat").read_text().rsplit(")", 1)[1].split()
+        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+    def metric(self, name, sample):
+        with urllib.request.urlopen(f"http://{self.nodes[name]['http']}/metrics", timeout=10) as answer:
+            return next(float(line.split()[1]) for line in answer.read().decode().splitlines()
+                        if line.startswith(sample + " "))
+
     def status(self, names=None):
         """What `estoque cluster status` says; empty when nobody answers."""
         done = subprocess.run(

@@ -27,12 +27,23 @@ private final class Turns: Sendable {
 package struct PacedWriter: Sendable {
     package struct Result: Sendable {
         var latencies: [Int64] = []
+        /// The second in which each was due.
+        var dueSeconds: [Int] = []
         package var failures = 0
         var seconds = 0.0
         /// When each position was acknowledged.
         package var acknowledged: [Int: NIODeadline] = [:]
 
         package var perSecond: Double { Double(latencies.count) / max(seconds, 0.001) }
+
+        /// Those that were due in each second.
+        package var bySecond: [Result] {
+            var parts = [Result](repeating: Result(), count: (dueSeconds.max() ?? -1) + 1)
+            for (second, latency) in zip(dueSeconds, latencies) {
+                parts[second].latencies.append(latency)
+            }
+            return parts
+        }
 
         package func milliseconds(_ quantile: Double) -> Double {
             let sorted = latencies.sorted()
@@ -76,6 +87,7 @@ package struct PacedWriter: Sendable {
             }
             for await mine in group {
                 total.latencies += mine.latencies
+                total.dueSeconds += mine.dueSeconds
                 total.failures += mine.failures
                 total.acknowledged.merge(mine.acknowledged) { first, _ in first }
             }
@@ -102,6 +114,7 @@ package struct PacedWriter: Sendable {
             let answer = try await client.send(.sell(Sell(lines: [line])), id: .mint())
             let now = NIODeadline.now()
             result.latencies.append((now - due).nanoseconds)
+            result.dueSeconds.append(turn / rate)
             result.acknowledged[Int(answer.position.rawValue)] = now
         } catch {
             result.failures += 1

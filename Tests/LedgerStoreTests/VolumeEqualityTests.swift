@@ -75,12 +75,13 @@ struct VolumeEqualityTests {
         return .request(request, stamp: LogTime(microseconds: 0))
     }
 
-    /// Of something that was sold or handed over, however long ago.
+    /// Of something that was sold, handed over or only held, however long ago.
     private static func oldReturn(
         _ ledger: InMemoryLedgerState,
         _ random: inout SplitMix
     ) -> Command? {
-        let rows = ledger.journal.filter { $0.kind == (random.once(in: 2) ? .sell : .fulfill) }
+        let kinds: [JournalRow.Kind] = random.pick([[.sell], [.fulfill], [.reserve, .confirm]])
+        let rows = ledger.journal.filter { kinds.contains($0.kind) }
         switch rows.compactMap(\.carried).randomElement(using: &random) {
         case .sale(let sale):
             let line = ReturnLine(
@@ -164,7 +165,10 @@ struct VolumeEqualityTests {
             let made = memory.journal.filter { $0.kind == kind }.compactMap { $0.carried?.name }
             try #require(listed.count == made.count && Set(listed.map(\.name)) == Set(made))
             for name in made.suffix(40) + made.prefix(40) {
-                let last = try #require(try memory.document(name) ?? reader.retired(name, by: reader.rows.retention().horizon)?.document)
+                let last = try #require(
+                    try memory.document(name)
+                        ?? reader.retired(name, by: reader.rows.retention().horizon)?.document
+                )
                 try #require(listed.contains(last))
             }
         }

@@ -190,6 +190,20 @@ groups:
         annotations:
           summary: "the archive of {{ $labels.instance }} lacks entries"
           action: "Take a backup now: a restore stops at the gap, unless another node has archived them."
+      - alert: EstoqueVolumesFailing
+        expr: estoque_volumes_failing == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} can't keep its volumes"
+          action: "Its log says why. Old rows stay in its database meanwhile, which grows."
+      - alert: EstoqueVolumesMissing
+        expr: estoque_volumes_missing > 0 and delta(estoque_volumes_missing[10m]) >= 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks volumes, and gets none from the other nodes"
+          action: "Put them back from a copy, or give them up with --volumes-days."
       - alert: EstoqueDatabaseDamaged
         # The last part is for damage that was found at a start, before the first scrape.
         expr: increase(estoque_store_damages_total[1h]) > 0 or (estoque_store_damages_total > 0 unless estoque_store_damages_total offset 1h)

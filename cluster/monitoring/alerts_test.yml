@@ -47,6 +47,8 @@ tests:
       - {alertname: EstoqueBackupOld, eval_time: 20m}
       - {alertname: EstoqueArchiveBehind, eval_time: 20m}
       - {alertname: EstoqueArchiveGap, eval_time: 20m}
+      - {alertname: EstoqueVolumesFailing, eval_time: 20m}
+      - {alertname: EstoqueVolumesMissing, eval_time: 20m}
       - {alertname: EstoqueDatabaseDamaged, eval_time: 20m}
       - {alertname: EstoqueClockWrong, eval_time: 20m}
       - {alertname: EstoqueClocksDisputed, eval_time: 20m}
@@ -525,6 +527,34 @@ tests:
             exp_annotations:
               summary: "the archive of n1 lacks entries"
               action: "Take a backup now: a restore stops at the gap, unless another node has archived them."
+
+  - name: EstoqueVolumesFailing fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_volumes_failing{job="estoque",instance="n1"}', values: '1x80'}
+      - {series: 'estoque_volumes_failing{job="estoque",instance="n2"}', values: '1x20 0x60'}
+    alert_rule_test:
+      - alertname: EstoqueVolumesFailing
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1 can't keep its volumes"
+              action: "Its log says why. Old rows stay in its database meanwhile, which grows."
+
+  - name: EstoqueVolumesMissing fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_volumes_missing{job="estoque",instance="n1"}', values: '2x80'}
+      - {series: 'estoque_volumes_missing{job="estoque",instance="n2"}', values: '900-10x80'}
+    alert_rule_test:
+      - alertname: EstoqueVolumesMissing
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1 lacks volumes, and gets none from the other nodes"
+              action: "Put them back from a copy, or give them up with --volumes-days."
 
   - name: EstoqueDatabaseDamaged fires
     interval: 15s

@@ -39,7 +39,7 @@ extension ReplicaNode {
         var requests = requests
         for (index, name) in wanted {
             do {
-                if let copy = try reader.retired(name, by: horizon) { requests[index].copies.append(copy) }
+                if let copy = try reader.retired(name, by: horizon) { requests[index].add(copy) }
             } catch {
                 // A fact is booked without its sale, as a correction, rather than hold up its store's others.
                 if case .submitFacts = requests[index].command { continue }
@@ -60,9 +60,10 @@ extension ReplicaNode {
         onReader(
             deadline,
             then: { [eventLoop] reader in
-                let result = Result { () throws(StoreError) in try reader.retired(name, by: horizon) }
-                    .map { Stamped(value: $0?.document.value as? Row, stamp: stamp) }
-                    .mapError { BookFailure(.store($0)).ofRead }
+                let result = Result { () throws(StoreError) in try reader.retired(name, by: horizon)
+                }
+                .map { Stamped(value: $0?.document.value as? Row, stamp: stamp) }
+                .mapError { BookFailure(.store($0)).ofRead }
                 eventLoop.execute { completion(result) }
             },
             orFail: { [eventLoop] failure in
@@ -83,7 +84,7 @@ extension ReplicaLoop {
             for name in requests[index].command.returnedTo where seen.insert(name).inserted {
                 switch try core.state.copyNeed(of: name, now: ledgerTime) {
                 case .none: break
-                case .this(let copy): requests[index].copies.append(copy)
+                case .this(let copy): requests[index].add(copy)
                 case .search: wanted.append((index, name))
                 }
             }
@@ -95,7 +96,25 @@ extension ReplicaLoop {
     var horizon: LogTime { ((try? core.state.retention()) ?? Retention()).horizon }
 }
 
+extension Request {
+    /// Lines of all its copies: with the longest request they must fit into a frame between nodes.
+    private static let copiedLinesMax = 20_000
+
+    fileprivate mutating func add(_ copy: DocumentCopy) {
+        let lines = copies.reduce(copy.document.lineCount) { $0 + $1.document.lineCount }
+        if lines <= Self.copiedLinesMax { copies.append(copy) }
+    }
+}
+
 extension Document {
+    fileprivate var lineCount: Int {
+        switch self {
+        case .reservation(let reservation): reservation.lines.count
+        case .sale(let sale): sale.lines.count
+        case .transfer(let transfer): transfer.lines.count
+        }
+    }
+
     fileprivate var value: any Sendable {
         switch self {
         case .reservation(let reservation): reservation

@@ -2,6 +2,7 @@
 import contextlib
 import csv
 import os
+import pathlib
 import subprocess
 
 import grpc
@@ -10,25 +11,7 @@ from checks.backup import kill, killed_later, run
 from checks.runner import check, eventually
 from estoque.v1 import books_pb2, cluster_pb2, cluster_pb2_grpc
 
-SHIFTED_CLOCK = r"""
-#define _GNU_SOURCE
-#include <dlfcn.h>
-#include <stdlib.h>
-#include <time.h>
-
-static int (*real)(clockid_t, struct timespec *);
-static long back;
-
-int clock_gettime(clockid_t clock, struct timespec *time) {
-    if (!real) {
-        back = atol(getenv("SECONDS_BACK"));
-        real = dlsym(RTLD_NEXT, "clock_gettime");
-    }
-    int result = real(clock, time);
-    if (clock == CLOCK_REALTIME) time->tv_sec -= back;
-    return result;
-}
-"""
+SHIFTED_CLOCK = pathlib.Path(__file__).parent.parent / "shifted_clock.c"
 
 
 @contextlib.contextmanager
@@ -36,8 +19,7 @@ def days_ago(directory, days):
     """Processes that start meanwhile live so many days in the past."""
     library = directory / "shifted-clock.so"
     if not library.exists():
-        subprocess.run(["clang", "-shared", "-fPIC", "-x", "c", "-", "-o", library, "-ldl"],
-                       input=SHIFTED_CLOCK, text=True, check=True, timeout=60)
+        subprocess.run(["clang", "-shared", "-fPIC", SHIFTED_CLOCK, "-o", library, "-ldl"], check=True, timeout=60)
     os.environ.update(LD_PRELOAD=str(library), SECONDS_BACK=str(days * 86_400))
     try:
         yield

@@ -29,6 +29,7 @@ struct SimulateCommand: ParsableCommand {
             Examples: estoque simulate --seed 7 --trace
                       estoque simulate --seed 1 --seeds 100 --nodes 5
                       estoque simulate --seed 1 --seeds 100 --agents
+                      estoque simulate --seed 1 --agents --stores 300
                       estoque simulate --script figure-8.scenario
             """
     )

@@ -1,0 +1,103 @@
+import ArgumentParser
+import BenchSupport
+import Foundation
+import Ledger
+import LedgerClient
+
+/// Sells of `item-0` and so on at `online`, which the script has stocked: a new item would wake every store's agent.
+@main
+struct SaleBench: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Sales by four callers, at a steady rate, or in bulk. See Benchmarks/chain."
+    )
+
+    @Option(help: "gRPC addresses of the nodes, with commas between; the first is asked.")
+    var node: String
+    @Option(help: "Items that are stocked.")
+    var skus = 10
+    @Option(help: "For how long.")
+    var seconds = 3
+    @Option(help: "So many a second, with the p99 of each second, in place of four callers.")
+    var rate: Int?
+    @Option(help: "So many in all, of five lines each and in batches, in place of four callers.")
+    var fill: Int?
+
+    private static let place = LocationID(unchecked: "online")
+
+    func validate() throws {
+        guard (5...100_000).contains(skus), (1...600).contains(seconds),
+            (1...50_000).contains(rate ?? 1),
+            (1...100_000_000).contains(fill ?? 1)
+        else { throw ValidationError("a number is out of bounds") }
+    }
+
+    func run() async throws {
+        let addresses = node.split(separator: ",").compactMap { NodeAddress(String($0)) }
+        let client = EstoqueClient(nodes: addresses, actor: Ledger.Actor(unchecked: "sale-bench"))
+        let figures: [String: [Double]]
+        if let fill {
+            figures = try await sell(fill, client)
+        } else if let rate {
+            let writer = PacedWriter(
+                client: client,
+                stock: (0..<skus).map { (sku($0), Self.place) },
+                rate: rate
+            )
+            let result = await writer.run(seconds: seconds)
+            figures = [
+                "p99": [result.milliseconds(0.99)], "failures": [Double(result.failures)],
+                "p99BySecond": result.bySecond.map { $0.milliseconds(0.99) },
+            ]
+        } else {
+            figures = try await call(client)
+        }
+        await client.close()
+        FileHandle.standardOutput.write(try JSONEncoder().encode(figures))
+    }
+
+    private func sku(_ index: Int) -> SKU { SKU(unchecked: "item-\(index % skus)") }
+
+    private func sale(_ number: Int, lines: Int) -> Command {
+        .sell(
+            Sell(
+                lines: (0..<lines).map {
+                    StockLine(sku: sku(number &* 7_919 &+ $0), location: Self.place, quantity: 1)
+                }
+            )
+        )
+    }
+
+    private func call(_ client: EstoqueClient) async throws -> [String: [Double]] {
+        _ = try await client.send(sale(0, lines: 1), id: .mint())
+        let end = ContinuousClock.now + .seconds(seconds)
+        let times = try await withThrowingTaskGroup(of: [Double].self) { group in
+            for _ in 0..<4 {
+                group.addTask {
+                    var times: [Double] = []
+                    while case let begun = ContinuousClock.now, begun < end {
+                        _ = try await client.send(sale(times.count, lines: 1), id: .mint())
+                        times.append((.now - begun) / .milliseconds(1))
+                    }
+                    return times
+                }
+            }
+            return try await group.reduce([], +).sorted()
+        }
+        return [
+            "perSecond": [Double(times.count) / Double(seconds)], "p50": [times[times.count / 2]],
+        ]
+    }
+
+    private func sell(_ count: Int, _ client: EstoqueClient) async throws -> [String: [Double]] {
+        let begun = ContinuousClock.now
+        for start in stride(from: 0, to: count, by: 500) {
+            let requests = (start..<min(start + 500, count)).map {
+                Request(id: .mint(), actor: client.actor, command: sale($0, lines: 5))
+            }
+            for result in try await client.batch(requests, timeout: .seconds(60)) {
+                _ = try result.get()
+            }
+        }
+        return ["perSecond": [Double(count) / ((.now - begun) / .seconds(1))]]
+    }
+}
