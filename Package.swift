@@ -286,6 +286,7 @@ let package = Package(
             dependencies: [
                 "TestSupport", "Replica", "Ledger", "LedgerStore", "Raft", "RaftTransport",
                 .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
             ]
         ),
         // Real nodes in one process: their files, and what becomes of them.

@@ -39,10 +39,13 @@ private final class WatchCall {
     private var cursor = ChangeCursor.sequence(0)
     private var isAsking = false
     private var isOver = false
+    private var hasTold = false
 
     private static let rowsPerMessage = 500
     /// How often a client hears that nothing has changed.
     private static let idle = TimeAmount.seconds(1)
+    /// The same for one location, from the second time on: a chain has thousands that wait so.
+    private static let idleAtLocation = TimeAmount.seconds(3)
 
     init(
         services: LedgerServices,
@@ -81,7 +84,7 @@ private final class WatchCall {
             after: cursor,
             of: location,
             limit: Self.rowsPerMessage,
-            patience: Self.idle
+            patience: location != nil && hasTold ? Self.idleAtLocation : Self.idle
         ) { [handle, services] result in
             // Encoded here, on the reader's thread.
             let message = result.map { Message(bytes: $0.wireBytes, next: $0.next) }
@@ -110,6 +113,7 @@ private final class WatchCall {
                 return
             }
             cursor = .sequence(message.next)
+            hasTold = true
             call.send(message.bytes)
             ask()
         }

@@ -18,7 +18,9 @@ package struct Lookup<Row: Sendable>: Sendable {
     package static func reservation(_ id: ReservationID) -> Self where Row == Reservation {
         Self(name: .reservation(id))
     }
-    /// Also one that has retired. Carts ask for names that are new all the time, and each would cost a search.
+    /// Also one that has retired.
+    ///
+    /// Carts ask for names that are new all the time, and each would cost a search.
     package static func anyReservation(_ id: ReservationID) -> Self where Row == Reservation {
         Self(name: .reservation(id), retired: .reservation(id))
     }

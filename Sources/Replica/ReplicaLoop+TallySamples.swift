@@ -2,6 +2,11 @@ import Ledger
 
 /// What applied entries came to, for `/metrics`: the same on every node that applied the same.
 extension ReplicaLoop {
+    /// Made once: a label takes reflection, and the samples are made ten times a second.
+    private static let reasons = Refusal.Reason.allCases.map { ($0, $0.label) }
+    private static let kinds = JournalRow.Kind.allCases.filter { $0 != .expire && $0 != .reopen }
+        .map { ($0, $0.label) }
+
     var histograms: [NodeMetrics.Histogram] {
         [
             NodeMetrics.Histogram(
@@ -39,14 +44,14 @@ extension ReplicaLoop {
                 help: "Facts of stores since the start that had been taken in before."
             )
         )
-        for reason in Refusal.Reason.allCases {
+        for (reason, label) in Self.reasons {
             samples.append(
                 Sample(
                     "estoque_reservations_refused_total",
                     .counter,
                     Double(tally.holdsRefused[reason.rawValue]),
                     help: "Holds refused since the start, by reason.",
-                    labels: [("reason", reason.label)]
+                    labels: [("reason", label)]
                 )
             )
             samples.append(
@@ -55,18 +60,18 @@ extension ReplicaLoop {
                     .counter,
                     Double(tally.refused[reason.rawValue]),
                     help: "Commands refused by a rule of the ledger since the start, by reason.",
-                    labels: [("reason", reason.label)]
+                    labels: [("reason", label)]
                 )
             )
         }
-        for kind in JournalRow.Kind.allCases where kind != .expire {
+        for (kind, label) in Self.kinds {
             samples.append(
                 Sample(
                     "estoque_commands_total",
                     .counter,
                     Double(tally[kind]),
                     help: "Commands applied and done since the start, by kind.",
-                    labels: [("kind", kind.label)]
+                    labels: [("kind", label)]
                 )
             )
         }

@@ -38,6 +38,8 @@ final class ReplicaLoop {
     var fetches = ItemFetches()
     var statusQueries = StatusQueries()
     var volumes = VolumeWatch()
+    let hearings: Gathering<ReadFailure?>
+    let leaderQuestions: Gathering<NodeStatus?>
     /// What has been sent of copies, to peers that lately asked for a piece.
     var statesOnTheirWay: [NodeID: StateOnItsWay] = [:]
     /// The last promotion that was given up here.
@@ -111,6 +113,8 @@ final class ReplicaLoop {
         self.cluster = cluster
         storedPosition = Position(core.appliedIndex.rawValue)
         storeWatch = StoreWatch(patienceMilliseconds: limits.storePatienceMilliseconds)
+        hearings = Gathering(on: eventLoop)
+        leaderQuestions = Gathering(on: eventLoop)
         self.onHalt = onHalt
     }
 

@@ -107,7 +107,8 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Answer?) -> Void
     ) {
         onLoop { loop in
-            loop.whenReadable(.linearizable, deadline: deadline) { failure in
+            let confirm = { loop.whenReadable(.linearizable, deadline: $0, $1) }
+            loop.hearings.ask(until: deadline, by: confirm) { failure in
                 completion(failure == nil ? loop.hear(request) : nil)
             }
         }
@@ -162,7 +163,9 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (NodeStatus?) -> Void
     ) {
-        onLoop { loop in loop.leaderStatus(deadline: deadline, completion) }
+        onLoop { loop in
+            loop.leaderQuestions.ask(until: deadline, by: loop.leaderStatus, completion)
+        }
     }
 
     package func status(

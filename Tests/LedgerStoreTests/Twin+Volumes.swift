@@ -61,9 +61,8 @@ extension StoreReader {
 
     /// A sale that has retired.
     func sold(_ id: String) throws -> Sale? {
-        guard case .sale(let sale)? = try retired(.sale(SaleID(unchecked: id)), by: rows.retention().horizon)?.document else {
-            return nil
-        }
+        let copy = try retired(.sale(SaleID(unchecked: id)), by: rows.retention().horizon)
+        guard case .sale(let sale)? = copy?.document else { return nil }
         return sale
     }
 }

@@ -45,7 +45,10 @@ extension StoreReader {
     ///
     /// Newest rows first, and never past a volume that is missing: it might have a return. The horizon is the applied
     /// state's, which the database may not have yet.
-    package func retired(_ name: Document.Name, by horizon: LogTime) throws(StoreError) -> DocumentCopy? {
+    package func retired(
+        _ name: Document.Name,
+        by horizon: LogTime
+    ) throws(StoreError) -> DocumentCopy? {
         try snapshot { (reader) throws(StoreError) in
             let header = try reader.header().ledger
             let range = TraceRange(TraceTerm(hash: hasher.hash(name)))

@@ -35,7 +35,7 @@ struct AgentPlan: Sendable {
     var corrects: Bool
     var settings: AgentSettings
     var onlineShare: UInt8
-    /// Of a chain: how often all feeds move on. Elsewhere they do with every entry.
+    /// Of a chain: how often all feeds move on; elsewhere they do with every entry.
     var feedsEvery: Nanoseconds?
 
     init(_ chance: inout Chance) {
