@@ -25,8 +25,9 @@ package final class ServiceHealth: Sendable {
     package init(of node: any LedgerNode, needsLeader: Bool = true) {
         self.node = node
         self.needsLeader = needsLeader
-        writing = Self.services(of: CommandMethod.allCases.map(\.path))
         reading = Self.services(of: [ServicePath.getItem, ServicePath.listHistory])
+        // The books are there to be read, though their retention is set through them.
+        writing = Self.services(of: CommandMethod.allCases.map(\.path)).subtracting(reading)
     }
 
     private static func services(of paths: [String]) -> Set<String> {

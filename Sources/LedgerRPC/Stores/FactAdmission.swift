@@ -6,10 +6,10 @@ package import NIOCore
 /// After a mass outage every store has much to tell. It is told in turns, far below what the node takes
 /// of commands, so that those of everybody else go on as ever.
 package struct FactAdmissionLimits: Sendable {
-    /// Bytes of facts that are being proposed.
-    package var bytesUnderWayMax = 2 << 10
+    /// Bytes of facts that are being proposed: those of several stores go in one write to the log.
+    package var bytesUnderWayMax = 4 << 10
     /// Of one store; a single submission may be longer.
-    package var bytesPerStoreMax = 2 << 10
+    package var bytesPerStoreMax = 4 << 10
     /// Submissions of one store that are being proposed.
     package var submissionsPerStoreMax = 4
     /// Submissions of one store that wait.
@@ -22,14 +22,14 @@ package struct FactAdmissionLimits: Sendable {
     package var patience = TimeAmount.seconds(2)
     /// A submission keeps its room for so many times as long as it took: what facts leave of a node
     /// that has its hands full to everybody else.
-    package var restFactor = 4.0
+    package var restFactor = 1.0
     /// And no longer than this.
     package var restMax = TimeAmount.milliseconds(100)
     /// Facts that a store is let have under way.
     ///
     /// Whatever is written meanwhile waits for all of a submission to be applied, so this is what one of
     /// them may cost everybody else.
-    package var credit = 16
+    package var credit = 32
     /// Who is refused comes again after this at the earliest.
     package var retryDelayMin = Milliseconds(250)
     /// And at the latest.
