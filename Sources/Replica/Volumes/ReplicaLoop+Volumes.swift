@@ -16,8 +16,8 @@ struct VolumeWatch {
     var samples: [NodeMetrics.Sample] {
         [
             (
-                "estoque_retention_days", Double(standing.retention.days),
-                "Days that stay in the database; 0: all."
+                "estoque_retention_seconds", Double(standing.retention.days) * 86_400,
+                "How long what is over stays in the database; 0: for good."
             ),
             (
                 "estoque_journal_rows_in_database", Double(standing.rowsLive),
