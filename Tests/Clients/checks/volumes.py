@@ -59,7 +59,7 @@ class Shop:
 @check
 def old_rows_move_into_volumes_that_history_exports_returns_and_new_nodes_use(cluster):
     with days_ago(cluster.nodes[0].directory, 40), contextlib.ExitStack() as stack:
-        own = stack.enter_context(killed_later(cluster, ("v1", "v2", "v3")))
+        own = stack.enter_context(killed_later(cluster, ("vol1", "vol2", "vol3")))
         later = stack.pop_all()
     with later:
         shop, (first, second, dropper) = Shop(own), own.nodes
@@ -111,8 +111,8 @@ def old_rows_move_into_volumes_that_history_exports_returns_and_new_nodes_use(cl
         shop.kinds("--reservation", "done", "--timeout", "40s", at=second)
         assert volume.read_bytes() == sound and volume.with_name(volume.name + ".damaged").exists()
 
-        with own.joiner("v4") as new:
-            shop("cluster", "add", f"v4=127.0.0.1:{new.peer_port}", "--learner", "--timeout", "40s")
+        with own.joiner("vol4") as new:
+            shop("cluster", "add", f"vol4=127.0.0.1:{new.peer_port}", "--learner", "--timeout", "40s")
             eventually(lambda: shop("retention", "show", at=new)["rowsInDatabase"] < 15, 60, "a new node's volumes")
             assert shop.kinds("--sale", "old-sale", at=new)[:4] == ["SELL", "REOPEN", "RETURN", "RETURN"]
             nodes = ",".join(f"127.0.0.1:{node.rpc_port}" for node in [*own.nodes, new])
@@ -128,7 +128,7 @@ def old_rows_move_into_volumes_that_history_exports_returns_and_new_nodes_use(cl
 
 @check
 def a_node_that_is_full_says_where_there_is_room(cluster):
-    with killed_later(cluster, ("f1", "f2", "f3")) as own:
+    with killed_later(cluster, ("full1", "full2", "full3")) as own:
         full = own.nodes[0]
         kill(full)
         full.start(own.binary, own.members, settings=("--connections-max", "8"))
@@ -138,7 +138,7 @@ def a_node_that_is_full_says_where_there_is_room(cluster):
                 stub = cluster_pb2_grpc.ClusterServiceStub(stack.enter_context(full.connect()))
                 stub.GetStatus(cluster_pb2.GetStatusRequest(), timeout=10)
             alone = ("location", "upsert", "x", "--name", "X", "--node", f"127.0.0.1:{full.rpc_port}")
-            eventually(lambda: "there is room at f2, f3" in run(own, *alone, "--timeout", "1s", code=69).replace(
-                "f3, f2", "f2, f3"), 20, "the others are named")
+            eventually(lambda: "there is room at full2, full3" in run(own, *alone, "--timeout", "1s", code=69).replace(
+                "full3, full2", "full2, full3"), 20, "the others are named")
             run(own, *alone[:-1], f"{alone[-1]},127.0.0.1:{own.nodes[1].rpc_port}")
         run(own, *alone)
