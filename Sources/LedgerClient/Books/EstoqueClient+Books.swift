@@ -99,14 +99,14 @@ extension EstoqueClient {
         try await table(.levels, page, \.levels, LevelView.init)
     }
 
-    /// A page of all reservations, in the order of their creation.
+    /// A page of all reservations: those in volumes as they ended, then the others as they were made.
     public func reservations(
         _ page: PageRequest
     ) async throws(EstoqueError) -> ReadResult<Page<Reservation>> {
         try await table(.reservations, page, \.reservations, Reservation.init)
     }
 
-    /// A page of all transfers, in the order of their creation.
+    /// A page of all transfers: those in volumes as they ended, then the others as they were made.
     public func transfers(
         _ page: PageRequest
     ) async throws(EstoqueError) -> ReadResult<Page<Transfer>> {

@@ -249,7 +249,7 @@ struct ReservationTarget: ParsableArguments {
 struct ReservationList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List all reservations in the order of their creation, page by page.",
+        abstract: "List all reservations, page by page: those in volumes, then the others by age.",
         discussion: "Example: estoque reservation list --page-size 50"
     )
 

@@ -104,7 +104,7 @@ struct TransferGet: AsyncParsableCommand {
 struct TransferList: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
-        abstract: "List all transfers in the order of their creation, page by page.",
+        abstract: "List all transfers, page by page: those in volumes, then the others by age.",
         discussion: "Example: estoque transfer list --page-size 50"
     )
 
