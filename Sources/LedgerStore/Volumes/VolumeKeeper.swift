@@ -81,8 +81,9 @@ package final class VolumeKeeper: Sendable {
             guard horizon.microseconds > 0 else { return }
             let sealed = try reader.rows.volumes?.all() ?? []
             try drop(sealed.prefix { !file.shelf.wants($0.end.logTime, horizon: horizon) })
-            let missing = try reader.retentionReport().report.missing
-            if !missing.isEmpty { report(try reader.retentionReport().report, nil) }
+            let standing = try reader.retentionReport().report
+            let missing = standing.missing
+            if !missing.isEmpty { report(standing, nil) }
             // Where nobody has one, hardly anybody has the next; each round begins with another.
             var lacking = 0
             for index in missing.indices where lacking < 16 {
