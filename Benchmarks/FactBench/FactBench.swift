@@ -42,6 +42,7 @@ struct FactBench: AsyncParsableCommand {
         let client = EstoqueClient(nodes: addresses, actor: Ledger.Actor(unchecked: "fact-bench"))
         try await setUp(client)
         let chains = try await (0..<stores).concurrently { try await chain($0, client) }
+        let owns = try await chains.concurrently { try await connect($0.location, to: addresses) }
         let stock = (0..<skus).map { (sku: Self.sku($0), location: Self.other) }
         let writer = PacedWriter(client: client, stock: stock, rate: rate)
         _ = await writer.run(seconds: 2)
@@ -49,25 +50,15 @@ struct FactBench: AsyncParsableCommand {
         let stop = StopFlag()
         async let beside = writer.run(seconds: 600, until: stop)
         let begun = NIODeadline.now()
-        // Each store is a machine with a connection of its own, to the node that its agent would choose.
-        let tallies = try await chains.concurrently { chain in
-            var options = ClientOptions()
-            options.spreadBy = chain.location.text
-            let own = EstoqueClient(
-                nodes: addresses,
-                actor: Ledger.Actor(unchecked: chain.location.text),
-                options: options
-            )
-            let tally = try await chain.tell(own, atOnce: atOnce)
-            await own.close()
-            return tally
+        let tallies = try await chains.indices.concurrently {
+            try await chains[$0].tell(owns[$0], atOnce: atOnce)
         }
         let took = Double((NIODeadline.now() - begun).nanoseconds) / 1e9
         stop.set()
         let during = await beside
         let tally = tallies.reduce(into: FactTally()) { $0.add($1) }
         let differences = try await compare(client, chains)
-        await client.close()
+        for one in owns + [client] { await one.close() }
         report([
             ("stores", Double(stores)), ("facts", Double(tally.facts)), ("seconds", took),
             ("factsPerSecond", Double(tally.facts) / took),
@@ -83,6 +74,17 @@ struct FactBench: AsyncParsableCommand {
             ("levelsThatDiffer", Double(differences)),
         ])
         guard differences == 0 else { throw ExitCode.failure }
+    }
+
+    /// Each store is a machine with a connection of its own, to the node that its agent would choose.
+    private func connect(_ store: LocationID, to nodes: [NodeAddress]) async throws -> EstoqueClient
+    {
+        var options = ClientOptions()
+        options.spreadBy = store.text
+        let actor = Ledger.Actor(unchecked: store.text)
+        let client = EstoqueClient(nodes: nodes, actor: actor, options: options)
+        _ = try await client.location(store, .linearizable)
+        return client
     }
 
     private func report(_ figures: [(String, Double)]) {

@@ -33,7 +33,12 @@ struct SaleBench: AsyncParsableCommand {
 
     func run() async throws {
         let addresses = node.split(separator: ",").compactMap { NodeAddress(String($0)) }
-        let client = EstoqueClient(nodes: addresses, actor: Ledger.Actor(unchecked: "sale-bench"))
+        var options = ClientOptions()
+        if let folder = ProcessInfo.processInfo.environment["ESTOQUE_CERTIFICATES"] {
+            options.certificates = try ClientCertificates(folder: folder)
+        }
+        let actor = Ledger.Actor(unchecked: "sale-bench")
+        let client = EstoqueClient(nodes: addresses, actor: actor, options: options)
         let figures: [String: [Double]]
         if let fill {
             figures = try await sell(fill, client)

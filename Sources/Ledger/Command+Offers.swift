@@ -11,12 +11,26 @@ public struct SetOffer: Equatable, Sendable {
         public static let all: Fields = [.price, .attributes]
     }
 
-    public var sku: SKU
-    public var location: LocationID
+    /// Its version is of no account.
+    package var values: Offer
+    public var sku: SKU {
+        get { values.sku }
+        set { values.sku = newValue }
+    }
+    public var location: LocationID {
+        get { values.location }
+        set { values.location = newValue }
+    }
     /// Nil, when it is to be replaced: the item's own price holds.
-    public var price: Money?
+    public var price: Money? {
+        get { values.price }
+        set { values.price = newValue }
+    }
     /// Empty, when they are to be replaced: the item's own attributes hold.
-    public var attributes: [Attribute]
+    public var attributes: [Attribute] {
+        get { values.attributes }
+        set { values.attributes = newValue }
+    }
     /// The fields to replace; empty: all of them.
     public var fields: Fields
     /// 0: must not exist; nil: whatever is there.
@@ -48,10 +62,13 @@ public struct SetOffer: Equatable, Sendable {
         expectedVersion: UInt64? = nil,
         basePrice: BasePrice? = nil
     ) {
-        self.sku = sku
-        self.location = location
-        self.price = price
-        self.attributes = attributes
+        values = Offer(
+            sku: sku,
+            location: location,
+            price: price,
+            attributes: attributes,
+            version: 0
+        )
         self.fields = fields
         self.expectedVersion = expectedVersion
         self.basePrice = basePrice
@@ -68,17 +85,19 @@ public struct Batch: Equatable, Sendable {
 }
 
 extension SetOffer {
+    package init(values: Offer) {
+        self.values = values
+        fields = []
+    }
+
+    package func names(_ field: Field<Offer>) -> Bool { fields.contains(field.mask) }
+
     func edited(_ current: Offer?) -> Offer {
-        var offer = Offer(
-            sku: sku,
-            location: location,
-            price: price,
-            attributes: attributes.sortedByName,
-            version: (current?.version ?? 0) + 1
-        )
-        guard !fields.isEmpty else { return offer }
-        if !fields.contains(.price) { offer.price = current?.price }
-        if !fields.contains(.attributes) { offer.attributes = current?.attributes ?? [] }
+        var offer = current ?? Offer(blank: sku, at: location)
+        for field in Offer.fields where fields.isEmpty || names(field) {
+            field.replace(in: &offer, by: values)
+        }
+        offer.version += 1
         return offer
     }
 }

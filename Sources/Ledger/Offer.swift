@@ -34,3 +34,27 @@ public struct Offer: Equatable, Sendable {
         self.version = version
     }
 }
+
+extension Offer: FieldOwner {
+    package typealias Mask = SetOffer.Fields
+
+    package static let fields: [Field<Offer>] = [
+        Field(
+            "price",
+            .price,
+            .ownPrice(.init(get: { $0.price }, set: { $0.price = $1 })),
+            "Instead of the item's own."
+        ),
+        Field(
+            "attributes",
+            .attributes,
+            .attributes(.init(get: { $0.attributes }, set: { $0.attributes = $1 })),
+            "Over the item's own."
+        ),
+    ]
+
+    /// Nothing is different.
+    package init(blank sku: SKU, at location: LocationID) {
+        self.init(sku: sku, location: location, price: nil, attributes: [], version: 0)
+    }
+}

@@ -83,7 +83,7 @@ package struct StoreLimits: Equatable, Sendable {
     /// A copy is made no faster than this, so that the log's syncs don't wait behind it.
     package var copyBytesPerSecond = 64 << 20
     /// So much of a copy may wait to be written to the disk.
-    package var copySyncBytes = 8 << 20
+    package var copySyncBytes = 512 << 10
     /// Room that a copy must leave on the disk, for the log above all.
     package var copyReserveBytes = 64 << 20
 

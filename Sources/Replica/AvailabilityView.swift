@@ -23,9 +23,12 @@ final class AvailabilityView: Sendable {
         var view: ItemView?
         var bytes: Int
         var wasRead: Bool
+        /// It has been as it is from this position on, or longer.
+        var since: Position
 
-        init(_ view: ItemView?) {
+        init(_ view: ItemView?, since: Position) {
             self.view = view
+            self.since = since
             bytes = Entry.bytes(view)
             wasRead = true
         }
@@ -75,10 +78,24 @@ final class AvailabilityView: Sendable {
         }
     }
 
+    /// The view's position, if the items surely are there what they were at an earlier one.
+    func position(ifUnchanged skus: [SKU], since earlier: Position) -> Position? {
+        content.withLock { content in
+            guard content.position >= earlier else { return nil }
+            for sku in skus {
+                guard let index = content.entries.index(forKey: sku),
+                    content.entries.values[index].since <= earlier
+                else { return nil }
+                content.entries.values[index].wasRead = true
+            }
+            return content.position
+        }
+    }
+
     /// Puts in what the loop has fetched at the view's own position.
     func insert(_ view: ItemView?, for sku: SKU) {
-        let entry = Entry(view)
         content.withLock { content in
+            let entry = Entry(view, since: content.position)
             if let old = content.entries.updateValue(entry, forKey: sku) {
                 content.bytes -= old.bytes
             } else {
@@ -92,8 +109,8 @@ final class AvailabilityView: Sendable {
     /// Brings the view to `position` by what changed since the one before, in that order.
     func advance(to position: Position, by changes: [Change]) {
         content.withLock { content in
-            for change in changes { apply(change, &content) }
             content.position = position
+            for change in changes { apply(change, &content) }
             shrink(&content)
         }
     }
@@ -109,6 +126,7 @@ final class AvailabilityView: Sendable {
             var index = content.entries.startIndex
             while index != content.entries.endIndex {
                 content.entries.values[index].view?.set(location)
+                content.entries.values[index].since = content.position
                 content.entries.formIndex(after: &index)
             }
         }
@@ -117,6 +135,7 @@ final class AvailabilityView: Sendable {
     private func edit(_ sku: SKU, _ content: inout Content, _ change: (inout ItemView?) -> Void) {
         guard let index = content.entries.index(forKey: sku) else { return }
         content.bytes += content.entries.values[index].edit(change)
+        content.entries.values[index].since = content.position
     }
 
     /// Whether the SKU is in the view, known to exist or not.

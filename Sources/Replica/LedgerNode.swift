@@ -122,6 +122,9 @@ package protocol LedgerNode: AnyObject, Sendable {
     /// everything asked for is in the in-memory view; nil sends the caller to `items`.
     func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>?
 
+    /// What `itemsInView` would say of itself now, if it would give the same items as at an earlier position.
+    func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp?
+
     /// Whether a location is known to exist, at once and without the loop; false when that isn't known.
     ///
     /// Locations are never deleted, so what was seen once stays true.
@@ -169,6 +172,9 @@ package protocol LedgerNode: AnyObject, Sendable {
 }
 
 extension LedgerNode {
+    /// Whoever has no view can't tell.
+    package func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp? { nil }
+
     /// A node that keeps no note of them knows none.
     package func knowsLocation(_ id: LocationID) -> Bool { false }
 

@@ -18,14 +18,13 @@ extension ReplicaCore {
         }
         defer { state.endReads() }
         let before = applied
-        var left = settings.applyEntriesMax
-        while left > 0, let range = toApply.first, !range.entries.isEmpty, halted == nil {
+        var work = ApplyWork()
+        while !work.fills(settings), let range = toApply.first, !range.entries.isEmpty,
+            halted == nil
+        {
             toApply.removeFirst()
-            guard range.entries.count <= settings.applyEntriesMax else {
-                split(range)
-                continue
-            }
-            left -= range.entries.count
+            guard !split(range) else { continue }
+            for entry in range.entries { work.add(entry) }
             for entry in range.entries where entry.index > applied {
                 apply(entry)
                 guard halted == nil, damage == nil else { return }
@@ -54,17 +53,25 @@ extension ReplicaCore {
         stepRaft(.applyBlocked(isBlocked))
     }
 
-    /// Puts a range that is too much for a turn back in pieces.
-    private mutating func split(_ range: CommittedRange) {
-        let starts = stride(from: 0, to: range.entries.count, by: settings.applyEntriesMax)
-        for start in starts.reversed() {
-            let end = min(start + settings.applyEntriesMax, range.entries.count)
-            let piece = Array(range.entries[start..<end])
-            guard let first = piece.first, let last = piece.last else { continue }
+    /// Puts a range back in pieces, if it is too much for a turn.
+    private mutating func split(_ range: CommittedRange) -> Bool {
+        var cuts: [Int] = []
+        var work = ApplyWork()
+        for index in range.entries.indices {
+            if work.fills(settings) {
+                cuts.append(index)
+                work = ApplyWork()
+            }
+            work.add(range.entries[index])
+        }
+        guard !cuts.isEmpty else { return false }
+        for (start, end) in zip([0] + cuts, cuts + [range.entries.count]).reversed() {
+            let (first, last) = (range.entries[start].index, range.entries[end - 1].index)
             toApply.prepend(
-                CommittedRange(first: first.index, last: last.index, entries: piece)
+                CommittedRange(first: first, last: last, entries: Array(range.entries[start..<end]))
             )
         }
+        return true
     }
 
     private mutating func apply(_ entry: Entry) {
@@ -156,6 +163,21 @@ extension ReplicaCore {
         toApply.prepend(
             CommittedRange(first: applied.next, last: last.index, entries: entries)
         )
+    }
+}
+
+/// How long applying takes, as far as a core without a clock can tell.
+private struct ApplyWork {
+    private var entries = 0
+    private var bytes = 0
+
+    mutating func add(_ entry: Entry) {
+        entries += 1
+        bytes += entry.payload.count
+    }
+
+    func fills(_ settings: ReplicaSettings) -> Bool {
+        entries >= settings.applyEntriesMax || bytes >= settings.applyBytesMax
     }
 }
 

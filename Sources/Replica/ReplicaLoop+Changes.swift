@@ -24,8 +24,9 @@ extension ReplicaLoop {
     /// Lets followers have the turn's rows, once the readers' view shows them too.
     func publishChanges(_ names: ChangedNames) {
         guard !isStateAway else { return }
+        let last = shared.changes.last
         shared.changes.publish(
-            core.state.appendedRows(after: shared.changes.last),
+            withCore { $0.state.appendedRows(after: last) },
             names,
             applied: Position(core.appliedIndex.rawValue),
             stored: storedPosition

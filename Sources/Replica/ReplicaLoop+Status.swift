@@ -73,7 +73,7 @@ extension ReplicaLoop {
         digests.expire(now: .now())
         shared.changes.expire(now: .now())
         marks.expire(now: .now())
-        let raft = core.raftStatus
+        let raft = withCore { $0.raftStatus }
         dialPeersIfChanged(raft)
         noteEntryLevel()
         var status = NodeStatus(
@@ -108,7 +108,7 @@ extension ReplicaLoop {
         shared.publish(
             status: status,
             completeAsOf: core.completeAsOf,
-            isSoleAuthority: core.isSoleAuthority
+            isSoleAuthority: withCore { $0.isSoleAuthority }
         )
         counters.publications += 1
         if counters.publications % 10 == 1 {
@@ -164,7 +164,7 @@ extension ReplicaLoop {
     private func members(_ raft: Status) -> [MemberStatus] {
         let configuration = raft.configuration.configuration
         let connections = network.status
-        let progress = raft.role == .leader ? core.peerStatuses : []
+        let progress = raft.role == .leader ? withCore { $0.peerStatuses } : []
         if !statesOnTheirWay.isEmpty {
             let busy = progress.filter { $0.mode == .snapshot }.map(\.id)
             statesOnTheirWay = statesOnTheirWay.filter { busy.contains($0.key) }
@@ -183,7 +183,7 @@ extension ReplicaLoop {
                     ? Position(raft.durableIndex.rawValue)
                     : peer.map { Position(reached(by: $0, raft).rawValue) },
                 part: part(of: id, in: configuration),
-                mode: peer.map { "\($0.mode)" },
+                mode: peer.map { describe($0.mode) },
                 silence: peer.map {
                     .milliseconds(Int64($0.silentTicks) * limits.tickMilliseconds)
                 }
@@ -197,6 +197,15 @@ extension ReplicaLoop {
     private func reached(by peer: PeerStatus, _ raft: Status) -> LogIndex {
         guard let catchUp = raft.catchUp, catchUp.node == peer.id else { return peer.match }
         return min(catchUp.match, catchUp.applied)
+    }
+
+    /// Not by reflection, since it is asked at each tick.
+    private func describe(_ mode: ReplicationMode) -> String {
+        switch mode {
+        case .probe: "probe"
+        case .replicate: "replicate"
+        case .snapshot: "snapshot"
+        }
     }
 
     private func describe(_ state: PeerState) -> String {

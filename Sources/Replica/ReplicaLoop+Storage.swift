@@ -65,11 +65,11 @@ extension ReplicaLoop {
     /// Too many want one at once, or it kept the write-ahead log for too long.
     func digestGivenUp(_ position: Position) { digests.giveUp(position) }
 
-    /// One transaction in 20 ms, or after some thousand entries, whichever is first.
+    /// A transaction ends after a time or after so many entries, whichever is first.
     func sealIfDue() {
         guard !isStateAway else { return }
         let entries = core.unsealedEntries
-        if entries > 0, !core.state.isBacklogFull {
+        if entries > 0, !withCore({ $0.state.isBacklogFull }) {
             let now = SystemClock.monotonic()
             let waited = now.nanoseconds(since: lastSeal)
             if entries >= limits.sealEntries

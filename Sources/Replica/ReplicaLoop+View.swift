@@ -46,7 +46,7 @@ extension ReplicaLoop {
         core.changes.removeAll()
         shared.publish(
             completeAsOf: core.completeAsOf,
-            isSoleAuthority: core.isSoleAuthority,
+            isSoleAuthority: withCore { $0.isSoleAuthority },
             isStored: storedPosition == position
         )
     }

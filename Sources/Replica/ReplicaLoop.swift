@@ -52,6 +52,8 @@ final class ReplicaLoop {
     var isOutside = false
 
     var isTurnScheduled = false
+    private var isApplyingOn = false
+    private var areNoticesWaiting = false
     var isStopped = false
     var isApplyPaused = false
     /// The log's disk is full: no more is written for now; what is in flight waits, reads go on.
@@ -185,7 +187,20 @@ final class ReplicaLoop {
         for request in effects.load { load(request) }
         if let range = effects.loadToApply { loadToApply(range) }
         sealIfDue()
-        if core.hasMoreToApply { scheduleTurn() }
+        if withCore({ $0.hasMoreToApply }) { applyOn() }
+    }
+
+    /// Asks the core where it lies: as a property of this class it is copied whole for each question.
+    func withCore<Value>(_ question: (inout Core) -> Value) -> Value { question(&core) }
+
+    /// The next turn comes after a look at the sockets, which an event loop doesn't take while a task is due.
+    private func applyOn() {
+        guard !isApplyingOn else { return }
+        isApplyingOn = true
+        eventLoop.assumeIsolated().scheduleTask(in: .microseconds(50)) { [self] in
+            isApplyingOn = false
+            turn()
+        }
     }
 
     private func send() {
@@ -201,7 +216,18 @@ final class ReplicaLoop {
             message.encode(into: &scratch)
             network.send(kind: FrameKinds.replica, to: peer, payload: scratch.span.bytes)
         }
-        network.flush()
+        if effects.onlyTellsOfCommits { flushSoon() } else { network.flush() }
+    }
+
+    /// No answer waits for a notice of a commit, and under load the next entries take it along: that spares the
+    /// leader a write and each follower a turn.
+    private func flushSoon() {
+        guard !areNoticesWaiting else { return }
+        areNoticesWaiting = true
+        eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(1)) { [self] in
+            areNoticesWaiting = false
+            if !isStopped { network.flush() }
+        }
     }
 
     /// Answers leave after the view shows what they say, so that a client that has its answer

@@ -132,6 +132,10 @@ package final class ReplicaNode: LedgerNode {
         shared.itemsInView(skus)
     }
 
+    package func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp? {
+        shared.stamp(ifUnchanged: skus, since: earlier)
+    }
+
     package func knowsLocation(_ id: LocationID) -> Bool { shared.knows(id) }
 
     package func find<Row>(

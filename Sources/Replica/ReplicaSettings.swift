@@ -26,6 +26,8 @@ package struct ReplicaSettings: Sendable {
     package var loadToApplyEntriesMax = 4_096
     /// Entries applied in one turn, or a little more: some ten milliseconds of work.
     package var applyEntriesMax = 2_048
+    /// The same by their bytes, since an entry of hundreds of lines takes as long as hundreds of others.
+    package var applyBytesMax = 64 << 10
 
     /// Admins' requests in flight.
     package var adminRequestsMax = 64

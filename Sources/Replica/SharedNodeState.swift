@@ -105,19 +105,25 @@ final class SharedNodeState: Sendable {
         return metrics
     }
 
-    /// The certificate is taken *before* the items are read.
+    func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>? { stamped { view.read(skus) } }
+
+    func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp? {
+        stamped { view.position(ifUnchanged: skus, since: earlier).map { ((), $0) } }?.stamp
+    }
+
+    /// The certificate is taken *before* the view is read.
     ///
-    /// They are then at least as new as it says. The other way round, a certificate for later entries could be put on earlier ones.
-    func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>? {
+    /// That is then at least as new as it says. The other way round, a certificate for later entries could be put on earlier ones.
+    private func stamped<Value>(_ read: () -> (Value, Position)?) -> Stamped<Value>? {
         let certificate = published.withLock { $0.status.isReady ? $0 : nil }
-        guard let certificate, let (items, position) = view.read(skus) else { return nil }
+        guard let certificate, let (value, position) = read() else { return nil }
         let stamp = ReadStamp(
             position: position,
             staleness: Self.age(certificate),
             node: certificate.status.id,
             role: certificate.status.role
         )
-        return Stamped(value: items, stamp: stamp)
+        return Stamped(value: value, stamp: stamp)
     }
 
     /// Remembers that a location exists; a full memory begins anew.

@@ -7,11 +7,21 @@ import Testing
 
 @testable import Program
 
-/// Whatever is added to an item or a location, and forgotten somewhere, is named here.
+/// Whatever is added to an item, a location or an offer, and forgotten somewhere, is named here.
 @Suite struct `Each field of the catalogue` {
     /// With something else than its blank in each field.
-    private static func filled<Thing: Entity>() -> Thing {
-        var thing = Thing(blank: Thing.Identity(unchecked: "x"))
+    private static func filled<Thing: Entity>() -> Thing { filled(blank("x")) }
+
+    private static func blank<Thing: Entity>(_ name: String) -> Thing {
+        Thing(blank: Thing.Identity(unchecked: name))
+    }
+
+    private static func blankOffer(_ name: String) -> Offer {
+        Offer(blank: SKU(unchecked: name), at: LocationID(unchecked: name))
+    }
+
+    private static func filled<Thing: FieldOwner>(_ blank: Thing) -> Thing {
+        var thing = blank
         for field in Thing.fields {
             switch field.shape {
             case .text(let path): thing[path] = "https://shop.example/\(field.name)"
@@ -19,6 +29,7 @@ import Testing
                 thing[path] = ["z-\(field.name)=6", "a-\(field.name)=12"]
             case .attributes(let path): thing[path] = [Attribute(name: "a", value: "b")]
             case .price(let path): thing[path] = Money(amount: 250, currency: "EUR")
+            case .ownPrice(let path): thing[path] = Money(amount: 220, currency: "EUR")
             case .number(let path): thing[path] = field.isLater ? 7 : -7
             case .flag(let path): thing[path].toggle()
             case .choice(let path, _): thing[path] = 2
@@ -32,8 +43,15 @@ import Testing
     private var item: Item { itemEdit.edited(nil) }
     private var location: Location { locationEdit.edited(nil) }
 
+    private let offerEdit = SetOffer(values: filled(blankOffer("x")))
+    private var offer: Offer {
+        var offer = offerEdit.values
+        offer.version = 1
+        return offer
+    }
+
     private var entries: [LedgerEntry] {
-        [itemEdit.command, locationEdit.command].map {
+        [itemEdit.command, locationEdit.command, .setOffer(offerEdit)].map {
             let request = Request(
                 id: RequestID(unchecked: "\($0.kind)"),
                 actor: Actor(unchecked: "t"),
@@ -44,21 +62,23 @@ import Testing
     }
 
     @Test func `is in the list, with a bit of its own`() {
-        func check<Thing: Entity>(_ thing: Thing) {
-            let blank = Mirror(reflecting: Thing(blank: Thing.Identity(unchecked: "y"))).children
+        func check<Thing: FieldOwner>(_ thing: Thing, _ blank: Thing) {
+            let blank = Mirror(reflecting: blank).children
             for (one, other) in zip(Mirror(reflecting: thing).children, blank) {
                 #expect(
                     "\(one.value)" != "\(other.value)",
                     "\(Thing.self).fields lacks \(one.label ?? "")"
                 )
             }
-            #expect(
-                Thing.fields.map { Thing.Edit.mask(of: $0).rawValue }
-                    == Thing.fields.indices.map { 1 << $0 }
-            )
+            #expect(Thing.fields.map(\.mask.rawValue) == Thing.fields.indices.map { 1 << $0 })
         }
-        check(item)
-        check(location)
+        check(item, Self.blank("y"))
+        check(location, Self.blank("y"))
+        check(offer, Self.blankOffer("y"))
+    }
+
+    @Test func `of an offer is one that the versions of its record have`() {
+        #expect(Offer.newestFormat > 1 || Offer.fields.map(\.name) == ["price", "attributes"])
     }
 
     @Test func `comes back from bytes and messages`() throws {
@@ -70,6 +90,8 @@ import Testing
         }
         try check(item)
         try check(location)
+        try check(offer)
+        #expect(Offer(ProtoOffer(offer)) == offer)
         #expect(Item(ProtoItem(item)) == item)
         #expect(Location(ProtoLocation(location)) == location)
         for entry in entries {
@@ -84,13 +106,14 @@ import Testing
         let directory = try TemporaryDirectory()
         let file = StoreFile(path: directory.path("ledger.sqlite"), cluster: "test")
         var (state, changes) = (try file.openState(), LedgerChanges())
-        for (number, entry) in zip([1, 2] as [UInt64], entries) {
+        for (number, entry) in zip([1, 2, 3] as [UInt64], entries) {
             _ = try LedgerRules.apply(entry, at: Position(number), to: &state, changes: &changes)
         }
         try file.openWriter().write([state.seal(term: 1, membership: [])])
         state = try file.openState()
         #expect(try state.item(ItemKey(1)) == item)
         #expect(try state.location(LocationKey(1)) == location)
+        #expect(try state.offer(LevelKey(location: LocationKey(1), item: ItemKey(1))) == offer)
     }
 
     @Test func `can be edited on the command line`() {

@@ -31,10 +31,7 @@ import Testing
             #expect(expected.count == 702)
             #expect(expected.map(\.row.sequence) == Array(1...702))
             for id in cluster.ids {
-                try await eventually("\(id) has applied it") {
-                    let applied = try await cluster.node(id).status.applied
-                    return try await applied >= cluster.node(leader).status.applied
-                }
+                try await cluster.catchUp(id)
                 #expect(try await cluster.allChanges(id, limit: 37) == expected)
                 let middle = expected[350].row
                 let batch = try await cluster.changes(id, after: .position(middle.position), 5)
@@ -85,9 +82,7 @@ import Testing
             try await cluster.fill(5, at: leader)
             for id in cluster.ids {
                 let node = try await cluster.node(id)
-                try await eventually("\(id) has applied it") {
-                    node.status.applied == (try await cluster.node(leader).status.applied)
-                }
+                try await cluster.catchUp(id)
                 let next = try await cluster.allChanges(id, limit: 100).last?.row.sequence ?? 0
                 let told = Mutex<[[JournalRow.Kind]]>([])
                 node.changes(
@@ -101,7 +96,8 @@ import Testing
                 }
                 #expect(told.withLock { $0 } == [])
                 try await cluster.commit(.receive(1, "tea", at: "s1"), at: leader)
-                try await eventually("it is told") { told.withLock { $0 } == [[.receive]] }
+                try await eventually("it is told") { !told.withLock(\.isEmpty) }
+                #expect(told.withLock { $0 } == [[.receive]])
             }
         }
     }
@@ -186,10 +182,7 @@ import Testing
                 try await cluster.node(leader).status.logFirst > last
             }
             try await cluster.start(away)
-            try await eventually("the node has caught up") {
-                let applied = try await cluster.node(away).status.applied
-                return try await applied >= cluster.node(leader).status.applied
-            }
+            try await cluster.catchUp(away)
             try await cluster.waitForMetric("estoque_snapshots_installed_total", of: away) {
                 $0 == 1
             }

@@ -36,10 +36,7 @@ import Testing
                 try await cluster.node(leader).status.logFirst > last
             }
             try await cluster.start(away)
-            try await eventually("the node has caught up") {
-                let applied = try await cluster.node(away).status.applied
-                return try await applied >= cluster.node(leader).status.applied
-            }
+            try await cluster.catchUp(away)
             try await cluster.expectEqualDigests()
             try await cluster.waitForMetric("estoque_snapshots_installed_total", of: away) {
                 $0 == 1

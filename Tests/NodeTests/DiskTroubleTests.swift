@@ -96,10 +96,7 @@ import Testing
             try await cluster.fill(50, at: next)
             disks[stalled].stallSyncs(of: nil)
             _ = try await lost
-            try await eventually("the node has caught up") {
-                let applied = try await cluster.node(stalled).status.applied
-                return try await applied >= cluster.node(next).status.applied
-            }
+            try await cluster.catchUp(stalled)
             try await cluster.expectEqualDigests()
             #expect(cluster.halts.all.isEmpty)
         }

@@ -36,6 +36,37 @@ import Testing
 
     private func name(_ number: Int) -> SKU { SKU(unchecked: "s\(number)") }
 
+    @Test func `items are called unchanged only while nothing that they show has changed`() {
+        let view = AvailabilityView(countMax: 10, bytesMax: .max)
+        let offer = LocatedOffer(Offer(blank: name(1), at: LocationID(unchecked: "l")))
+        func insert(_ number: Int) {
+            let levels = [level("l", onHand: 1)]
+            view.insert(ItemView(item: item("s\(number)"), levels: levels), for: name(number))
+        }
+        func unchanged(_ numbers: Int..., since position: UInt64) -> UInt64? {
+            view.position(ifUnchanged: numbers.map(name), since: Position(position))?.rawValue
+        }
+        for number in 0...1 { insert(number) }
+        let changes: [AvailabilityView.Change] = [
+            .level(name(1), level("l", onHand: 2)), .offer(name(1), offer), .item(name(1), nil),
+        ]
+        for (position, change) in zip(UInt64(1)..., changes) {
+            view.advance(to: Position(position), by: [change])
+            #expect(unchanged(0, since: 0) == position)
+            #expect(unchanged(0, 1, since: position - 1) == nil)
+            #expect(unchanged(0, 1, since: position) == position)
+        }
+        view.advance(to: Position(4), by: [.location(location("l", online: false))])
+        #expect(unchanged(0, since: 3) == nil)
+        // What wasn't in the view may have changed meanwhile.
+        view.removeAll(at: Position(5))
+        #expect(unchanged(0, since: 4) == nil)
+        insert(0)
+        #expect(unchanged(0, since: 4) == nil)
+        #expect(unchanged(0, since: 5) == 5)
+        #expect(unchanged(0, since: 6) == nil)
+    }
+
     @Test func `no more entries are kept than allowed`() {
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
         for number in 0..<1_000 { view.insert(nil, for: name(number)) }

@@ -33,9 +33,15 @@ import Testing
         #expect(!answer.replayed)
     }
 
-    @Test func `much that is committed is applied in turns, between which the node goes on`() throws
-    {
-        var cluster = try TestCluster(1) { $0.applyEntriesMax = 3 }
+    @Test(arguments: [(3, Int.max, [3, 3, 3, 1]), (3, 1, Array(repeating: 1, count: 10))])
+    func `much that is committed is applied in turns, between which the node goes on`(
+        entries: Int,
+        bytes: Int,
+        expected: [Int]
+    ) throws {
+        var cluster = try TestCluster(1) {
+            ($0.applyEntriesMax, $0.applyBytesMax) = (entries, bytes)
+        }
         let leader = try cluster.electLeader()
         let before = try #require(cluster.nodes[leader]?.appliedIndex)
         let tokens = (0..<10).map { number in
@@ -51,7 +57,7 @@ import Testing
             cluster.flush(leader)
             turns.append(start.distance(to: try #require(cluster.nodes[leader]?.appliedIndex)))
         } while cluster.nodes[leader]?.hasMoreToApply == true
-        #expect(turns == [3, 3, 3, 1])
+        #expect(turns == expected)
         #expect(cluster.nodes[leader]?.appliedIndex == before.advanced(by: 10))
         #expect(tokens.allSatisfy { cluster.verdicts[$0] != nil })
     }

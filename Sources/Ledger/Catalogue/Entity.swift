@@ -1,22 +1,16 @@
 /// A thing of the catalogue: an identity, a version, and fields that can be replaced one by one.
-package protocol Entity: Equatable, Sendable {
+package protocol Entity: FieldOwner {
     associatedtype Identity: ClientIdentifier
-    associatedtype Edit: EntityEdit where Edit.Values == Self
+    associatedtype Edit: EntityEdit where Edit.Values == Self, Edit.Fields == Mask
 
     static var noun: String { get }
     /// What files and the command line call its identity, and what HTTP does.
     static var identityNames: (column: String, http: String) { get }
-    /// In the order of their bytes: a new one comes last.
-    static var fields: [Field<Self>] { get }
 
     /// With what each field is when nothing is said of it.
     init(blank identity: Identity)
     var identity: Identity { get }
     var version: UInt64 { get set }
-}
-
-extension Entity {
-    package var presentFields: [Field<Self>] { Self.fields.filter { $0.isPresent(in: self) } }
 }
 
 /// The command that creates or changes an entity.
@@ -32,11 +26,9 @@ package protocol EntityEdit: Sendable {
 }
 
 extension EntityEdit {
-    package static func mask(of field: Field<Values>) -> Fields { Fields(rawValue: field.bit) }
-
     package func names(_ field: Field<Values>) -> Bool { fields.rawValue & field.bit != 0 }
 
-    package mutating func include(_ field: Field<Values>) { fields.formUnion(Self.mask(of: field)) }
+    package mutating func include(_ field: Field<Values>) { fields.formUnion(field.mask) }
 
     package func replaces(_ field: Field<Values>) -> Bool {
         fields.isEmpty ? field.isPresent(in: values) : names(field)
@@ -45,12 +37,7 @@ extension EntityEdit {
     /// What it leaves of what is there.
     package func edited(_ current: Values?) -> Values {
         var next = current ?? values
-        for field in Values.fields where replaces(field) {
-            if current != nil { field.copy(from: values, to: &next) }
-            if case .attributes(let path) = field.shape {
-                next[path] = next[path].sortedByName
-            }
-        }
+        for field in Values.fields where replaces(field) { field.replace(in: &next, by: values) }
         next.version = (current?.version ?? 0) + 1
         return next
     }

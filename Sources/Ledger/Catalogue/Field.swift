@@ -1,7 +1,15 @@
-/// One field of an item or a location: codecs, masks, JSON, OpenAPI, CSV and tables follow from the list of them.
+/// What has fields that can be replaced one by one: an item, a location, an offer.
+package protocol FieldOwner: Equatable, Sendable {
+    associatedtype Mask: OptionSet where Mask.RawValue == UInt8
+
+    /// In the order of their bytes: a new one comes last.
+    static var fields: [Field<Self>] { get }
+}
+
+/// One field of an item, a location or an offer: codecs, masks, JSON, OpenAPI, CSV and tables follow from the list of them.
 ///
 /// A class, since each walk over the list would copy all its texts.
-package final class Field<Owner: Entity>: Sendable {
+package final class Field<Owner: FieldOwner>: Sendable {
     /// Where a value is in its owner; a key path would be interpreted at each use, which imports feel.
     package struct Path<Value>: Sendable {
         let get: @Sendable (Owner) -> Value
@@ -16,6 +24,8 @@ package final class Field<Owner: Entity>: Sendable {
         case attributes(Path<[Attribute]>)
         /// There is none where the currency is empty.
         case price(Path<Money>)
+        /// Instead of another's; without it that one holds.
+        case ownPrice(Path<Money?>)
         case number(Path<Int32>)
         case flag(Path<Bool>)
         /// The words of the cases 1, 2, …
@@ -36,7 +46,7 @@ package final class Field<Owner: Entity>: Sendable {
 
     init(
         _ name: String,
-        _ mask: Owner.Edit.Fields,
+        _ mask: Owner.Mask,
         _ shape: Shape,
         _ about: String,
         since level: EntryLevel = .first,
@@ -55,6 +65,8 @@ package final class Field<Owner: Entity>: Sendable {
         self.level = level
         bit = mask.rawValue
     }
+
+    package var mask: Owner.Mask { Owner.Mask(rawValue: bit) }
 
     /// Added after the first release: it is written, shown and replaced only where it has a value, so that what
     /// doesn't use it is to the byte what earlier programs read, and their edits leave it alone.
@@ -79,12 +91,19 @@ package final class Field<Owner: Entity>: Sendable {
         return mixed != one
     }
 
+    /// Copies it in the form in which the ledger keeps it.
+    func replace(in target: inout Owner, by source: Owner) {
+        guard case .attributes(let path) = shape else { return copy(from: source, to: &target) }
+        target[path] = source[path].sortedByName
+    }
+
     package func copy(from source: Owner, to target: inout Owner) {
         switch shape {
         case .text(let path): target[path] = source[path]
         case .codes(let path): target[path] = source[path]
         case .attributes(let path): target[path] = source[path]
         case .price(let path): target[path] = source[path]
+        case .ownPrice(let path): target[path] = source[path]
         case .number(let path): target[path] = source[path]
         case .flag(let path): target[path] = source[path]
         case .choice(let path, _): target[path] = source[path]
@@ -92,7 +111,9 @@ package final class Field<Owner: Entity>: Sendable {
     }
 }
 
-extension Entity {
+extension FieldOwner {
+    package var presentFields: [Field<Self>] { Self.fields.filter { $0.isPresent(in: self) } }
+
     package subscript<Value>(path: Field<Self>.Path<Value>) -> Value {
         get { path.get(self) }
         set { path.set(&self, newValue) }

@@ -46,6 +46,7 @@ public struct Item: Equatable, Sendable {
 
 extension Item: Entity {
     package typealias Edit = UpsertItem
+    package typealias Mask = UpsertItem.Fields
 
     package static let noun = "item"
     package static let identityNames = (column: "sku", http: "sku")

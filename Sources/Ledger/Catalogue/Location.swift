@@ -49,6 +49,7 @@ public struct Location: Equatable, Sendable {
 
 extension Location: Entity {
     package typealias Edit = UpsertLocation
+    package typealias Mask = UpsertLocation.Fields
 
     package static let noun = "location"
     package static let identityNames = (column: "id", http: "location")

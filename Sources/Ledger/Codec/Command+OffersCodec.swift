@@ -2,10 +2,7 @@ import Bytes
 
 extension SetOffer {
     func write(to bytes: inout [UInt8]) {
-        bytes.append(identifier: sku)
-        bytes.append(identifier: location)
-        bytes.append(priceIfAny: price)
-        bytes.append(attributes: attributes)
+        values.writeValues(to: &bytes)
         bytes.append(fields.rawValue)
         bytes.append(versionIfAny: expectedVersion)
         if let basePrice { bytes.append(priceIfAny: basePrice.money) }
@@ -16,15 +13,11 @@ extension SetOffer {
         _ bytes: RawSpan,
         options: Bool
     ) throws(LedgerCodecError) -> SetOffer {
-        SetOffer(
-            sku: try cursor.identifier(bytes),
-            location: try cursor.identifier(bytes),
-            price: try cursor.priceIfAny(bytes),
-            attributes: try cursor.attributes(bytes),
-            fields: try cursor.mask(bytes, all: .all),
-            expectedVersion: try cursor.versionIfAny(bytes),
-            basePrice: options ? try cursor.basePrice(bytes) : nil
-        )
+        var edit = SetOffer(values: try Offer(values: &cursor, bytes))
+        edit.fields = try cursor.mask(bytes, all: .all)
+        edit.expectedVersion = try cursor.versionIfAny(bytes)
+        if options { edit.basePrice = try cursor.basePrice(bytes) }
+        return edit
     }
 }
 

@@ -33,10 +33,7 @@ extension [UInt8] {
     }
 
     mutating func append(offer: Offer) {
-        append(identifier: offer.sku)
-        append(identifier: offer.location)
-        append(priceIfAny: offer.price)
-        append(attributes: offer.attributes)
+        offer.writeValues(to: &self)
         append(varint: offer.version)
     }
 }
@@ -93,13 +90,9 @@ extension ByteCursor {
     }
 
     mutating func offer(_ bytes: RawSpan) throws(LedgerCodecError) -> Offer {
-        Offer(
-            sku: try identifier(bytes),
-            location: try identifier(bytes),
-            price: try priceIfAny(bytes),
-            attributes: try attributes(bytes),
-            version: try varint(bytes)
-        )
+        var offer = try Offer(values: &self, bytes)
+        offer.version = try varint(bytes)
+        return offer
     }
 }
 

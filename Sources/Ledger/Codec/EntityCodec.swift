@@ -45,8 +45,24 @@ extension Entity {
         guard fields.reduce(bits, { $0 & ~$1.bit }) == 0 else { throw .outOfRange }
         return bits
     }
+}
 
-    private func write(_ field: Field<Self>, to bytes: inout [UInt8]) {
+extension Offer {
+    /// All but its version; a field that is added needs a further version of the record, and of the edit.
+    func writeValues(to bytes: inout [UInt8]) {
+        bytes.append(identifier: sku)
+        bytes.append(identifier: location)
+        for field in Self.fields { write(field, to: &bytes) }
+    }
+
+    init(values cursor: inout ByteCursor, _ bytes: RawSpan) throws(LedgerCodecError) {
+        self.init(blank: try cursor.identifier(bytes), at: try cursor.identifier(bytes))
+        for field in Self.fields { try read(field, &cursor, bytes) }
+    }
+}
+
+extension FieldOwner {
+    fileprivate func write(_ field: Field<Self>, to bytes: inout [UInt8]) {
         switch field.shape {
         case .text(let path): bytes.append(text: self[path])
         case .codes(let path):
@@ -56,13 +72,14 @@ extension Entity {
         case .price(let path):
             bytes.append(signed: self[path].amount)
             bytes.append(text: self[path].currency)
+        case .ownPrice(let path): bytes.append(priceIfAny: self[path])
         case .number(let path): bytes.append(signed: Int64(self[path]))
         case .flag(let path): bytes.append(bool: self[path])
         case .choice(let path, _): bytes.append(self[path])
         }
     }
 
-    private mutating func read(
+    fileprivate mutating func read(
         _ field: Field<Self>,
         _ cursor: inout ByteCursor,
         _ bytes: RawSpan
@@ -81,6 +98,7 @@ extension Entity {
                 amount: try cursor.signed(bytes),
                 currency: try cursor.text(bytes)
             )
+        case .ownPrice(let path): self[path] = try cursor.priceIfAny(bytes)
         case .number(let path): self[path] = try cursor.signed32(bytes)
         case .flag(let path): self[path] = try cursor.bool(bytes)
         case .choice(let path, let words):

@@ -1,28 +1,19 @@
 import Ledger
 import SwiftProtobuf
 
-/// The fields that an edit may replace alone, by the messages' names.
+/// The fields that an edit may replace alone.
 protocol MaskedFields: OptionSet {
-    static var names: [(path: String, field: Self)] { get }
+    associatedtype Values: FieldOwner where Values.Mask == Self
 }
 
-extension UpsertItem.Fields: MaskedFields {
-    static var names: [(path: String, field: Self)] {
-        Item.fields.map { ($0.name, UpsertItem.mask(of: $0)) }
-    }
+extension MaskedFields {
+    /// By the messages' names.
+    static var names: [(path: String, field: Self)] { Values.fields.map { ($0.name, $0.mask) } }
 }
 
-extension UpsertLocation.Fields: MaskedFields {
-    static var names: [(path: String, field: Self)] {
-        Location.fields.map { ($0.name, UpsertLocation.mask(of: $0)) }
-    }
-}
-
-extension SetOffer.Fields: MaskedFields {
-    static var names: [(path: String, field: Self)] {
-        [("price", .price), ("attributes", .attributes)]
-    }
-}
+extension UpsertItem.Fields: MaskedFields { typealias Values = Item }
+extension UpsertLocation.Fields: MaskedFields { typealias Values = Location }
+extension SetOffer.Fields: MaskedFields { typealias Values = Offer }
 
 extension FieldReader {
     /// The fields that a mask names; none when it is left out, which stands for all of them.

@@ -163,15 +163,20 @@ extension ConnectionHandler {
             return answer(.options(target.route), exchange)
         }
         if exchange.route.isFeed { return follow(exchange, target) }
+        let uri = exchange.head.uri
         let request: ReadRequest
         do throws(Problem) {
             try Self.checkMethodAndType(exchange)
+            if let reply = service.keptReply(for: uri) { return answer(reply, exchange) }
             if let page = StaticPages.reply(to: target.route) { return answer(page, exchange) }
             request = try ReadRequest(target: target, body: body, limits: limits)
         } catch {
             return answer(error.reply, exchange)
         }
-        if let reply = service.immediateReply(to: request) { return answer(reply, exchange) }
+        if var reply = service.immediateReply(to: request) {
+            service.keep(&reply, to: request, for: uri)
+            return answer(reply, exchange)
+        }
         let deadline = service.deadline(for: request)
         phase = .waiting(exchange, request)
         // The node keeps the deadline; this one is for a node that doesn't.
@@ -233,7 +238,8 @@ extension ConnectionHandler {
     /// Short bodies at once, long ones on another thread, so that nobody else on this loop waits for it.
     private func compress(_ reply: Reply, _ exchange: Exchange) {
         guard reply.body.readableBytes > limits.compressedInPlaceMax else {
-            return finish(reply.compressed(Gzip.compress(reply.body)), exchange)
+            let body = reply.compression?.compress(reply.body) ?? Gzip.compress(reply.body)
+            return finish(reply.compressed(body), exchange)
         }
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
         let isTaken = service.compress(reply.body) { [eventLoop, number = exchange.number] body in

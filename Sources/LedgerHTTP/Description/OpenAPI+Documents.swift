@@ -39,13 +39,9 @@ extension OpenAPI {
         [.init(name: "version", value: ref("Version"))]
     )
 
-    private static let offer: JSONValue = closed([
-        "sku": ref("SKU"),
-        "location": ref("Identifier"),
-        "price": ref("Price"),
-        "attributes": ref("Attributes"),
-        "version": ref("Version"),
-    ])
+    private static let offer: JSONValue = closed(
+        place.adding(members(Offer.self) + [.init(name: "version", value: ref("Version"))])
+    )
 
     private static let reservation: JSONValue = closed(
         [

@@ -23,13 +23,17 @@ extension OpenAPI {
 
     private static func properties<Thing: Entity>(_ thing: Thing.Type) -> JSONValue {
         let identity = ref(Thing.Identity.self == SKU.self ? "SKU" : "Identifier")
-        let members = Thing.fields.map { field in
+        return .object([.init(name: Thing.identityNames.http, value: identity)] + members(thing))
+    }
+
+    static func members<Thing: FieldOwner>(_ thing: Thing.Type) -> [JSONValue.Member] {
+        Thing.fields.map { field in
             let schema: JSONValue =
                 switch field.shape {
                 case .text: ["type": "string"]
                 case .codes: ["type": "array", "items": ["type": "string"]]
                 case .attributes: ref("Attributes")
-                case .price: ref("Price")
+                case .price, .ownPrice: ref("Price")
                 case .number: ["type": "integer", "format": "int32"]
                 case .flag: ["type": "boolean"]
                 case .choice(_, let words): oneOf(words)
@@ -37,6 +41,5 @@ extension OpenAPI {
             let about = JSONValue.Member(name: "description", value: .text(field.about))
             return JSONValue.Member(name: field.jsonName, value: schema.adding([about]))
         }
-        return .object([.init(name: Thing.identityNames.http, value: identity)] + members)
     }
 }

@@ -69,15 +69,7 @@ extension ByteBuffer {
     mutating func writeOffer(_ offer: Offer) {
         writeText("{\"sku\":", offer.sku.text)
         writeText(",\"location\":", offer.location.text)
-        writeStaticString(",\"price\":")
-        writePrice(offer.price)
-        writeStaticString(",\"attributes\":{")
-        for (index, attribute) in offer.attributes.enumerated() {
-            if index > 0 { writeStaticString(",") }
-            writeJSONString(attribute.name)
-            writeText(":", attribute.value)
-        }
-        writeStaticString("}")
+        for field in Offer.fields { write(field, of: offer) }
         writeVersion(offer.version)
     }
 

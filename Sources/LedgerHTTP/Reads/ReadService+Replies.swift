@@ -28,7 +28,7 @@ extension ReadService {
     }
 
     /// A bound is checked once more against the age that will be stated.
-    private func refusal(of consistency: Consistency, _ freshness: Freshness) -> Reply? {
+    func refusal(of consistency: Consistency, _ freshness: Freshness) -> Reply? {
         guard case .bounded(let maxStaleness) = consistency else { return nil }
         let age = freshness.age(at: .now())
         if let age, age <= maxStaleness { return nil }

@@ -14,11 +14,37 @@ final class ReadService: Sendable {
     private let waiting = Atomic<Int>(0)
     private let compressing = Atomic<Int>(0)
     private let bookReaders = ClientCounts()
+    private let pages: KeptPages
 
     init(node: any LedgerNode, configuration: LedgerHTTPConfiguration) {
         self.node = node
         books = node as? any LedgerBooks
         self.configuration = configuration
+        pages = KeptPages(bytesMax: configuration.limits.keptPageBytesMax)
+    }
+
+    /// What a `GET` of this target was answered before, with today's stamp, if that is still the answer.
+    func keptReply(for target: String) -> Reply? {
+        let asked = NIODeadline.now()
+        guard let page = pages[target],
+            let stamp = node.stamp(ifUnchanged: page.request.skus, since: page.position)
+        else { return nil }
+        let freshness = Freshness(stamp: stamp, since: asked)
+        if let refusal = refusal(of: page.request.consistency, freshness) { return refusal }
+        var reply = page.reply
+        reply.freshness = freshness
+        return reply
+    }
+
+    /// Keeps an immediate reply for the next who asks, unless nobody will ask so again.
+    func keep(_ reply: inout Reply, to request: ReadRequest, for target: String) {
+        if case .session = request.consistency { return }
+        guard reply.status == 200, request.isCacheable, let stamp = reply.freshness?.stamp
+        else { return }
+        reply.compression = KeptCompression()
+        pages.keep(
+            KeptPages.Page(target: target, request: request, position: stamp.position, reply: reply)
+        )
     }
 
     /// The answer from the in-memory view, without leaving the caller's thread; nil when the view

@@ -21,15 +21,10 @@ extension ByteBuffer {
         case UInt8(ascii: "\r"): writeStaticString("\\r")
         case UInt8(ascii: "\t"): writeStaticString("\\t")
         case 0..<0x20:
-            writeStaticString("\\u00")
-            writeHexDigit(byte >> 4)
-            writeHexDigit(byte & 0xF)
+            writeStaticString("\\u")
+            writeDigits(4, of: UInt64(byte), radix: 16)
         default: writeInteger(byte)
         }
-    }
-
-    private mutating func writeHexDigit(_ nibble: UInt8) {
-        writeInteger(nibble < 10 ? UInt8(ascii: "0") + nibble : UInt8(ascii: "a") + nibble - 10)
     }
 
     /// A signed integer in decimal.
@@ -40,11 +35,22 @@ extension ByteBuffer {
 
     /// An unsigned integer in decimal.
     mutating func writeDecimal(_ value: UInt64) {
-        guard value >= 10 else {
-            writeInteger(UInt8(ascii: "0") + UInt8(truncatingIfNeeded: value))
-            return
+        var count = 1
+        var rest = value / 10
+        while rest > 0 { (count, rest) = (count + 1, rest / 10) }
+        writeDigits(count, of: value, radix: 10)
+    }
+
+    private mutating func writeDigits(_ count: Int, of value: UInt64, radix: UInt64) {
+        writeWithUnsafeMutableBytes(minimumWritableBytes: count) { bytes in
+            var rest = value
+            for place in (0..<count).reversed() {
+                let digit = UInt8(truncatingIfNeeded: rest % radix)
+                bytes[place] = digit + (digit < 10 ? UInt8(ascii: "0") : UInt8(ascii: "a") - 10)
+                rest /= radix
+            }
+            return count
         }
-        writeString(String(value))
     }
 
     /// `true` or `false`.
@@ -53,9 +59,5 @@ extension ByteBuffer {
     }
 
     /// 64 bits as 16 hexadecimal digits.
-    mutating func writeHex(_ value: UInt64) {
-        for shift in stride(from: 60, through: 0, by: -4) {
-            writeHexDigit(UInt8(truncatingIfNeeded: value >> UInt64(shift)) & 0xF)
-        }
-    }
+    mutating func writeHex(_ value: UInt64) { writeDigits(16, of: value, radix: 16) }
 }

@@ -28,6 +28,7 @@ extension ByteBuffer {
         case .price(let path):
             let price = entity[path]
             writePrice(price.currency.isEmpty ? nil : price)
+        case .ownPrice(let path): writePrice(entity[path])
         case .number(let path): writeDecimal(Int64(entity[path]))
         case .flag(let path): writeJSONBool(entity[path])
         case .choice(let path, let words): writeJSONString(words[Int(entity[path]) - 1])

@@ -16,6 +16,8 @@ struct Reply: Sendable {
     var caching = Caching.none
     /// It may come compressed, to those who accept that.
     var isCompressible = false
+    /// Of a reply that is kept.
+    var compression: KeptCompression?
     /// The body is compressed, or would be.
     var isCompressed = false
     /// No further request can be read from the connection.

@@ -60,6 +60,8 @@ package struct HTTPLimits: Sendable {
     package var waitingReadsMax = 1_024
     /// Reads of the books that one client's address may have waiting; more are answered 429.
     package var bookReadsPerClientMax = 32
+    /// Answers about items that are kept as bytes, to be sent again while nothing on them changes.
+    package var keptPageBytesMax = 32 << 20
     /// Bodies of so many bytes and more are compressed for those who accept it.
     package var compressedBytesMin = 1_024
     /// Longer bodies are compressed on another thread.

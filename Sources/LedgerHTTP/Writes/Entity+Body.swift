@@ -39,6 +39,7 @@ extension Entity {
                 self[path].append(Attribute(name: key, value: text))
             }
         case .price(let path): if let price = try members.price() { self[path] = price }
+        case .ownPrice(let path): self[path] = try members.price()
         case .number(let path):
             guard let number = Int32(exactly: try members.whole(name)) else {
                 throw members.wrong(name, "must be a number of 32 bits")

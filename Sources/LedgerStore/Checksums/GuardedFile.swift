@@ -11,6 +11,11 @@ struct GuardedFile {
     private let file: Handle
     private let sums: PageSums
     private let isLog: Bool
+    private var unsyncedBytes = 0
+
+    /// A disk takes writes in turn, so each sync of Raft's log would wait for a whole checkpoint, tens of
+    /// milliseconds, were that left to the sync at its end.
+    private static let unsyncedBytesMax = 256 << 10
 
     static func wrap(_ file: Handle, _ sums: PageSums, isLog: Bool) {
         precondition(MemoryLayout<Self>.offset(of: \.methods) == 0, "the methods come first")
@@ -61,7 +66,16 @@ struct GuardedFile {
         return isSound ? code : SQLITE_CORRUPT
     }
 
-    private func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
+    private mutating func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
+        let code = writeWithSum(bytes, at: offset)
+        unsyncedBytes += bytes.count
+        guard code == SQLITE_OK, unsyncedBytes >= Self.unsyncedBytesMax else { return code }
+        unsyncedBytes = 0
+        // No more than the kernel may do at any time: for the sums the checkpoint goes on.
+        return plain.pointee.xSync(file, SQLITE_SYNC_NORMAL | SQLITE_SYNC_DATAONLY)
+    }
+
+    private func writeWithSum(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
         var code = SQLITE_OK
         func pass() -> Bool {
             code = plain.pointee.xWrite(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))

@@ -18,6 +18,12 @@ struct JournalArena: Sendable {
     /// The sequences of the rows.
     var sequences: Range<UInt64> { firstSequence..<firstSequence + UInt64(rows.count) }
 
+    /// Makes room for a quarter more than another has, so that nothing is moved while this one fills.
+    mutating func reserve(like other: JournalArena) {
+        rows.reserveCapacity(other.rows.count * 5 / 4)
+        bytes.reserveCapacity(other.bytes.count * 5 / 4)
+    }
+
     mutating func append(_ row: JournalRow) {
         if rows.isEmpty { firstSequence = row.sequence }
         precondition(

@@ -81,6 +81,7 @@ extension SQLiteLedgerState {
         )
         backlogSize += size
         open = OpenGeneration(number: open.number + 1)
+        open.journal.reserve(like: generation.journal)
         keysInUse.removeAll(keepingCapacity: true)
         documentsInUse.removeAll(keepingCapacity: true)
         return generation

@@ -86,20 +86,18 @@ final class TraceWriter {
     /// All that waits; a level's traces are its location's too.
     private func waiting() throws(StoreError) -> [TraceEntry] {
         var entries: [TraceEntry] = []
-        entries.reserveCapacity(Int(segmentRows) * 5)
+        // Room that stays unused is never touched, and costs nothing; growing copies megabytes.
+        entries.reserveCapacity(Int(segmentRows) * 8)
         defer { readPending.reset() }
         while try readPending.step() {
             let first = readPending.unsigned(0)
-            var found: [TraceEntry] = []
             try readPending.withBytes(1) { bytes throws(StoreError) in
-                found.reserveCapacity(bytes.count / TraceBlock.entryBytes * 3 / 2)
                 try TraceBlock.forEach(bytes, first: first) { term, sequence in
-                    found.append(TraceEntry(term: term, sequence: sequence))
+                    entries.append(TraceEntry(term: term, sequence: sequence))
                     guard let location = term.location else { return }
-                    found.append(TraceEntry(term: TraceTerm(location), sequence: sequence))
+                    entries.append(TraceEntry(term: TraceTerm(location), sequence: sequence))
                 }
             }
-            entries += found
         }
         return entries
     }

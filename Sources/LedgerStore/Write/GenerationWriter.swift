@@ -121,13 +121,16 @@ package final class GenerationWriter {
 
     /// Appends what changed, before any level's own row is written: what is dropped is in those rows.
     private func writeLevels(_ generations: [Generation]) throws(StoreError) {
-        let changes = generations.map { generation in
-            generation.levels.enumerated().map {
-                (number: generation.firstLevelNumber + UInt64($0.offset), row: $0.element)
+        var newest: [(number: UInt64, row: Generation.LevelRow)] = []
+        var seen = Set<UInt64>(minimumCapacity: generations.reduce(0) { $0 + $1.levels.count })
+        for generation in generations.reversed() {
+            for (index, row) in generation.levels.enumerated().reversed()
+            where seen.insert(row.key.rawValue).inserted {
+                newest.append((generation.firstLevelNumber + UInt64(index), row))
             }
         }
-        let newest = Self.newest(changes, by: \.row.key.rawValue)
-        try rows.append(newest.sorted { $0.number < $1.number })
+        newest.reverse()
+        try rows.append(newest)
         let own = generations.flatMap { [$0.newLevels, $0.settledLevels] }
         try rows.write(Self.newest(own, by: \.key.rawValue))
         if let last = generations.last { try rows.dropLevels(through: last.settledLevelNumber) }

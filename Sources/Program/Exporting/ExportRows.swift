@@ -6,7 +6,7 @@ import LedgerClient
 enum ExportRows {
     static let items = header(Item.briefFields)
     static let locations = header(Location.briefFields)
-    static let offers = ["sku", "location", "price", "currency"]
+    static let offers = ["sku", "location"] + Offer.briefFields.flatMap(\.columns)
     /// `counted` is left empty for whoever counts; `book` and `book_version` are what was shown then.
     static let stock = [
         "sku", "location", "counted", "book", "book_version", "reserved", "allotted",
@@ -32,7 +32,7 @@ enum ExportRows {
         "reserved_after", "batch_index", "quantity_bound",
     ]
 
-    private static func header<Thing>(_ fields: [Field<Thing>]) -> [String] {
+    private static func header<Thing: Entity>(_ fields: [Field<Thing>]) -> [String] {
         [Thing.identityNames.column] + fields.flatMap(\.columns)
     }
 
@@ -47,10 +47,8 @@ enum ExportRows {
     }
 
     static func fields(_ offer: Offer, attributes: [String]) -> [String] {
-        let price = offer.price.map { Price(amount: $0.amount, currency: $0.currency) }
-        return [
-            offer.sku.text, offer.location.text, price?.number ?? "", price?.currency ?? "",
-        ] + attributes.map { offer.attributes.value(of: $0) }
+        let first = [offer.sku.text, offer.location.text] + Offer.briefFields.flatMap(offer.cells)
+        return first + attributes.map { offer.attributes.value(of: $0) }
     }
 
     static func fields(_ view: LevelView) -> [String] {

@@ -11,16 +11,10 @@ extension EntityEdit {
         var next = Self(values: before)
         next.values.version = 0
         for field in Values.fields where names(field) {
-            field.copy(from: values, to: &next.values)
-            if case .attributes(let path) = field.shape {
-                next.values[path] = before[path].merged(
-                    with: values[path]
-                )
-            }
-            guard present != nil, field.differs(next.values, before) else { continue }
+            guard field.complete(&next.values, by: values, over: before), present != nil
+            else { continue }
             next.include(field)
-            // They are replaced together, so nobody may have changed another one meanwhile.
-            if case .attributes = field.shape { next.expectedVersion = before.version }
+            if field.isMerged { next.expectedVersion = before.version }
         }
         guard present == nil else { return next.fields.isEmpty ? nil : next }
         for field in Values.fields where field.isRequired && !names(field) {
@@ -37,16 +31,30 @@ extension EntityEdit {
 extension SetOffer {
     /// - Returns: Nil when the offer is so already.
     func completed(over present: Offer?) -> SetOffer? {
-        var next = self
-        next.attributes = (present?.attributes ?? []).merged(with: attributes)
-        if !fields.contains(.price) { next.price = present?.price }
-        next.fields = []
-        if next.price != present?.price { next.fields.insert(.price) }
-        if next.attributes != present?.attributes ?? [] {
-            next.fields.insert(.attributes)
-            next.expectedVersion = present?.version ?? 0
+        let before = present ?? Offer(blank: sku, at: location)
+        var next = SetOffer(values: before)
+        next.values.version = 0
+        for field in Offer.fields where names(field) {
+            guard field.complete(&next.values, by: values, over: before) else { continue }
+            next.fields.insert(field.mask)
+            if field.isMerged { next.expectedVersion = before.version }
         }
         return next.fields.isEmpty ? nil : next
+    }
+}
+
+extension Field {
+    /// Its parts are replaced together, so nobody may have changed another one meanwhile.
+    fileprivate var isMerged: Bool { if case .attributes = shape { true } else { false } }
+
+    /// Sets what a row says of it; false when that changes nothing.
+    fileprivate func complete(_ next: inout Owner, by row: Owner, over before: Owner) -> Bool {
+        if case .attributes(let path) = shape {
+            next[path] = before[path].merged(with: row[path])
+        } else {
+            copy(from: row, to: &next)
+        }
+        return differs(next, before)
     }
 }
 

@@ -37,8 +37,9 @@ struct DryRun<Reader: LedgerReader> {
     }
 
     private mutating func take(_ batch: ImportBatch) async throws -> [EntryOutcome] {
-        let rest = try await comparison.compared(batch, exactly: true)
-        try await rehearsal.learn(of: rest.entries.compactMap(\.command), reader, from: position)
+        let (rest, read) = try await comparison.comparison(of: batch, exactly: true)
+        let commands = rest.entries.compactMap(\.command)
+        try await rehearsal.learn(of: commands, beside: read, reader, from: position)
         try await learnDenials(of: rest)
         let refusals = try await refusalsByLedger(in: rest)
         let outcomes = zip(batch.entries, rest.entries).enumerated().map {

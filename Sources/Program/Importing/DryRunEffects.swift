@@ -32,9 +32,7 @@ struct DryRunEffects {
     private var levels: [LevelName: Movement] = [:]
 
     mutating func note<Thing: Entity>(_ next: Thing, over present: Thing?) {
-        let fields = Thing.briefFields + Thing.fields.filter { !$0.isBrief }
-        func facts(_ thing: Thing) -> Facts { fields.map { ($0.label, thing.text($0)) } }
-        note(Thing.noun, next.identity.text, facts(next), over: present.map(facts))
+        note(Thing.noun, next.identity.text, Self.facts(next), over: present.map(Self.facts))
     }
 
     mutating func note(_ next: Offer, over present: Offer?) {
@@ -85,19 +83,9 @@ struct DryRunEffects {
         }
     }
 
-    private static func facts(_ offer: Offer) -> Facts {
-        [
-            (
-                "price",
-                offer.price.map { Price(amount: $0.amount, currency: $0.currency).text } ?? ""
-            ),
-            (
-                "attributes",
-                offer.attributes.map { "\($0.name)=\($0.value)" }.joined(separator: " ")
-            ),
-        ]
+    private static func facts<Thing: FieldOwner>(_ thing: Thing) -> Facts {
+        (Thing.briefFields + Thing.fields.filter { !$0.isBrief }).map { ($0.label, thing.text($0)) }
     }
-
 }
 
 extension DryRunEffects {

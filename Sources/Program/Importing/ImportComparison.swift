@@ -125,10 +125,20 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
 
     /// What is left to be done of a batch; `exactly` is that of `PresentState`.
     func compared(_ batch: ImportBatch, exactly: Bool) async throws -> ImportBatch {
+        try await comparison(of: batch, exactly: exactly).rest
+    }
+
+    /// The same, with what had to be read for it.
+    func comparison(
+        of batch: ImportBatch,
+        exactly: Bool
+    ) async throws -> (rest: ImportBatch, read: PresentState?) {
         let checksEach = state.withLock(\.checksEach)
         try await learn(of: batch.entries, checksEach: checksEach)
         // Of movements only that matters, and mostly nothing has come in before.
-        if state.withLock(\.past.isEmpty), batch.entries.allSatisfy(\.isMovement) { return batch }
+        if state.withLock(\.past.isEmpty), batch.entries.allSatisfy(\.isMovement) {
+            return (batch, nil)
+        }
         let present = try await PresentState(
             of: batch.entries.compactMap(\.command),
             reader,
@@ -154,7 +164,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
                     batch.entries[index].content = .settled(.refused(error))
                 }
             }
-            return batch
+            return (batch, present)
         }
     }
 

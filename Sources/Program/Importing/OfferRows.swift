@@ -5,56 +5,45 @@ import Ledger
 /// An empty field takes back what was different about the item there.
 struct OfferRows: RowMapping {
     static let kind = "offers"
-    static let columns = [
-        TableColumn.sku, TableColumn.location,
-        TableColumn(name: "price", isRequired: false, alsoCalled: ItemRows.columns[2].alsoCalled),
-        TableColumn(
-            name: "currency",
-            isRequired: false,
-            alsoCalled: ItemRows.columns[3].alsoCalled
-        ),
-    ]
-    static let prefix: String? = "attribute:"
+    static let columns =
+        [TableColumn.sku, TableColumn.location]
+        + FieldColumns<Offer>.names.map {
+            TableColumn(name: $0, isRequired: false, alsoCalled: Item.otherNames[$0] ?? [])
+        }
+    static let prefix = FieldColumns<Offer>.prefix
 
     let columnCount: Int
     private let manner: ImportManner
     private let sku: Int
     private let location: Int
-    private let price: Int?
-    private let currency: Int?
-    private let attributes: [(index: Int, name: String)]
+    private let cells: FieldColumns<Offer>
 
     init(_ header: TableHeader, _ manner: ImportManner) throws(ImportFileError) {
         columnCount = header.count
         self.manner = manner
         sku = header.required("sku")
         location = header.required("location")
-        price = header.index(of: "price")
-        currency = header.index(of: "currency")
-        attributes = header.prefixed(Self.prefix ?? "")
-        guard price != nil || currency == nil else {
+        cells = FieldColumns(header, manner, clearsEmpty: true)
+        guard header.index(of: "price") != nil || header.index(of: "currency") == nil else {
             throw ImportFileError("the column price is missing: a currency alone says nothing")
         }
-        guard price != nil || !attributes.isEmpty else {
+        guard !cells.fields.isEmpty else {
             throw ImportFileError("there is nothing to change: no column price or attribute:NAME")
         }
     }
 
     var subject: [Int] { [sku, location] }
-    var numbers: [NumberField] { price.map { [NumberField(index: $0, currency: currency)] } ?? [] }
+    var numbers: [NumberField] { cells.numbers }
 
     func command(of row: TableRow) throws(Rejection) -> Command {
         var offer = SetOffer(
             sku: try FieldText.sku(row.trimmed(sku)),
-            location: try manner.places.location(row.trimmed(location)),
-            attributes: row.attributes(attributes, withEmpty: true)
+            location: try manner.places.location(row.trimmed(location))
         )
-        if let price {
-            offer.price = try FieldText.price(row, price, currency, manner)
-                .map { Money(amount: $0.amount, currency: $0.currency) }
-            offer.fields.insert(.price)
+        for (field, index) in cells.fields where cells.says(row, field, index) {
+            try cells.read(field, row, index, into: &offer.values)
+            offer.fields.insert(field.mask)
         }
-        if !attributes.isEmpty { offer.fields.insert(.attributes) }
         return .setOffer(offer)
     }
 }

@@ -8,7 +8,9 @@ struct PresentState: Sendable {
         var location: LocationID
     }
 
-    private var items: [SKU: StockedItem] = [:]
+    /// Those that were asked for, there or not.
+    private(set) var skus: Set<SKU> = []
+    private(set) var items: [SKU: StockedItem] = [:]
     private var locations: [LocationID: Location] = [:]
     private var offers: [OfferKey: Offer] = [:]
     private var reservations: [ReservationID: Reservation] = [:]
@@ -51,9 +53,8 @@ struct PresentState: Sendable {
         if !exactly, !edited.isEmpty {
             edited = try await reader.soldItems(among: edited.sorted(), from: position)
         }
-        items = try await reader.read(edited.union(old).union(counted)) {
-            try await $0.item($1, from: position)
-        }
+        skus = edited.union(old).union(counted)
+        items = try await reader.read(skus) { try await $0.item($1, from: position) }
         locations = try await reader.read(places) { try await $0.location($1, from: position) }
         offers = try await reader.read(keys) {
             try await $0.offer($1.sku, at: $1.location, from: position)

@@ -94,6 +94,7 @@ struct Rehearsal {
     /// Copies what the commands name and isn't here yet.
     mutating func learn(
         of commands: [Command],
+        beside read: PresentState?,
         _ reader: some LedgerReader,
         from position: Position
     ) async throws {
@@ -112,7 +113,9 @@ struct Rehearsal {
                 "a dry run keeps at most \(Self.knownMax) items in mind; split the file"
             )
         }
-        let items = try await reader.read(skus) { try await $0.item($1, from: position) }
+        let items = try await reader.read(skus.subtracting(read?.skus ?? [])) {
+            try await $0.item($1, from: position)
+        }.merging(read?.items ?? [:]) { first, _ in first }
         for sku in skus {
             let levels = (items[sku]?.levels ?? []).map { ($0.location, $0.level) }
             unnamedLevels[sku] = Dictionary(levels) { first, _ in first }

@@ -2,7 +2,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// Sales, transfers, offers and rows of the journal as JSON, with the keys that HTTP uses.
+/// Sales, transfers and rows of the journal as JSON, with the keys that HTTP uses.
 extension Sale {
     var json: JSONValue {
         [
@@ -42,23 +42,6 @@ extension Transfer {
                         "inTransit": .integer(line.inTransit),
                     ]
                 }
-            ),
-            "version": .number(version),
-        ]
-    }
-}
-
-extension Offer {
-    var json: JSONValue {
-        [
-            "sku": .string(sku.text),
-            "location": .string(location.text),
-            "price": price.map {
-                ["amount": .integer($0.amount), "currency": .string($0.currency)]
-            }
-                ?? .null,
-            "attributes": .object(
-                attributes.map { JSONValue.Member(key: $0.name, value: .string($0.value)) }
             ),
             "version": .number(version),
         ]

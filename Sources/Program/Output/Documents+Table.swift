@@ -2,7 +2,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 
-/// Sales, transfers, offers and rows of the journal as tables.
+/// Sales, transfers and rows of the journal as tables.
 extension Table {
     static func sale(_ sale: Sale) -> Table {
         var table = Table(
@@ -65,28 +65,6 @@ extension Table {
                 Cell("\(line.received)"),
                 Cell("\(line.rejected)", line.rejected > 0 ? .warning : .plain),
                 Cell("\(line.lost)", line.lost > 0 ? .bad : .plain)
-            )
-        }
-        return table
-    }
-
-    static func offers(_ offers: [Offer]) -> Table {
-        var table = Table(
-            ("SKU", .left),
-            ("LOCATION", .left),
-            ("PRICE", .right),
-            ("VERSION", .right),
-            ("ATTRIBUTES", .left)
-        )
-        for offer in offers {
-            table.add(
-                Cell(offer.sku.text),
-                Cell(offer.location.text),
-                Cell(
-                    offer.price.map { Price(amount: $0.amount, currency: $0.currency).text } ?? ""
-                ),
-                Cell("\(offer.version)"),
-                Cell(offer.attributes.map { "\($0.name)=\($0.value)" }.joined(separator: " "))
             )
         }
         return table

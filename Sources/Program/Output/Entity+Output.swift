@@ -1,12 +1,24 @@
 import Ledger
 
-/// Items and locations as JSON, for people, and in files, by their lists of fields.
 extension Entity {
     var json: JSONValue {
-        let members = presentFields.map { JSONValue.Member(key: $0.jsonName, value: json($0)) }
-        return [Self.identityNames.column: .string(identity.text)] + .object(members) + [
+        [Self.identityNames.column: .string(identity.text)] + members + [
             "version": .number(version)
         ]
+    }
+}
+
+extension Offer {
+    var json: JSONValue {
+        let place: JSONValue = ["sku": .string(sku.text), "location": .string(location.text)]
+        return place + members + ["version": .number(version)]
+    }
+}
+
+/// Items, locations and offers as JSON, for people, and in files, by their lists of fields.
+extension FieldOwner {
+    fileprivate var members: JSONValue {
+        .object(presentFields.map { JSONValue.Member(key: $0.jsonName, value: json($0)) })
     }
 
     private func json(_ field: Field<Self>) -> JSONValue {
@@ -17,7 +29,8 @@ extension Entity {
             .object(
                 self[path].map { JSONValue.Member(key: $0.name, value: .string($0.value)) }
             )
-        case .price(let path): price(at: path).json
+        case .price(let path): price(self[path]).json
+        case .ownPrice(let path): price(self[path]).json
         case .number(let path): .integer(Int64(self[path]))
         case .flag(let path): .bool(self[path])
         }
@@ -29,7 +42,8 @@ extension Entity {
         case .codes(let path): self[path].joined(separator: " ")
         case .attributes(let path):
             self[path].map { "\($0.name)=\($0.value)" }.joined(separator: " ")
-        case .price(let path): price(at: path).text
+        case .price(let path): price(self[path]).text
+        case .ownPrice(let path): price(self[path]).text
         case .number(let path): "\(self[path])"
         case .flag(let path): self[path] ? "yes" : "no"
         case .choice(let path, let words): words[Int(self[path]) - 1]
@@ -40,14 +54,15 @@ extension Entity {
     func cells(_ field: Field<Self>) -> [String] {
         switch field.shape {
         case .attributes: []
-        case .price(let path): [price(at: path).number, self[path].currency]
+        case .price(let path): [price(self[path]).number, self[path].currency]
+        case .ownPrice(let path): [price(self[path]).number, price(self[path]).currency]
         case .choice: [text(field).lowercased()]
         case .text, .codes, .number, .flag: [text(field)]
         }
     }
 
-    private func price(at path: Field<Self>.Path<Money>) -> Price {
-        Price(amount: self[path].amount, currency: self[path].currency)
+    private func price(_ money: Money?) -> Price {
+        Price(amount: money?.amount ?? 0, currency: money?.currency ?? "")
     }
 
     /// Those that every list and every export has.
@@ -59,7 +74,7 @@ extension Field {
     var columns: [String] {
         switch shape {
         case .attributes: []
-        case .price: [column, "currency"]
+        case .price, .ownPrice: [column, "currency"]
         case .text, .codes, .number, .flag, .choice: [column]
         }
     }
@@ -82,11 +97,23 @@ extension Table {
         )
     }
 
+    static func offers(_ offers: [Offer]) -> Table {
+        let place: [Column<Offer>] = [
+            ("sku", .left, { Cell($0.sku.text) }), ("location", .left, { Cell($0.location.text) }),
+        ]
+        let version: Column<Offer> = ("version", .right, { Cell("\($0.version)") })
+        let others = Offer.fields.filter { !$0.isBrief }.map(column)
+        return table(offers, columns: place + Offer.briefFields.map(column) + [version] + others)
+    }
+
     private static func table<Thing: Entity>(_ things: [Thing], more: [Column<Thing>]) -> Table {
         let identity: Column<Thing> = (
             Thing.identityNames.column, .left, { Cell($0.identity.text) }
         )
-        let columns = [identity] + Thing.briefFields.map(column) + more
+        return table(things, columns: [identity] + Thing.briefFields.map(column) + more)
+    }
+
+    private static func table<Thing>(_ things: [Thing], columns: [Column<Thing>]) -> Table {
         var table = Table(columns: columns.map { ($0.title.uppercased(), $0.alignment) })
         for thing in things { table.add(row: columns.map { $0.cell(thing) }) }
         return table
@@ -94,7 +121,7 @@ extension Table {
 
     private static func column<Thing>(_ field: Field<Thing>) -> Column<Thing> {
         switch field.shape {
-        case .price, .number: (field.label, .right, { Cell($0.text(field)) })
+        case .price, .ownPrice, .number: (field.label, .right, { Cell($0.text(field)) })
         case .choice(let path, _) where field.name == "state":
             (
                 field.label, .left,

@@ -48,6 +48,9 @@ package protocol LogFile: AnyObject, Sendable {
     /// Writes all of `bytes` at `offset`, lengthening the file if need be.
     func write(_ bytes: RawSpan, at offset: Int) throws(FileSystemError)
 
+    /// How much ``writeZeros(from:to:)`` hands over at once.
+    var zeroChunkBytes: Int { get }
+
     /// Cuts or lengthens the file.
     func truncate(to size: Int) throws(FileSystemError)
 
@@ -62,6 +65,8 @@ package protocol FileLock: AnyObject, Sendable {
 }
 
 extension LogFile {
+    package var zeroChunkBytes: Int { 1 << 20 }
+
     /// Writes real zeros over a range, a chunk at a time.
     ///
     /// Zeros that were written cost a later `fdatasync` no metadata, which makes it about three
@@ -76,6 +81,3 @@ extension LogFile {
         }
     }
 }
-
-/// How much ``LogFile/writeZeros(from:to:)`` hands over at once.
-private let zeroChunkBytes = 1 << 20

@@ -35,7 +35,7 @@ struct LogDirectory: Sendable {
             try file.truncate(to: 0)
             var offset = 0
             while offset < bytes {
-                let end = min(bytes, offset + 1 << 20)
+                let end = min(bytes, offset + 256 << 10)
                 try file.writeZeros(from: offset, to: end)
                 try file.sync()
                 offset = end

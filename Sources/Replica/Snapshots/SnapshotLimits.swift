@@ -17,7 +17,7 @@ package struct SnapshotLimits: Sendable {
     /// The largest state that is brought here.
     package var incomingBytesMax: UInt64 = 1 << 40
     /// So much of it may be lost by a power cut, and be asked for again.
-    package var incomingSyncBytes: UInt64 = 8 << 20
+    package var incomingSyncBytes: UInt64 = 1 << 20
     /// Room that an incoming state must leave on the disk, for the log above all.
     package var incomingReserveBytes: UInt64 = 64 << 20
     /// So long after its last piece came an unfinished state is kept, in case it is offered again.

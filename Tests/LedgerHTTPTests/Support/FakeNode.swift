@@ -29,6 +29,9 @@ final class FakeNode: LedgerNode {
             role: .follower
         )
         var servesView = true
+        /// From when on it calls all items unchanged; nil: it can't tell.
+        var unchangedSince: Position?
+        var viewReads = 0
         var behaviour = Behaviour.answers
         var isReady = true
         var leader: NodeID? = "n1"
@@ -93,8 +96,13 @@ final class FakeNode: LedgerNode {
     func itemsInView(_ skus: [SKU]) -> Stamped<[ItemView?]>? {
         with { state in
             guard state.servesView else { return nil }
+            state.viewReads += 1
             return Stamped(value: skus.map { state.items[$0] }, stamp: state.stamp)
         }
+    }
+
+    func stamp(ifUnchanged skus: [SKU], since earlier: Position) -> ReadStamp? {
+        with { state in state.unchangedSince.flatMap { $0 <= earlier ? state.stamp : nil } }
     }
 
     func knowsLocation(_ id: LocationID) -> Bool { with { $0.knownLocations.contains(id) } }

@@ -166,6 +166,22 @@ actor NodeCluster {
         }
     }
 
+    /// Returns once a node has applied, and tells its followers, all that was acknowledged.
+    ///
+    /// Statuses can't show that: they are of the last tick, and two old ones are equal as well.
+    func catchUp(_ id: NodeID) async throws {
+        let node = try node(id)
+        try await eventually("\(id) has caught up") {
+            await withCheckedContinuation { continuation in
+                node.items(
+                    [SKU(unchecked: "-")],
+                    consistency: .linearizable,
+                    deadline: .now() + .seconds(5)
+                ) { continuation.resume(returning: (try? $0.get()) != nil) }
+            }
+        }
+    }
+
     func digest(_ id: NodeID, at position: Position?) async throws -> LedgerDigest {
         let node = try node(id)
         return try await withCheckedContinuation { continuation in

@@ -24,11 +24,18 @@ struct AgentsCommand: AsyncParsableCommand {
     @Option(name: .long, help: "HOST:PORT,… for gRPC.")
     var node: String
 
+    @OptionGroup var certificates: CertificateOptions
+
     func validate() throws { try BenchPlan.check(stores, "--stores", 1...10_000) }
 
     func run() async throws {
-        let probe = ClusterProbe(try BenchCommand.addresses(node), certificates: nil)
-        let client = EstoqueClient(nodes: probe.addresses, actor: LoadNames.actor)
+        var options = ClientOptions()
+        options.certificates = try certificates.read()
+        let probe = ClusterProbe(
+            try BenchCommand.addresses(node),
+            certificates: options.certificates
+        )
+        let client = EstoqueClient(nodes: probe.addresses, actor: LoadNames.actor, options: options)
         let run = BenchStock.newRun()
         let sku = SKU(unchecked: "bench-\(run)-told")
         _ = try await client.send(

@@ -1460,6 +1460,8 @@ export const portuguese = {
   "What people call it.": "Como as pessoas o chamam.",
   "Named properties.": "Propriedades com nome.",
   "Where no offer says otherwise.": "Onde nenhuma oferta diz outra coisa.",
+  "Instead of the item's own.": "Em vez do preço do próprio item.",
+  "Over the item's own.": "Valem sobre as do próprio item.",
   "ARCHIVED: no longer sold.": "ARCHIVED: fora de linha.",
   "Each finds this item and no other.": "Cada um encontra este produto e nenhum outro.",
   "The address of its picture.": "O endereço da imagem.",

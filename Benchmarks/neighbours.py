@@ -1,0 +1,124 @@
+"""Other servers on loopback that do what a cluster does, as yardsticks: Debian's redis-server, postgresql and nginx."""
+import contextlib
+import csv
+import glob
+import os
+import pathlib
+import re
+import shutil
+import socket
+import subprocess
+import tempfile
+
+from local_cluster import Cluster, free_ports
+
+LEVELS = 10_000
+
+
+def output(*words, **options):
+    return subprocess.run(list(map(str, words)), check=True, capture_output=True, text=True, timeout=300, **options).stdout
+
+
+@contextlib.contextmanager
+def serving(port, *words, **options):
+    def listens():
+        with socket.socket() as probe:
+            return probe.connect_ex(("127.0.0.1", port)) == 0
+
+    process = subprocess.Popen(list(map(str, words)), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, **options)
+    try:
+        Cluster.wait(listens, f"{words[0]} listens")
+        yield
+    finally:
+        process.terminate()
+        process.wait(60)
+
+
+class Redis:
+    """One node that syncs before it answers; a reservation is a script."""
+    IS_THERE = bool(shutil.which("redis-server"))
+    SCRIPT = """
+        if tonumber(redis.call('HGET', KEYS[1], 'reserved') or 0) >= 100000000 then return 0 end
+        redis.call('HINCRBY', KEYS[1], 'reserved', 1)
+        local id = redis.call('INCR', 'last')
+        redis.call('HSET', 'reservation:' .. id, 'level', KEYS[1], 'units', 1, 'state', 'held')
+        return id"""
+
+    @classmethod
+    def measure(cls, callers, seconds, is_hot):
+        [port] = free_ports(1)
+        with tempfile.TemporaryDirectory() as directory, serving(
+                port, "redis-server", "--bind", "127.0.0.1", "--port", port, "--dir", directory, "--save", "",
+                "--appendonly", "yes", "--appendfsync", "always"):
+            script = output("redis-cli", "-p", port, "SCRIPT", "LOAD", cls.SCRIPT).strip()
+
+            def run(count):
+                [row] = csv.DictReader(output(
+                    "redis-benchmark", "-p", port, "-c", callers, "-n", count, "-r", 1 if is_hot else LEVELS, "--csv",
+                    "EVALSHA", script, 1, "level:__rand_int__").splitlines())
+                return float(row["rps"]), float(row["p50_latency_ms"]), float(row["p99_latency_ms"])
+
+            # It takes a count, not a time.
+            return run(round(seconds * run(2_000 + 200 * callers)[0]))
+
+
+class PostgreSQL:
+    """A primary and two standbys, of which one has synced before the answer; a reservation is one statement."""
+    BIN = max(glob.glob("/usr/lib/postgresql/*/bin/postgres"), default="").removesuffix("postgres")
+    IS_THERE = bool(BIN)
+    SCHEMA = f"""
+        CREATE TABLE level AS SELECT id, 100000000::bigint AS on_hand, 0::bigint AS reserved FROM generate_series(1, {LEVELS}) id;
+        ALTER TABLE level ADD PRIMARY KEY (id);
+        CREATE TABLE reservation (id uuid PRIMARY KEY, level int, units int, expires timestamptz);"""
+    RESERVE = """
+        WITH taken AS (UPDATE level SET reserved = reserved + 1 WHERE id = :level AND reserved < on_hand RETURNING id)
+        INSERT INTO reservation SELECT gen_random_uuid(), id, 1, now() + interval '10 minutes' FROM taken;"""
+
+    @classmethod
+    def measure(cls, callers, seconds, is_hot):
+        with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
+            # It refuses to run as root.
+            options = {"cwd": directory} | ({"user": "postgres"} if os.geteuid() == 0 else {})
+            if "user" in options:
+                shutil.chown(directory, "postgres")
+            ports = free_ports(3)
+            primary = ("-h", "127.0.0.1", "-p", ports[0], "-U", "bench")
+
+            def start(name, port):
+                stack.enter_context(serving(
+                    port, cls.BIN + "postgres", "-D", name, "-h", "127.0.0.1", "-p", port, "-k", "", "-N", 300,
+                    "-B", "512MB", "-c", "synchronous_standby_names=ANY 1 (a, b)", "-c", f"cluster_name={name}", **options))
+
+            output(cls.BIN + "initdb", "-D", "primary", "-U", "bench", "-A", "trust", **options)
+            start("primary", ports[0])
+            Cluster.wait(lambda: not subprocess.run([cls.BIN + "pg_isready", "-q", *map(str, primary)]).returncode, "the primary")
+            for name, port in zip("ab", ports[1:]):
+                output(cls.BIN + "pg_basebackup", *primary, "-D", name, "-R", "-c", "fast", **options)
+                start(name, port)
+            output(cls.BIN + "psql", *primary, "-c", cls.SCHEMA, "postgres", **options)
+            pathlib.Path(directory, "reserve.sql").write_text(f"\\set level random(1, {1 if is_hot else LEVELS})\n{cls.RESERVE}")
+            report = output(cls.BIN + "pgbench", *primary, "-n", "-M", "prepared", "-f", "reserve.sql", "-c", callers,
+                            "-T", seconds, "--log", "postgres", **options)
+            times = sorted(int(line.split()[2]) / 1_000
+                           for log in pathlib.Path(directory).glob("pgbench_log.*") for line in log.read_text().splitlines())
+            return float(re.search(r"tps = ([0-9.]+)", report)[1]), times[len(times) // 2], times[len(times) * 99 // 100]
+
+
+class Nginx:
+    """Two workers that send a file."""
+    IS_THERE = bool(shutil.which("nginx"))
+
+    @staticmethod
+    @contextlib.contextmanager
+    def sending(body):
+        [port] = free_ports(1)
+        with tempfile.TemporaryDirectory() as directory:
+            os.chmod(directory, 0o755)
+            pathlib.Path(directory, "page.json").write_bytes(body)
+            paths = "".join(f"{kind}_temp_path {directory}/{kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+            pathlib.Path(directory, "nginx.conf").write_text(f"""
+                daemon off; worker_processes 2; pid {directory}/pid; events {{}}
+                http {{ access_log off; open_file_cache max=10; keepalive_requests 100000000; {paths}
+                        server {{ listen 127.0.0.1:{port}; root {directory}; }} }}""")
+            with serving(port, "nginx", "-e", "stderr", "-c", f"{directory}/nginx.conf"):
+                yield f"http://127.0.0.1:{port}/page.json"

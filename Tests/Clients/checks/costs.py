@@ -1,0 +1,103 @@
+"""What a reservation costs real nodes, counted and not timed, so that it is the same on every machine."""
+import collections
+import contextlib
+import os
+import pathlib
+import struct
+import subprocess
+import time
+from unittest import mock
+
+from checks.asking import line, new_id, reserve, stocked
+from checks.backup import killed_later
+from checks.runner import check
+from checks.sessions import session, tagged
+from estoque.v1 import types_pb2
+
+COUNTED_CALLS = pathlib.Path(__file__).parent.parent / "counted_calls.c"
+Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_pages_max")
+
+# For each reservation, at the three nodes together, of a debug build; a release build takes far fewer allocations.
+# A tenth more fails. Whoever makes it less lowers the figure.
+USUAL = {
+    "alone": {"allocations": 1, "syncs": 3},
+    "in a session": {"allocations": 1},
+}
+
+
+def counts(node):
+    return Counts(*struct.unpack("4Q", (node.directory / "counts" / str(node.process.pid)).read_bytes()))
+
+
+@contextlib.contextmanager
+def counted(cluster):
+    """Three nodes whose calls are counted."""
+    directory = cluster.nodes[0].directory
+    (directory / "counts").mkdir()
+    library = directory / "counted-calls.so"
+    subprocess.run(["clang", "-shared", "-fPIC", COUNTED_CALLS, "-o", library, "-ldl"], check=True, timeout=60)
+    with mock.patch.dict(os.environ, LD_PRELOAD=str(library), COUNTS=str(directory / "counts")):
+        with killed_later(cluster, ("cost1", "cost2", "cost3")) as own:
+            yield own
+
+
+def cost(own, work):
+    """What the nodes do until their databases have the work, less what they do in as long a time without any."""
+    def spent(during):
+        begun, before = time.monotonic(), [counts(node) for node in own.nodes]
+        during()
+        after = [counts(node) for node in own.nodes]
+        return time.monotonic() - begun, {
+            name: sum(getattr(late, name) - getattr(early, name) for early, late in zip(before, after))
+            for name in ("allocations", "syncs")}
+
+    def until_stored():
+        position = work(own.leader())
+        while min(node.status().stored_position for node in own.nodes) < position:
+            assert time.monotonic() < deadline, "the databases don't catch up"
+            time.sleep(0.25)
+
+    deadline = time.monotonic() + 120
+    idle_seconds, idle = spent(lambda: time.sleep(2))
+    seconds, busy = spent(until_stored)
+    return {name: busy[name] - idle[name] * seconds / idle_seconds for name in busy}
+
+
+@check
+def a_reservation_costs_no_more_than_usual(cluster):
+    with counted(cluster) as own:
+        sku, location = stocked(own.leader(), 1_000_000)
+
+        def owner():
+            return types_pb2.Owner(kind=1, reference=new_id())
+
+        def alone(leader):
+            for _ in range(1_000):
+                reserve(leader, sku, location, 1, owner=owner())
+            return applied(leader)
+
+        def in_a_session(leader):
+            for _ in range(10):
+                session(leader, [[tagged(tag, "Reserve", reservation_id=new_id(), owner=owner(), ttl_ms=600_000,
+                                         lines=[line(sku, location, 1)]) for tag in range(500)]])
+            return applied(leader)
+
+        def applied(leader):
+            # A status is of the last tick.
+            time.sleep(0.05)
+            return leader.status().applied_position
+
+        for way, work, count in (("alone", alone, 1_000), ("in a session", in_a_session, 5_000)):
+            # An election, or a stall in which ticks are lost, spoils a count; what has grown is so each time.
+            for _ in range(3):
+                found = {name: round(total / count, 2) for name, total in cost(own, work).items()}
+                print(f"          {way}: {found}", flush=True)
+                if all(found[name] <= 1.1 * usual for name, usual in USUAL[way].items()):
+                    break
+            else:
+                raise AssertionError(f"{way}: {found}, and usually {USUAL[way]}")
+
+        # The log's syncs wait for all that the disk was given before them.
+        for node in own.nodes:
+            assert counts(node).pages > 256
+            assert counts(node).unsynced_pages_max <= 64, counts(node)
