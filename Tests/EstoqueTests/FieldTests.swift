@@ -43,7 +43,7 @@ import Testing
     private var item: Item { itemEdit.edited(nil) }
     private var location: Location { locationEdit.edited(nil) }
 
-    private let offerEdit = SetOffer(values: filled(blankOffer("x")))
+    private let offerEdit = SetOffer(values: filled(blankOffer("offered")))
     private var offer: Offer {
         var offer = offerEdit.values
         offer.version = 1
@@ -51,11 +51,17 @@ import Testing
     }
 
     private var entries: [LedgerEntry] {
-        [itemEdit.command, locationEdit.command, .setOffer(offerEdit)].map {
+        // An archived item takes no offer.
+        let offered: [Command] = [
+            .upsertItem(UpsertItem(sku: offer.sku, title: "Offered")),
+            .upsertLocation(UpsertLocation(id: offer.location, name: "Offered")),
+            .setOffer(offerEdit),
+        ]
+        return ([itemEdit.command, locationEdit.command] + offered).enumerated().map {
             let request = Request(
-                id: RequestID(unchecked: "\($0.kind)"),
+                id: RequestID(unchecked: "q\($0)"),
                 actor: Actor(unchecked: "t"),
-                command: $0
+                command: $1
             )
             return .request(request, stamp: LogTime(microseconds: 1))
         }
@@ -106,14 +112,14 @@ import Testing
         let directory = try TemporaryDirectory()
         let file = StoreFile(path: directory.path("ledger.sqlite"), cluster: "test")
         var (state, changes) = (try file.openState(), LedgerChanges())
-        for (number, entry) in zip([1, 2, 3] as [UInt64], entries) {
+        for (number, entry) in zip(UInt64(1)..., entries) {
             _ = try LedgerRules.apply(entry, at: Position(number), to: &state, changes: &changes)
         }
         try file.openWriter().write([state.seal(term: 1, membership: [])])
         state = try file.openState()
         #expect(try state.item(ItemKey(1)) == item)
         #expect(try state.location(LocationKey(1)) == location)
-        #expect(try state.offer(LevelKey(location: LocationKey(1), item: ItemKey(1))) == offer)
+        #expect(try state.offer(LevelKey(location: LocationKey(2), item: ItemKey(2))) == offer)
     }
 
     @Test func `can be edited on the command line`() {

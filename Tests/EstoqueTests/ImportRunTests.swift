@@ -28,6 +28,18 @@ import Testing
         #expect(1...4 ~= cluster.inFlightMax)
     }
 
+    @Test func `a gentle import sends little at a time, and brings all once`() async throws {
+        let cluster = FakeCluster { $0 == 2 ? .lostAnswer : .answered }.stocked()
+        var limits = ImportLimits.small(entriesPerBatch: 150)
+        limits.beGentle()
+        let text = Self.receipts(300)
+        let told = try await runImport(text, as: StockRows.self, into: cluster, limits: limits)
+        #expect(told.tally.imported == 300)
+        #expect(Self.total(cluster) == 900)
+        #expect(cluster.calls == 7)
+        #expect(cluster.inFlightMax == 1)
+    }
+
     @Test func `the same file again doubles nothing`() async throws {
         let cluster = FakeCluster().stocked()
         let text = Self.receipts(50)

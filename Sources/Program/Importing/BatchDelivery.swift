@@ -7,6 +7,7 @@ struct BatchDelivery {
     private var entries: [ImportEntry]
     private let start: Position
     private let attemptsMax: Int
+    private let requestsMax: Int
     private var told: [EntryOutcome?]
     private var attempts: [Int]
     /// Commands that took for so what isn't: an item was there, or has changed since.
@@ -18,6 +19,7 @@ struct BatchDelivery {
         entries = batch.entries
         self.start = start
         attemptsMax = limits.attemptsMax
+        requestsMax = limits.requestsPerCallMax
         attempts = entries.map { _ in 0 }
         told = entries.map { entry in
             if case .settled(let outcome) = entry.content { outcome } else { nil }
@@ -41,15 +43,16 @@ struct BatchDelivery {
         entries[index].content = .command(command, identity)
     }
 
-    /// What has not been answered.
+    /// What has not been answered, or the first of it.
     ///
     /// - Precondition: nothing is outdated.
     mutating func requests(actor: Ledger.Actor) -> [Request] {
         asked.removeAll(keepingCapacity: true)
         var requests: [Request] = []
-        for (index, entry) in entries.enumerated() {
-            guard told[index] == nil, case .command(let command, let identity) = entry.content
-            else { continue }
+        for index in entries.indices where told[index] == nil && asked.count < requestsMax {
+            guard case .command(let command, let identity) = entries[index].content else {
+                continue
+            }
             asked.append(index)
             requests.append(Request(id: identity.requestID, actor: actor, command: command))
         }

@@ -103,7 +103,14 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                 guard !requests.isEmpty else {
                     return await comparison.explained(batch, open.outcomes)
                 }
-                problem = open.take(try await sender.batch(requests, timeout: limits.patience))
+                let sent = ContinuousClock.now
+                let results = try await sender.batch(requests, timeout: limits.patience)
+                if limits.restFactor > 0 {
+                    let rest = (ContinuousClock.now - sent) * limits.restFactor
+                    // What was answered counts, though the import is cancelled meanwhile.
+                    try? await Task.sleep(for: min(rest, limits.pauseMax))
+                }
+                problem = open.take(results)
             } catch let error as EstoqueError {
                 problem = error
             } catch {

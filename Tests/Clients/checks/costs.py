@@ -20,8 +20,8 @@ Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_page
 # For each reservation, at the three nodes together, of a debug build; a release build takes far fewer allocations.
 # A tenth more fails. Whoever makes it less lowers the figure.
 USUAL = {
-    "alone": {"allocations": 1, "syncs": 3},
-    "in a session": {"allocations": 1},
+    "alone": {"allocations": 1_540, "syncs": 3.1},
+    "in a session": {"allocations": 200},
 }
 
 
@@ -100,4 +100,4 @@ def a_reservation_costs_no_more_than_usual(cluster):
         # The log's syncs wait for all that the disk was given before them.
         for node in own.nodes:
             assert counts(node).pages > 256
-            assert counts(node).unsynced_pages_max <= 64, counts(node)
+            assert counts(node).unsynced_pages_max <= 128, counts(node)

@@ -54,6 +54,7 @@ final class FakeCluster: BatchSender, LedgerReader {
     }
 
     var journalCount: Int { state.withLock { $0.ledger.journal.count } }
+    var calls: Int { state.withLock { $0.calls } }
     var inFlightMax: Int { state.withLock { $0.inFlightMax } }
 
     func onHand(_ sku: String, _ location: String) -> Quantity? {
