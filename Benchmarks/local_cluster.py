@@ -3,6 +3,7 @@ import json
 import os
 import pathlib
 import socket
+import ssl
 import subprocess
 import sys
 import time
@@ -80,8 +81,15 @@ class Cluster:
     def cluster(self, *words, names=None):
         return self.run("cluster", *words, names=names)
 
+    def open(self, path, name):
+        """Asks a node by HTTP; with TLS where the commands do."""
+        folder = os.environ.get("ESTOQUE_CERTIFICATES")
+        trust = ssl.create_default_context(cafile=f"{folder}/authority.pem") if folder else None
+        origin = self.nodes[name]["http"].replace("127.0.0.1", "https://localhost" if folder else "http://127.0.0.1")
+        return urllib.request.urlopen(origin + path, timeout=10, context=trust)
+
     def get(self, path, name=None):
-        with urllib.request.urlopen(f"http://{self.nodes[name or self.members[0]]['http']}{path}", timeout=10) as answer:
+        with self.open(path, name or self.members[0]) as answer:
             return json.load(answer)
 
     def bench(self, *words):
@@ -124,7 +132,7 @@ class Cluster:
         return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
     def metric(self, name, sample):
-        with urllib.request.urlopen(f"http://{self.nodes[name]['http']}/metrics", timeout=10) as answer:
+        with self.open("/metrics", name) as answer:
             return next(float(line.split()[1]) for line in answer.read().decode().splitlines()
                         if line.startswith(sample + " "))
 

@@ -5,6 +5,9 @@ package final class PlatformThread: Sendable {
     /// How much of the processors a thread may claim from others.
     package enum Priority: CInt {
         case normal = 0
+        /// For work that follows behind the answers, and stops them if it falls too far behind: on a busy machine
+        /// it must still get about a quarter of a processor.
+        case following = 5
         /// For what somebody waits for who may wait longer than others.
         case modest = 10
         /// For work that nobody waits for.

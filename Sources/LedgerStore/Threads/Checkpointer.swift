@@ -20,7 +20,7 @@ package final class Checkpointer: Sendable {
         let ending = ending
         let limits = file.limits
         self.progress = progress
-        thread = PlatformThread(name: "store-checkpoint", priority: .background) {
+        thread = PlatformThread(name: "store-checkpoint", priority: .following) {
             let loop = Loop(
                 checkpoint: checkpoint,
                 ending: ending,

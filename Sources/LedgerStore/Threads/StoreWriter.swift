@@ -48,7 +48,7 @@ package final class StoreWriter: Sendable {
         let writer = try file.openWriter()
         let queue = queue
         let limits = file.limits
-        thread = PlatformThread(name: "store-writer", priority: .background) {
+        thread = PlatformThread(name: "store-writer", priority: .following) {
             let loop = Loop(
                 writer: writer,
                 queue: queue,

@@ -101,3 +101,15 @@ def a_reservation_costs_no_more_than_usual(cluster):
         for node in own.nodes:
             assert counts(node).pages > 256
             assert counts(node).unsynced_pages_max <= 128, counts(node)
+
+
+@check
+def the_database_is_written_on_a_busy_machine_too(cluster):
+    """Linux gives a thread at 5 a third of what it gives one at 0, and one at 19 a seventieth: that starves."""
+    process = cluster.nodes[0].process.pid
+    priorities = {}
+    for thread in pathlib.Path(f"/proc/{process}/task").iterdir():
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            priorities[(thread / "comm").read_text().strip()] = os.getpriority(os.PRIO_PROCESS, int(thread.name))
+    for name in ("store-writer", "store-checkpoin"):
+        assert priorities[name] <= os.getpriority(os.PRIO_PROCESS, process) + 5, priorities
