@@ -24,6 +24,17 @@ def free_ports(count):
     return ports
 
 
+def issue_certificates(authority, nodes):
+    """Makes an authority in a folder of that name, and beside it AUTHORITY-NAME for each node and for a till."""
+    def make(*words):
+        subprocess.run([ESTOQUE, "certificate", *words], check=True, stdout=subprocess.DEVNULL)
+
+    make("authority", authority)
+    for name in nodes:
+        make("node", name, "--host", "localhost", "--authority", authority, "--to", f"{authority}-{name}")
+    make("client", "till", "--authority", authority, "--to", f"{authority}-till")
+
+
 class Cluster:
     """Nodes on loopback, by name."""
 

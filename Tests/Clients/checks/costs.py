@@ -12,7 +12,7 @@ from checks.asking import line, new_id, reserve, stocked
 from checks.backup import killed_later
 from checks.runner import check
 from checks.sessions import session, tagged
-from estoque.v1 import types_pb2
+from estoque.v1 import reads_pb2, types_pb2
 
 COUNTED_CALLS = pathlib.Path(__file__).parent.parent / "counted_calls.c"
 Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_pages_max")
@@ -52,7 +52,11 @@ def cost(own, work):
             for name in ("allocations", "syncs")}
 
     def until_stored():
-        position = work(own.leader())
+        leader = own.leader()
+        work(leader)
+        # A status is of the last tick, and may lack the last of it.
+        position = leader.stock.GetAvailability(reads_pb2.GetAvailabilityRequest(
+            skus=["-"], consistency=reads_pb2.Consistency(level="LEVEL_LINEARIZABLE")), timeout=10).stamp.position
         while min(node.status().stored_position for node in own.nodes) < position:
             assert time.monotonic() < deadline, "the databases don't catch up"
             time.sleep(0.25)
@@ -74,18 +78,11 @@ def a_reservation_costs_no_more_than_usual(cluster):
         def alone(leader):
             for _ in range(1_000):
                 reserve(leader, sku, location, 1, owner=owner())
-            return applied(leader)
 
         def in_a_session(leader):
             for _ in range(10):
                 session(leader, [[tagged(tag, "Reserve", reservation_id=new_id(), owner=owner(), ttl_ms=600_000,
                                          lines=[line(sku, location, 1)]) for tag in range(500)]])
-            return applied(leader)
-
-        def applied(leader):
-            # A status is of the last tick.
-            time.sleep(0.05)
-            return leader.status().applied_position
 
         for way, work, count in (("alone", alone, 1_000), ("in a session", in_a_session, 5_000)):
             # An election, or a stall in which ticks are lost, spoils a count; what has grown is so each time.
@@ -104,7 +101,7 @@ def a_reservation_costs_no_more_than_usual(cluster):
 
 
 @check
-def the_database_is_written_on_a_busy_machine_too(cluster):
+def the_writers_of_the_database_have_a_priority_that_does_not_starve(cluster):
     """Linux gives a thread at 5 a third of what it gives one at 0, and one at 19 a seventieth: that starves."""
     process = cluster.nodes[0].process.pid
     priorities = {}
