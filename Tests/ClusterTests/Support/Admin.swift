@@ -82,7 +82,7 @@ extension Cluster {
     func startJoining(_ node: Node) async throws {
         try start(node, joining: try await id())
         try await eventually("\(node.name) waits to be added", within: .seconds(30)) {
-            (try? await status(node))?.clusterID.isEmpty == false
+            await statusIfUp(node)?.clusterID.isEmpty == false
         }
     }
 }

@@ -150,12 +150,22 @@ final class Cluster: Sendable {
         return EstoqueClient(nodes: order, actor: Actor(unchecked: actor), options: options)
     }
 
+    /// Of a node that must answer. It may have just been started, or share a slow core with the load.
     func status(_ node: Node) async throws -> ProtoGetStatusResponse {
+        try await status(node, timeout: .seconds(30))
+    }
+
+    /// Of a node that may be down or stand still; nil when it doesn't answer soon.
+    func statusIfUp(_ node: Node) async -> ProtoGetStatusResponse? {
+        try? await status(node, timeout: .seconds(1))
+    }
+
+    private func status(_ node: Node, timeout: Duration) async throws -> ProtoGetStatusResponse {
         try await client(of: node).ask(
             ServicePath.getStatus,
             ProtoGetStatusRequest(),
             of: node.rpc,
-            timeout: .seconds(1)
+            timeout: timeout
         )
     }
 
@@ -165,7 +175,7 @@ final class Cluster: Sendable {
             let running = everyone.filter { node in processes.withLock { $0[node] != nil } }
             var statuses: [ProtoGetStatusResponse] = []
             for node in running {
-                if let status = try? await status(node) { statuses.append(status) }
+                if let status = await statusIfUp(node) { statuses.append(status) }
             }
             let elected = statuses.first { leader in
                 let voters = leader.members.filter(\.voter).map(\.nodeID)
@@ -184,7 +194,7 @@ final class Cluster: Sendable {
         let process = try process(node)
         try await eventually("\(node.name) serves", within: .seconds(30)) {
             try #require(process.ending() == nil, "\(node.name) has ended")
-            guard let status = try? await status(node) else { return false }
+            guard let status = await statusIfUp(node) else { return false }
             return status.ready && status.hasLeaderID
         }
     }
@@ -192,12 +202,9 @@ final class Cluster: Sendable {
     /// Waits until a node has applied whatever was committed when this was asked.
     func waitUntilCaughtUp(_ node: Node) async throws {
         try await waitUntilServing(node)
-        let goal = try await eventually("the leader tells what is committed", within: .seconds(30))
-        {
-            try? await status(leader()).commitPosition
-        }
+        let goal = try await status(leader()).commitPosition
         try await eventually("\(node.name) has applied \(goal)", within: .seconds(60)) {
-            guard let status = try? await status(node) else { return false }
+            guard let status = await statusIfUp(node) else { return false }
             return status.appliedPosition >= goal
         }
     }
