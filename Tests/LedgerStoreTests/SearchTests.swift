@@ -105,6 +105,21 @@ struct SearchTests {
         }
     }
 
+    @Test func `items that are written many at a time are found by their newest titles`() throws {
+        let directory = try TemporaryDirectory()
+        var shop = try Shop(directory)
+        let skus = (0..<150).map { "thing-\($0)" }
+        for sku in skus { try shop.put(sku, "Plain thing") }
+        try shop.commit()
+        for sku in skus[10..<110].reversed() { try shop.put(sku, "Fancy thing") }
+        try shop.commit()
+        #expect(try shop.find(ItemSearch(text: "fancy", pageSize: 40)) == Array(skus[10..<110]))
+        #expect(
+            try shop.find(ItemSearch(text: "plain", pageSize: 40))
+                == Array(skus[..<10] + skus[110...])
+        )
+    }
+
     private func market(_ directory: TemporaryDirectory) throws -> Shop {
         var shop = try Shop(directory)
         let (food, tool) = (

@@ -20,6 +20,7 @@ package final class PageGuard: @unchecked Sendable {
     }
 
     package init() {
+        SQLiteLibrary.configure()
         vfs.initialize(to: sqlite3_vfs_find(nil).pointee)
         vfs.pointee.zName = UnsafePointer(strdup("estoque-\(vfs)"))
         vfs.pointee.pAppData = Unmanaged.passUnretained(self).toOpaque()

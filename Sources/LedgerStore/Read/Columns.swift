@@ -29,14 +29,14 @@ enum ItemColumns {
         )
     }
 
-    /// Binds parameters from 2 on; the key is 1.
-    static func bind(_ item: Item, _ statement: Statement) {
-        statement.bind(2, item.sku.text)
-        statement.bind(3, item.title)
-        statement.bind(4, item.price)
-        statement.bind(5, item.currency)
-        statement.bind(6, Int64(item.state.rawValue))
-        statement.bind(7, item.version)
+    /// Binds parameters from `first` on.
+    static func bind(_ item: Item, _ statement: Statement, from first: Int32) {
+        statement.bind(first, item.sku.text)
+        statement.bind(first + 1, item.title)
+        statement.bind(first + 2, item.price)
+        statement.bind(first + 3, item.currency)
+        statement.bind(first + 4, Int64(item.state.rawValue))
+        statement.bind(first + 5, item.version)
     }
 }
 
@@ -119,12 +119,12 @@ enum StoreRecordColumns {
         }
     }
 
-    /// Binds the key to the first four parameters.
-    static func bind(_ key: StoreRecordKey, _ statement: Statement) {
-        statement.bind(1, Int64(key.kind.rawValue))
-        statement.bind(2, key.place)
-        statement.bind(3, key.sequence)
-        statement.bind(4, Int64(key.line))
+    /// Binds the key to four parameters.
+    static func bind(_ key: StoreRecordKey, _ statement: Statement, from first: Int32 = 1) {
+        statement.bind(first, Int64(key.kind.rawValue))
+        statement.bind(first + 1, key.place)
+        statement.bind(first + 2, key.sequence)
+        statement.bind(first + 3, Int64(key.line))
     }
 }
 

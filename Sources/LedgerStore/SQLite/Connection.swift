@@ -64,6 +64,7 @@ package final class Connection {
         user: String,
         pageGuard: PageGuard? = nil
     ) throws(StoreError) {
+        SQLiteLibrary.configure()
         DatabaseUsers.add(user, of: path)
         var handle: OpaquePointer?
         let flags = mode | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE

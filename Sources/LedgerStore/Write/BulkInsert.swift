@@ -1,8 +1,7 @@
-/// Inserts rows of one table, sixteen with a statement as long as there are as many: beginning and ending
+/// Inserts rows of one table, many with a statement as long as there are as many: beginning and ending
 /// a statement, and finding its place in the table, cost as much as a row.
 final class BulkInsert {
-    private static let rowsMax = 16
-
+    private let rowsMax: Int
     private let many: Statement
     private let one: Statement
     private let columns: Int32
@@ -12,12 +11,14 @@ final class BulkInsert {
         _ connection: Connection,
         into table: String,
         columns: Int,
+        rowsMax: Int = 16,
         onConflict conflict: String = ""
     ) throws(StoreError) {
         let row = "(" + repeatElement("?", count: columns).joined(separator: ", ") + ")"
-        let rows = repeatElement(row, count: Self.rowsMax).joined(separator: ", ")
+        let rows = repeatElement(row, count: rowsMax).joined(separator: ", ")
         many = try connection.prepare("INSERT INTO \(table) VALUES \(rows) \(conflict)")
         one = try connection.prepare("INSERT INTO \(table) VALUES \(row) \(conflict)")
+        self.rowsMax = rowsMax
         self.columns = Int32(columns)
     }
 
@@ -27,14 +28,14 @@ final class BulkInsert {
         bind: (_ index: Int, _ statement: Statement, _ first: Int32) -> Void
     ) throws(StoreError) {
         var next = 0
-        while count - next >= Self.rowsMax {
+        while count - next >= rowsMax {
             var first: Int32 = 1
-            for index in next..<next + Self.rowsMax {
+            for index in next..<next + rowsMax {
                 bind(index, many, first)
                 first += columns
             }
             try many.run()
-            next += Self.rowsMax
+            next += rowsMax
         }
         for index in next..<count {
             bind(index, one, 1)

@@ -91,7 +91,7 @@ package final class GenerationWriter {
         for generation in generations {
             try rows.write(generation.journal)
             try traces.note(generation)
-            for row in generation.items { try rows.write(row) }
+            try rows.write(generation.items)
             for row in generation.locations { try rows.write(row) }
         }
         try writeLevels(generations)
@@ -102,9 +102,7 @@ package final class GenerationWriter {
         for row in Self.newest(generations.map(\.offers), by: \.key.rawValue) {
             try rows.write(row)
         }
-        for row in Self.newest(generations.map(\.storeRecords), by: \.key) {
-            try rows.write(row)
-        }
+        try rows.write(Self.newest(generations.map(\.storeRecords), by: \.key))
         for row in Self.newest(generations.map(\.holds), by: \.chunk) { try rows.write(row) }
         for generation in generations {
             if !generation.identities.isEmpty {
@@ -122,7 +120,9 @@ package final class GenerationWriter {
     /// Appends what changed, before any level's own row is written: what is dropped is in those rows.
     private func writeLevels(_ generations: [Generation]) throws(StoreError) {
         var newest: [(number: UInt64, row: Generation.LevelRow)] = []
-        var seen = Set<UInt64>(minimumCapacity: generations.reduce(0) { $0 + $1.levels.count })
+        let count = generations.reduce(0) { $0 + $1.levels.count }
+        newest.reserveCapacity(count)
+        var seen = Set<UInt64>(minimumCapacity: count)
         for generation in generations.reversed() {
             for (index, row) in generation.levels.enumerated().reversed()
             where seen.insert(row.key.rawValue).inserted {

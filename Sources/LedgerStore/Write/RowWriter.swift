@@ -3,7 +3,7 @@ import Ledger
 /// The statements that write rows, on the writer's connection.
 final class RowWriter {
     private let journalInsert: BulkInsert
-    private let itemUpsert: Statement
+    private let itemUpsert: BulkInsert
     private let attributesDelete: Statement
     private let attributeInsert: Statement
     private let laterFields: LaterFields?
@@ -15,7 +15,7 @@ final class RowWriter {
     private let reservationReplace: Statement
     private let documentReplace: Statement
     private let offerReplace: Statement
-    private let storeRecordReplace: Statement
+    private let storeRecordUpsert: BulkInsert
     private let storeRecordDelete: Statement
     private let holdReplace: Statement
     private let holdDelete: Statement
@@ -23,12 +23,16 @@ final class RowWriter {
 
     init(_ connection: Connection) throws(StoreError) {
         journalInsert = try BulkInsert(connection, into: "journal", columns: 5)
-        itemUpsert = try connection.prepare(
-            """
-            INSERT INTO item VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT (key) DO UPDATE SET
-                title = excluded.title, price = excluded.price, currency = excluded.currency,
-                state = excluded.state, version = excluded.version
-            """
+        // The index of titles is written out at the end of each statement, which costs five times as much as an item.
+        itemUpsert = try BulkInsert(
+            connection,
+            into: "item",
+            columns: 7,
+            rowsMax: 64,
+            onConflict: """
+                ON CONFLICT (key) DO UPDATE SET title = excluded.title, price = excluded.price,
+                    currency = excluded.currency, state = excluded.state, version = excluded.version
+                """
         )
         attributesDelete = try connection.prepare("DELETE FROM item_attribute WHERE item = ?1")
         attributeInsert = try connection.prepare(
@@ -65,8 +69,11 @@ final class RowWriter {
         )
         documentReplace = try connection.prepare("INSERT OR REPLACE INTO document VALUES (?1, ?2)")
         offerReplace = try connection.prepare("INSERT OR REPLACE INTO offer VALUES (?1, ?2)")
-        storeRecordReplace = try connection.prepare(
-            "INSERT OR REPLACE INTO store_record VALUES (?1, ?2, ?3, ?4, ?5)"
+        storeRecordUpsert = try BulkInsert(
+            connection,
+            into: "store_record",
+            columns: 5,
+            onConflict: "ON CONFLICT DO UPDATE SET body = excluded.body"
         )
         storeRecordDelete = try connection.prepare(
             "DELETE FROM store_record WHERE \(StoreRecordColumns.isKey)"
@@ -127,10 +134,16 @@ final class RowWriter {
         try levelsDrop.run()
     }
 
-    func write(_ row: Generation.ItemRow) throws(StoreError) {
-        itemUpsert.bind(1, row.key.rawValue)
-        ItemColumns.bind(row.item, itemUpsert)
-        try itemUpsert.run()
+    func write(_ items: [Generation.ItemRow]) throws(StoreError) {
+        try itemUpsert.run(items.count) { index, statement, first in
+            statement.bind(first, items[index].key.rawValue)
+            ItemColumns.bind(items[index].item, statement, from: first + 1)
+        }
+        for row in items { try writeParts(of: row) }
+    }
+
+    /// What of an item has tables of its own.
+    private func writeParts(of row: Generation.ItemRow) throws(StoreError) {
         try laterFields?.write(row.item, row.key)
         attributesDelete.bind(1, row.key.rawValue)
         try attributesDelete.run()
@@ -179,15 +192,24 @@ final class RowWriter {
         try offerReplace.run()
     }
 
-    func write(_ row: Generation.StoreRecordRow) throws(StoreError) {
-        let statement = row.record == nil ? storeRecordDelete : storeRecordReplace
-        StoreRecordColumns.bind(row.key, statement)
-        if let record = row.record {
-            var body: [UInt8] = []
-            record.encode(into: &body)
-            statement.bind(5, body)
+    /// No two have the same key.
+    func write(_ records: [Generation.StoreRecordRow]) throws(StoreError) {
+        var kept: [Int] = []
+        for index in records.indices {
+            guard records[index].record == nil else {
+                kept.append(index)
+                continue
+            }
+            StoreRecordColumns.bind(records[index].key, storeRecordDelete)
+            try storeRecordDelete.run()
         }
-        try statement.run()
+        var body: [UInt8] = []
+        try storeRecordUpsert.run(kept.count) { index, statement, first in
+            body.removeAll(keepingCapacity: true)
+            records[kept[index]].record?.encode(into: &body)
+            StoreRecordColumns.bind(records[kept[index]].key, statement, from: first)
+            statement.bind(first + 4, body)
+        }
     }
 
     func write(_ row: Generation.HoldRow) throws(StoreError) {
