@@ -39,13 +39,18 @@ private final class WatchCall {
     private var cursor = ChangeCursor.sequence(0)
     private var isAsking = false
     private var isOver = false
-    private var hasTold = false
+    private let begun = NIODeadline.now()
 
     private static let rowsPerMessage = 500
     /// How often a client hears that nothing has changed.
     private static let idle = TimeAmount.seconds(1)
-    /// The same for one location, from the second time on: a chain has thousands that wait so.
-    private static let idleAtLocation = TimeAmount.seconds(3)
+    /// The same for one location, since a chain has thousands that wait so. The pause grows to this with the stream's age:
+    /// an agent's copy isn't complete before its new stream has passed the position of the last page.
+    private static let idleAtLocation = TimeAmount.seconds(10)
+
+    private var patience: TimeAmount {
+        location == nil ? Self.idle : min(max(Self.idle, .now() - begun), Self.idleAtLocation)
+    }
 
     init(
         services: LedgerServices,
@@ -84,7 +89,7 @@ private final class WatchCall {
             after: cursor,
             of: location,
             limit: Self.rowsPerMessage,
-            patience: location != nil && hasTold ? Self.idleAtLocation : Self.idle
+            patience: patience
         ) { [handle, services] result in
             // Encoded here, on the reader's thread.
             let message = result.map { Message(bytes: $0.wireBytes, next: $0.next) }
@@ -113,7 +118,6 @@ private final class WatchCall {
                 return
             }
             cursor = .sequence(message.next)
-            hasTold = true
             call.send(message.bytes)
             ask()
         }

@@ -50,7 +50,7 @@ struct ChangeBookTests {
             let rows = locations.map { location in
                 last += 1
                 // The rows of one entry, or an entry each.
-                return Self.row(last, at: location, entries.map { UInt64($0) } ?? last)
+                return JournalRow.sample(last, at: location, entries.map { UInt64($0) } ?? last)
             }
             pass([AppendedRows(rows)], [])
         }
@@ -72,30 +72,6 @@ struct ChangeBookTests {
 
         /// What was answered since the last time: the rows, by name.
         func answers() -> [String: [UInt64]] { told.take() }
-
-        private static func row(
-            _ sequence: UInt64,
-            at location: LocationID?,
-            _ position: UInt64
-        ) -> JournalRow {
-            let outcome: Outcome =
-                location.map {
-                    .levels([LevelView(sku: "tea", location: $0, level: StockLevel())])
-                } ?? .version(1)
-            return JournalRow(
-                sequence: sequence,
-                position: Position(position),
-                logTime: LogTime(microseconds: sequence),
-                kind: location == nil ? .upsertItem : .sell,
-                cause: .request(
-                    RequestID(unchecked: "r\(sequence)"),
-                    digest: 0,
-                    actor: Actor(unchecked: "till"),
-                    outcome: outcome
-                ),
-                movements: []
-            )
-        }
     }
 
     private final class Told: Sendable {

@@ -52,6 +52,11 @@ struct ChangeDeskTests {
             )
         }
 
+        func write(_ sequence: UInt64) {
+            let rows = AppendedRows([.sample(sequence, at: "s1", sequence)])
+            desk.publish([rows], ChangedNames(), applied: Position(sequence), stored: Position(0))
+        }
+
         func answers(_ name: Int) -> [String] { given[name] }
 
         func suspend() { readers.suspend() }
@@ -63,11 +68,11 @@ struct ChangeDeskTests {
         let desk = try Desk()
         desk.ask(1, patience: .seconds(1))
         desk.ask(2, patience: .minutes(1))
-        desk.desk.expire(now: .now() - .seconds(1))
+        desk.desk.tick(now: .now() - .seconds(1))
         #expect(desk.answers(1) == [])
         // The book looks at the clock itself.
         try await eventually {
-            desk.desk.expire(now: .now())
+            desk.desk.tick(now: .now())
             return desk.answers(1) == ["0"]
         }
         #expect(desk.answers(2) == [])
@@ -76,6 +81,28 @@ struct ChangeDeskTests {
         desk.ask(3)
         #expect(desk.answers(3) == [Self.notReady])
         #expect(desk.answers(1) == ["0"])
+    }
+
+    @Test func `a change is told at once, and those that follow it together at the next tick`()
+        async throws
+    {
+        let desk = try Desk()
+        desk.ask(1)
+        desk.write(1)
+        try await eventually { desk.answers(1) == ["1"] }
+        desk.ask(2, after: 1)
+        for sequence in 2...UInt64(9) {
+            desk.write(sequence)
+            await Task.yield()
+        }
+        #expect(desk.answers(2) == [])
+        desk.desk.tick(now: .now())
+        try await eventually { desk.answers(2) == ["8"] }
+        // A tick without news ends the rest.
+        desk.desk.tick(now: .now())
+        desk.ask(3, after: 9)
+        desk.write(10)
+        try await eventually { desk.answers(3) == ["1"] }
     }
 
     @Test func `more than there is room for are sent away`() async throws {
@@ -92,7 +119,7 @@ struct ChangeDeskTests {
         desk.ask(2, patience: .milliseconds(10))
         desk.suspend()
         try await eventually {
-            desk.desk.expire(now: .now())
+            desk.desk.tick(now: .now())
             return desk.answers(2) == [Self.notReady]
         }
         desk.ask(3, after: 5)

@@ -12,6 +12,9 @@ import Synchronization
 /// Whoever brings something leaves it in the inbox, whose lock is held for no longer than that takes, and goes
 /// on. A pass on a reader's thread takes it all at once. A follower is a question with a cursor; it holds nothing
 /// here between two of them.
+///
+/// The first change after a quiet tick is told at once, and those that follow it with the next tick: a pass for each
+/// write would cost a tenth of the write.
 final class ChangeDesk: Sendable {
     private struct Inbox: Sendable {
         var news = ChangeBook.News()
@@ -28,12 +31,21 @@ final class ChangeDesk: Sendable {
         /// Whoever sets it sees to the pass, and nobody else touches the book until it is over.
         var isPassing = false
         var hasEnded = false
+        /// Changes have had their pass in this tick.
+        var isResting = false
 
         /// Steps of the book.
         var steps = 0
 
         var followers: Int { waiting + news.questions.count }
         var hasNews: Bool { news.beginning != nil || !news.turns.isEmpty }
+
+        /// Whether changes are to be told now.
+        mutating func takeTurnOfNews() -> Bool {
+            guard followers > 0, hasNews, !isResting else { return false }
+            isResting = true
+            return true
+        }
     }
 
     private let inbox = Mutex(Inbox())
@@ -105,12 +117,17 @@ final class ChangeDesk: Sendable {
             inbox.last = last
             inbox.byteCount += rows.reduce(0) { $0 + $1.byteCount }
             inbox.news.turns.append(ChangeBook.Turn(rows: rows, names: names, position: applied))
-            return inbox.followers > 0 || inbox.byteCount > bytesGathered
+            return inbox.takeTurnOfNews() || inbox.byteCount > bytesGathered
         }
     }
 
-    /// Has those answered whose time is over.
-    func expire(now: NIODeadline) { pass { $0.nextDeadline <= now } }
+    /// Has the changes told that wait, and those answered whose time is over.
+    func tick(now: NIODeadline) {
+        pass { inbox in
+            inbox.isResting = false
+            return inbox.takeTurnOfNews() || inbox.nextDeadline <= now
+        }
+    }
 
     /// Nobody is told any more.
     func end() {
@@ -186,8 +203,7 @@ final class ChangeDesk: Sendable {
             inbox.steps = standing.steps
             inbox.nextDeadline = min(inbox.nextDeadline, standing.nextDeadline)
             // What came meanwhile may have found the book without followers.
-            inbox.isPassing =
-                standing.isBusy || inbox.isUrgent || inbox.followers > 0 && inbox.hasNews
+            inbox.isPassing = standing.isBusy || inbox.isUrgent || inbox.takeTurnOfNews()
             return inbox.isPassing
         }
         if goesOn { begin() }

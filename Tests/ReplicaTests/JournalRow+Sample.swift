@@ -1,0 +1,28 @@
+import Ledger
+
+extension JournalRow {
+    /// A sale at a location; nil: an item was changed.
+    static func sample(
+        _ sequence: UInt64,
+        at location: LocationID?,
+        _ position: UInt64
+    ) -> JournalRow {
+        let outcome: Outcome =
+            location.map {
+                .levels([LevelView(sku: "tea", location: $0, level: StockLevel())])
+            } ?? .version(1)
+        return JournalRow(
+            sequence: sequence,
+            position: Position(position),
+            logTime: LogTime(microseconds: sequence),
+            kind: location == nil ? .upsertItem : .sell,
+            cause: .request(
+                RequestID(unchecked: "r\(sequence)"),
+                digest: 0,
+                actor: Actor(unchecked: "till"),
+                outcome: outcome
+            ),
+            movements: []
+        )
+    }
+}
