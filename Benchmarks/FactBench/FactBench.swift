@@ -51,7 +51,9 @@ struct FactBench: AsyncParsableCommand {
         async let beside = writer.run(seconds: 600, until: stop)
         let begun = NIODeadline.now()
         let tallies = try await chains.indices.concurrently {
-            try await chains[$0].tell(owns[$0], atOnce: atOnce)
+            // Agents come back apart from each other, and have a processor each.
+            try await Task.sleep(for: .milliseconds($0))
+            return try await chains[$0].tell(owns[$0], atOnce: atOnce)
         }
         let took = Double((NIODeadline.now() - begun).nanoseconds) / 1e9
         stop.set()

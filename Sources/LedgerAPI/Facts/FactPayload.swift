@@ -118,7 +118,8 @@ extension ProtoFactPayload.OneOf_What {
         }
     }
 
-    private var message: any Message {
+    /// Nil for the one member that is no request elsewhere.
+    private var request: (any CommandMessage)? {
         switch self {
         case .receive(let message): message
         case .adjust(let message): message
@@ -130,16 +131,16 @@ extension ProtoFactPayload.OneOf_What {
         case .count(let message): message
         case .shipTransfer(let message): message
         case .receiveTransfer(let message): message
-        case .returnAllotment(let message): message
+        case .returnAllotment: nil
         }
     }
 
     /// It has no identity of its own, and nothing that isn't known here.
     fileprivate var isWhole: Bool {
-        let message = message
-        guard message.unknownFields.data.isEmpty else { return false }
-        guard let request = message as? any RequestMessage else { return true }
-        return request.requestID.isEmpty && request.actor.isEmpty && !request.validateOnly
+        if case .returnAllotment(let message) = self { return message.unknownFields.data.isEmpty }
+        guard let request else { return false }
+        return request.unknownFields.data.isEmpty && request.requestID.isEmpty
+            && request.actor.isEmpty && !request.validateOnly
     }
 
     /// Nil when the form of a field is wrong.
@@ -148,8 +149,8 @@ extension ProtoFactPayload.OneOf_What {
         let command: Command
         if case .returnAllotment(let message) = self {
             command = .returnAllotment(ReturnAllotment(lines: reader.lines(message.lines)))
-        } else if let message = message as? any CommandMessage {
-            command = message.command(&reader)
+        } else if let request {
+            command = request.command(&reader)
         } else {
             return nil
         }

@@ -8,8 +8,15 @@ import Replica
 extension LedgerServices {
     func registerFacts(in router: inout GRPCRouter) {
         router.unary(CommandMethod.submitFacts.path) { bytes, call in
+            let span = bytes.readableBytesSpan
+            // Read in their turn: after an outage a thousand come at once, and reading is a third of their cost.
+            if let store = SubmissionHead.storeWithFacts(in: span) {
+                return submitFacts(of: store, bytes: span.byteCount, for: call) {
+                    () throws(Problem) in
+                    try CommandMethod.submitFacts.request(from: bytes.readableBytesSpan)
+                }
+            }
             do throws(Problem) {
-                let span = bytes.readableBytesSpan
                 let incoming = try CommandMethod.submitFacts.request(from: span)
                 if incoming.onlySaysHowThingsStand, mayHear(incoming, from: call) {
                     hear(incoming, bytes: span.byteCount, for: call)
@@ -46,7 +53,15 @@ extension LedgerServices {
         guard case .submitFacts(let command) = incoming.request.command else {
             preconditionFailure("the method has one kind of command")
         }
-        let store = command.location
+        submitFacts(of: command.location, bytes: bytes, for: call) { incoming }
+    }
+
+    private func submitFacts(
+        of store: LocationID,
+        bytes: Int,
+        for call: GRPCServerCall,
+        _ read: @escaping @Sendable () throws(Problem) -> IncomingRequest
+    ) {
         let deadline = deadline(of: call)
         let handle = call.handle
         let job = FactGate.Job { [self] in
@@ -58,12 +73,17 @@ extension LedgerServices {
                     return
                 }
                 let begun = NIODeadline.now()
-                submit([incoming], of: handle.onLoop, deadline: deadline) { _, result in
+                let done: @Sendable (Int, CommandResult) -> Void = { _, result in
                     gate.leave(store, bytes: bytes, after: .now() - begun, on: loop)
                     let credit = gate.credit
                     handle.run { call in
                         call.end(with: result) { $0.messageBytes(credit: credit) }
                     }
+                }
+                do throws(Problem) {
+                    submit([try read()], of: handle.onLoop, deadline: deadline, completion: done)
+                } catch {
+                    done(0, .failed(error))
                 }
             }
         } refuse: { problem in
