@@ -31,7 +31,7 @@ import Testing
     @Test func `a gentle import sends little at a time, and brings all once`() async throws {
         let cluster = FakeCluster { $0 == 2 ? .lostAnswer : .answered }.stocked()
         var limits = ImportLimits.small(entriesPerBatch: 150)
-        limits.beGentle()
+        limits.courtesy = .seconds(3_600)
         let text = Self.receipts(300)
         let told = try await runImport(text, as: StockRows.self, into: cluster, limits: limits)
         #expect(told.tally.imported == 300)

@@ -7,7 +7,6 @@ struct BatchDelivery {
     private var entries: [ImportEntry]
     private let start: Position
     private let attemptsMax: Int
-    private let requestsMax: Int
     private var told: [EntryOutcome?]
     private var attempts: [Int]
     /// Commands that took for so what isn't: an item was there, or has changed since.
@@ -19,7 +18,6 @@ struct BatchDelivery {
         entries = batch.entries
         self.start = start
         attemptsMax = limits.attemptsMax
-        requestsMax = limits.requestsPerCallMax
         attempts = entries.map { _ in 0 }
         told = entries.map { entry in
             if case .settled(let outcome) = entry.content { outcome } else { nil }
@@ -46,7 +44,7 @@ struct BatchDelivery {
     /// What has not been answered, or the first of it.
     ///
     /// - Precondition: nothing is outdated.
-    mutating func requests(actor: Ledger.Actor) -> [Request] {
+    mutating func requests(actor: Ledger.Actor, atMost requestsMax: Int) -> [Request] {
         asked.removeAll(keepingCapacity: true)
         var requests: [Request] = []
         for index in entries.indices where told[index] == nil && asked.count < requestsMax {

@@ -47,10 +47,8 @@ struct ImportLimits: Sendable {
     var bytesPerBatchMax = 512 * 1_024
     /// Batches that are on their way at once.
     var batchesInFlightMax = 4
-    /// Commands in one call; whatever else is written meanwhile waits for all of them.
-    var requestsPerCallMax = Int.max
-    /// After a call the import rests so many times as long as that took.
-    var restFactor = 0
+    /// For so long after somebody else has written, the import goes gently.
+    var courtesy = Duration.seconds(2)
     /// How long to go on without any answer.
     var patience = Duration.seconds(30)
     /// Attempts at a line that earlier runs were refused.
@@ -58,13 +56,6 @@ struct ImportLimits: Sendable {
     /// The pause before asking again when nothing was answered; doubles to the other.
     var pauseMin = Duration.milliseconds(20)
     var pauseMax = Duration.seconds(1)
-
-    /// Leaves the nodes to the shops for half of the time, and holds nobody up for long.
-    mutating func beGentle() {
-        batchesInFlightMax = 1
-        requestsPerCallMax = 50
-        restFactor = 1
-    }
 }
 
 /// Where an import's lines come from.

@@ -1,6 +1,7 @@
 import Ledger
 import LedgerAPI
 import LedgerClient
+import Synchronization
 
 /// What takes an import's commands to the ledger.
 protocol BatchSender: Sendable {
@@ -28,6 +29,15 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         var outcomes: [EntryOutcome]
     }
 
+    /// What the batches that are on their way have in common.
+    private final class SharedPace: Sendable {
+        let pace: Mutex<ImportPace>
+
+        init(_ pace: ImportPace) { self.pace = Mutex(pace) }
+
+        var step: ImportPace.Step { pace.withLock { $0.step(now: .now) } }
+    }
+
     /// Runs until the source ends or the cluster stays silent.
     ///
     /// - Throws: `ImportFileError` before anything is sent, if nobody can tell whether it is to be.
@@ -41,6 +51,7 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         let comparison = ImportComparison(sender, at: start, delivery)
         let first = try await source.next()
         if let first, let notice = try await comparison.begin(first) { onNotice(notice) }
+        let pace = SharedPace(ImportPace(after: start, limits: limits, now: .now))
         try await withThrowingTaskGroup(of: Finished.self) { group in
             var sent = 0
             var told = 0
@@ -48,13 +59,13 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             var next = first
             var isSilent = false
             while next != nil || told < sent {
-                if let batch = next, !isSilent, sent - told < limits.batchesInFlightMax {
+                if let batch = next, !isSilent, sent - told < pace.step.batchesInFlightMax {
                     let number = sent
                     group.addTask {
                         Finished(
                             number: number,
                             batch: batch,
-                            outcomes: await deliver(batch, comparison, after: start)
+                            outcomes: await deliver(batch, comparison, pace, after: start)
                         )
                     }
                     sent += 1
@@ -81,6 +92,7 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
     private func deliver(
         _ batch: ImportBatch,
         _ comparison: ImportComparison<Sender>,
+        _ pace: SharedPace,
         after start: Position
     ) async -> [EntryOutcome] {
         var delivery: BatchDelivery?
@@ -99,18 +111,11 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                     let again = ImportBatch(entries: open.outdated.map { batch.entries[$0] })
                     open.take(try await comparison.compared(again, exactly: true).entries)
                 }
-                let requests = open.requests(actor: actor)
+                let requests = open.requests(actor: actor, atMost: pace.step.requestsPerCallMax)
                 guard !requests.isEmpty else {
                     return await comparison.explained(batch, open.outcomes)
                 }
-                let sent = ContinuousClock.now
-                let results = try await sender.batch(requests, timeout: limits.patience)
-                if limits.restFactor > 0 {
-                    let rest = (ContinuousClock.now - sent) * limits.restFactor
-                    // What was answered counts, though the import is cancelled meanwhile.
-                    try? await Task.sleep(for: min(rest, limits.pauseMax))
-                }
-                problem = open.take(results)
+                problem = open.take(try await send(requests, pace))
             } catch let error as EstoqueError {
                 problem = error
             } catch {
@@ -130,6 +135,34 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             }
             pause = min(pause * 2, limits.pauseMax)
         }
+    }
+
+    /// One call, and the rest after it.
+    private func send(
+        _ requests: [Request],
+        _ shared: SharedPace
+    ) async throws(EstoqueError) -> [Result<Answer, EstoqueError>] {
+        let floor = shared.pace.withLock { $0.begin() }
+        let sent = ContinuousClock.now
+        let results: [Result<Answer, EstoqueError>]
+        do {
+            results = try await sender.batch(requests, timeout: limits.patience)
+        } catch {
+            shared.pace.withLock { $0.end(floor, at: [], now: .now) }
+            throw error
+        }
+        let positions = results.compactMap { result in
+            switch result {
+            case .success(let answer): answer.position
+            case .failure(let error): error.refused?.position
+            }
+        }
+        shared.pace.withLock { $0.end(floor, at: positions, now: .now) }
+        if shared.step.rests {
+            // What was answered counts, though the import is cancelled meanwhile.
+            try? await Task.sleep(for: min(.now - sent, limits.pauseMax))
+        }
+        return results
     }
 }
 

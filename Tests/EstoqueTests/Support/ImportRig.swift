@@ -52,6 +52,7 @@ extension ImportLimits {
         var limits = ImportLimits()
         limits.entriesPerBatchMax = entriesPerBatch
         limits.patience = patience
+        limits.courtesy = .zero
         limits.pauseMin = .milliseconds(1)
         limits.pauseMax = .milliseconds(2)
         return limits

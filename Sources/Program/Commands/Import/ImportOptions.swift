@@ -49,8 +49,8 @@ struct ImportOptions: ParsableArguments {
     )
     var progress: String?
 
-    @Flag(name: .long, help: "Go slowly, so that shops that sell meanwhile hardly notice.")
-    var gently = false
+    @Flag(name: .long, help: "Go at full speed also while others write, who then wait longer.")
+    var hurry = false
 
     @Flag(name: .long, help: "Exit with 0 even if lines were refused.")
     var acceptRefused = false
@@ -173,7 +173,7 @@ struct ImportOptions: ParsableArguments {
     var limits: ImportLimits {
         var limits = ImportLimits()
         if let timeout = connection.chosenTimeout { limits.patience = timeout }
-        if gently { limits.beGentle() }
+        if hurry { limits.courtesy = .zero }
         return limits
     }
 }

@@ -1,0 +1,63 @@
+import Ledger
+
+/// How fast an import goes: with all that the nodes can do while nobody else writes, and gently while somebody does.
+///
+/// It asks nobody: positions between those of its own answers are other people's.
+struct ImportPace: Sendable {
+    /// What may be asked of the nodes at once.
+    struct Step: Equatable, Sendable {
+        var batchesInFlightMax: Int
+        /// Whatever else is written meanwhile waits for all commands of a call.
+        var requestsPerCallMax: Int
+        /// Whether the import rests after a call for as long as that took.
+        var rests: Bool
+
+        static let gentle = Step(batchesInFlightMax: 1, requestsPerCallMax: 50, rests: true)
+    }
+
+    private let limits: ImportLimits
+    private var gentleUntil: ContinuousClock.Instant
+    /// The highest position that an answer has named.
+    private var seen: Position
+    /// Through this position it is known whose each one is.
+    private var judged: Position
+    /// The import's own, behind `judged`.
+    private var own: [Position] = []
+    /// For each call that is under way, a position that its commands lie behind.
+    private var floors: [Position] = []
+
+    init(after start: Position, limits: ImportLimits, now: ContinuousClock.Instant) {
+        self.limits = limits
+        seen = start
+        judged = start
+        // Long enough to meet the others of a busy ledger.
+        gentleUntil = now + limits.courtesy / 20
+    }
+
+    func step(now: ContinuousClock.Instant) -> Step {
+        guard now >= gentleUntil else { return .gentle }
+        return Step(
+            batchesInFlightMax: limits.batchesInFlightMax,
+            requestsPerCallMax: .max,
+            rests: false
+        )
+    }
+
+    /// A call begins; `end` wants the result back.
+    mutating func begin() -> Position {
+        floors.append(seen)
+        return seen
+    }
+
+    /// A call has ended, with answers at these positions.
+    mutating func end(_ floor: Position, at positions: [Position], now: ContinuousClock.Instant) {
+        if let index = floors.firstIndex(of: floor) { floors.remove(at: index) }
+        own += positions.filter { $0 > judged }
+        seen = max(seen, positions.max() ?? seen)
+        let through = floors.min() ?? seen
+        let ownCount = own.count { $0 <= through }
+        if through.rawValue - judged.rawValue > ownCount { gentleUntil = now + limits.courtesy }
+        own.removeAll { $0 <= through }
+        judged = through
+    }
+}
