@@ -71,11 +71,14 @@ extension ReplicaLoop {
         let entries = core.unsealedEntries
         if entries > 0, !withCore({ $0.state.isBacklogFull }) {
             let now = SystemClock.monotonic()
-            let waited = now.nanoseconds(since: lastSeal)
-            if entries >= limits.sealEntries
-                || waited >= UInt64(limits.sealMilliseconds) * 1_000_000
-            {
-                lastSeal = now
+            if entries >= limits.sealEntries || now >= nextSeal {
+                let pause = SealTurns.pause(
+                    of: core.id,
+                    among: core.configuration.configuration.members,
+                    period: UInt64(limits.sealMilliseconds) * 1_000,
+                    wallMicroseconds: SystemClock.wallMicroseconds()
+                )
+                nextSeal = now.advanced(byNanoseconds: pause * 1_000)
                 core.seal()
             }
         }

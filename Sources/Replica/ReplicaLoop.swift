@@ -81,7 +81,7 @@ final class ReplicaLoop {
     /// The cluster's identity, as text.
     let cluster: String
     var ticker: RepeatedTask?
-    var lastSeal = NodeInstant(nanoseconds: 0)
+    var nextSeal = NodeInstant(nanoseconds: 0)
     var counters = NodeCounters()
     /// Told once, when the node must end its process: why.
     let onHalt: (ReplicaHalt) -> Void

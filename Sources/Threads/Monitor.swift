@@ -36,8 +36,11 @@ package final class Monitor<Value: Sendable>: @unchecked Sendable {
     package func update<R>(_ body: (inout Value) -> R) -> R {
         pthread_mutex_lock(mutex)
         defer {
-            pthread_cond_broadcast(condition)
+            // In this order, or whoever is woken finds the lock taken, and has to be woken again.
             pthread_mutex_unlock(mutex)
+            pthread_cond_broadcast(condition)
+            // One that has seen the change may drop its reference before this has returned.
+            extendLifetime(self)
         }
         return body(&value)
     }

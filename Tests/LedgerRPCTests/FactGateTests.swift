@@ -75,6 +75,29 @@ import Testing
         }
     }
 
+    @Test func `are refused before their caller gives the node up`() async throws {
+        var limits = Self.limits
+        limits.facts.waitingPerStoreMax = 8
+        limits.facts.patience = .minutes(1)
+        try await withShop(limits: limits) { client, node in
+            _ = try await client.send(StoreShop.register(Shop.store))
+            var outbox = Outbox(Shop.store)
+            let held = outbox.write([.sale("s-1", Shop.tea, 1, at: Shop.store)])
+            let next = outbox.write([.sale("s-2", Shop.tea, 1, at: Shop.store)])
+            let (isHeld, onHeld) = AsyncStream.makeStream(of: Void.self)
+            node.holdFacts { onHeld.yield() }
+            async let first = client.submitFacts(held, timeout: .seconds(60))
+            var holding = isHeld.makeAsyncIterator()
+            await holding.next()
+            let error = await #expect(throws: EstoqueError.self) {
+                try await client.submitFacts(next, timeout: .seconds(4))
+            }
+            #expect(error?.reason == .overloaded)
+            node.releaseFacts()
+            _ = try await first
+        }
+    }
+
     @Test func `leave the node a rest before the next are let in`() async throws {
         var limits = Self.limits
         limits.facts.waitingPerStoreMax = 8

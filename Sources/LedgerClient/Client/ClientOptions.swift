@@ -6,7 +6,7 @@ import NIOCore
 public struct ClientOptions: Sendable {
     /// How long a call may take in all, with every attempt.
     public var timeout: Duration = .seconds(10)
-    /// How long one attempt at one node may take before another is asked.
+    /// How long one attempt at one node may take before another is asked; three times as long with a store's facts.
     public var attemptTimeout: Duration = .seconds(2)
     /// What may not be asked twice isn't begun again with less time than this left: cut off in its middle, it
     /// would turn a clear refusal into an unknown outcome.

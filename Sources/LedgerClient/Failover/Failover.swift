@@ -9,7 +9,14 @@ import NIOCore
 /// may have done something.
 struct Failover: Sendable {
     let nodes: NodeDirectory
-    let options: ClientOptions
+    private(set) var options: ClientOptions
+
+    /// The same for calls that wait for their turn at a node that is well.
+    var patient: Failover {
+        var patient = self
+        patient.options.attemptTimeout *= 3
+        return patient
+    }
 
     /// How one attempt went.
     enum Attempt<Value: Sendable>: Sendable {

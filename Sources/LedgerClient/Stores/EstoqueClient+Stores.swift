@@ -23,6 +23,7 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> Applied<FactsTaken> {
         let request = Request(id: id, actor: actor, command: .submitFacts(submission.command))
         var credit: UInt32 = 0
+        let failover = submission.facts.isEmpty ? failover : failover.patient
         let answer = try await failover.send(id, timeout: timeout) { link, deadline in
             let (result, granted) = await withCheckedContinuation {
                 (continuation: CheckedContinuation<(CommandResult, UInt32), Never>) in

@@ -19,7 +19,7 @@ package struct FactAdmissionLimits: Sendable {
     /// Bytes of facts that wait.
     package var waitingBytesMax = 16 << 20
     /// How long one waits at most.
-    package var patience = TimeAmount.seconds(2)
+    package var patience = TimeAmount.seconds(5)
     /// A submission keeps its room for so many times as long as it took: what facts leave of a node
     /// that has its hands full to everybody else.
     package var restFactor = 1.0
@@ -126,8 +126,8 @@ struct FactAdmission<Work> {
     /// gap; and what may start in its place.
     mutating func expire(at now: NIODeadline) -> (refused: [Work], started: [Work]) {
         var refused: [Work] = []
-        for location in stores.keys.sorted() {
-            guard var store = stores[location], !store.waiting.isEmpty else { continue }
+        let late = stores.filter { $0.value.waiting.firstIndex { $0.deadline <= now } != nil }
+        for (location, var store) in late.sorted(by: { $0.key < $1.key }) {
             let kept = store.waiting.firstIndex { $0.deadline <= now } ?? store.waiting.count
             for waiting in store.waiting.removeAll(from: kept) {
                 waitingCount -= 1

@@ -89,7 +89,9 @@ extension LedgerServices {
         } refuse: { problem in
             handle.fail(GRPCStatus(problem))
         }
-        gate.enter(store, bytes: bytes, deadline: deadline, on: call.channel.eventLoop, job)
+        // A caller whose time runs out takes the node for dead, and connects to the next.
+        let latest = earlyDeadline(of: call)
+        gate.enter(store, bytes: bytes, deadline: latest, on: call.channel.eventLoop, job)
     }
 }
 
