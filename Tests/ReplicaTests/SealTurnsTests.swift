@@ -6,7 +6,7 @@ import Testing
 struct SealTurnsTests {
     private let members: [NodeID] = ["n1", "n2", "n3", "n4"]
 
-    @Test(arguments: stride(from: UInt64(1_000), to: 1_400, by: 7))
+    @Test(arguments: Array(stride(from: UInt64(1_000), to: 1_400, by: 7)))
     func `members that begin together go on apart, each once a period`(now: UInt64) {
         func pause(_ node: NodeID, at time: UInt64) -> UInt64 {
             SealTurns.pause(of: node, among: members, period: 200, wallMicroseconds: time)

@@ -1,13 +1,18 @@
 import Ledger
 import ServiceLifecycle
-import StoreAgent
+package import StoreAgent
 
 /// Keeps an agent told of its store's name and bound, of which the feed says nothing.
-struct ShopWatch: Service {
-    let centre: LedgerClientCentre
-    let agent: AgentService<ProtobufFactCodec>
+package struct ShopWatch: Service {
+    private let centre: LedgerClientCentre
+    private let agent: AgentService<ProtobufFactCodec>
 
-    func run() async throws {
+    package init(centre: LedgerClientCentre, agent: AgentService<ProtobufFactCodec>) {
+        self.centre = centre
+        self.agent = agent
+    }
+
+    package func run() async throws {
         // Only cancellation ends it.
         try? await cancelWhenGracefulShutdown {
             while true {

@@ -10,6 +10,7 @@ package final class LedgerClientCentre: StoreCentre {
     private static let feedPatience = Duration.seconds(30)
     private let makeClient: @Sendable () -> EstoqueClient
     private let current: Mutex<EstoqueClient>
+    private let known = Mutex(KnownCluster())
     private let location: LocationID
     private let timeout: Duration
 
@@ -53,10 +54,13 @@ package final class LedgerClientCentre: StoreCentre {
         try await client.location(location, timeout: timeout).value
     }
 
-    /// Asks the leader which cluster it leads.
+    /// Asks the leader which cluster it leads, unless that is known.
     package func find() async throws -> Reference? {
-        let status = try await client.leaderStatus(timeout: timeout)
-        return Reference(status.clusterID)
+        let (id, doubts) = known.withLock { ($0.id, $0.doubts) }
+        if let id { return id }
+        let found = Reference(try await client.leaderStatus(timeout: timeout).clusterID)
+        known.withLock { $0.learn(found, askedAt: doubts) }
+        return found
     }
 
     /// Carries a call to the cluster.
@@ -78,6 +82,7 @@ package final class LedgerClientCentre: StoreCentre {
                 return .item(try await item(sku, position))
             }
         } catch {
+            known.withLock { $0.doubt() }
             return error.refused.map { .applied($0) } ?? .failed
         }
     }
@@ -176,8 +181,11 @@ package final class LedgerClientCentre: StoreCentre {
         while !Task.isCancelled {
             do throws(EstoqueError) {
                 let through = feed.withLock { $0.through }
+                let stream = known.withLock { $0.newStream() }
+                defer { known.withLock { $0.ended(stream) } }
                 try await client.follow(after: through, of: location) {
-                    [location] entries, through in
+                    [self] entries, through in
+                    known.withLock { $0.heard(on: stream) }
                     let goesOn = onChanges(
                         entries.compactMap { FeedRow($0, at: location) },
                         through

@@ -83,6 +83,7 @@ final class BenchStores: Sendable {
             settings: AgentSettings()
         )
         let work = Task {
+            async let _ = ShopWatch(centre: centre, agent: agent).run()
             do {
                 try await agent.serve()
             } catch {

@@ -1,0 +1,44 @@
+import Ledger
+import Testing
+
+@testable import StoreAgent
+
+@Suite struct `Which cluster answers` {
+    private let old = Reference(unchecked: "old")
+
+    private func following() -> (KnownCluster, stream: UInt64) {
+        var known = KnownCluster()
+        let stream = known.newStream()
+        known.heard(on: stream)
+        known.learn(old, askedAt: known.doubts)
+        return (known, stream)
+    }
+
+    @Test func `is known while one stream goes on, and no call fails`() {
+        var (known, stream) = following()
+        known.heard(on: stream)
+        #expect(known.id == old)
+        var failed = known
+        failed.doubt()
+        #expect(failed.id == nil)
+        known.ended(stream)
+        #expect(known.id == nil)
+    }
+
+    @Test func `is asked each time while no stream has reached a node`() {
+        var known = KnownCluster()
+        _ = known.newStream()
+        known.learn(old, askedAt: known.doubts)
+        #expect(known.id == nil)
+    }
+
+    @Test func `is not learnt from an answer that a new stream has overtaken`() {
+        var (known, stream) = following()
+        known.doubt()
+        let asked = known.doubts
+        known.ended(stream)
+        known.heard(on: known.newStream())
+        known.learn(old, askedAt: asked)
+        #expect(known.id == nil)
+    }
+}
