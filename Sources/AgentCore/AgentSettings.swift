@@ -24,7 +24,7 @@ package struct AgentSettings: Equatable, Sendable {
     /// After so long without an answer a call counts as failed.
     package var callTimeout = Milliseconds(10_000)
     /// How often the ledger is told that there is nothing to tell.
-    package var headEvery = Milliseconds(3_000)
+    package var headEvery = Milliseconds(5_000)
     /// An outbox that isn't empty and not acknowledged for so long tears the connection down.
     package var stallAfter = Milliseconds(30_000)
     /// The first pause after a failure is a random part of this; each further one of twice as much.

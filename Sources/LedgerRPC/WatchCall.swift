@@ -44,8 +44,10 @@ private final class WatchCall {
     private static let rowsPerMessage = 500
     /// How often a client hears that nothing has changed.
     private static let idle = TimeAmount.seconds(1)
-    /// The same for one location, since a chain has thousands that wait so. The pause grows to this with the stream's age:
-    /// an agent's copy isn't complete before its new stream has passed the position of the last page.
+    /// The same for one location, since a chain has thousands that wait so.
+    ///
+    /// The pause grows to this with the stream's age: an agent's copy isn't complete before its new stream has passed the
+    /// position of the last page.
     private static let idleAtLocation = TimeAmount.seconds(10)
 
     private var patience: TimeAmount {

@@ -59,7 +59,7 @@ struct IdentityTests {
         other.sell(1)
         shop.centre = other.centre
         shop.calls = []
-        shop.clock.steady = Milliseconds(shop.clock.steady.rawValue + 4_000)
+        shop.clock.steady = Milliseconds(shop.clock.steady.rawValue + 6_000)
         shop.handle([.tick])
         let head = shop.calls.first
         #expect(head != nil)

@@ -136,7 +136,7 @@ struct OutboxTests {
         shop.sell(1)
         let before = shop.centre.agent(Shop.location)?.knownThrough
         shop.madeCalls = []
-        for _ in 0..<4 { shop.pass(3_000) }
+        for _ in 0..<4 { shop.pass(AgentSettings().headEvery.rawValue) }
         let heads = submissions(shop.madeCalls)
         #expect(heads.count == 4)
         #expect(heads.allSatisfy { $0.facts.isEmpty && $0.completeThrough != nil })

@@ -51,6 +51,8 @@ struct World {
         }
         for (index, shop) in Self.shops.enumerated() {
             var settings = AgentSettings()
+            // Part of what a seed means.
+            settings.headEvery = Milliseconds(3_000)
             settings.policy = plan.policy
             settings.factsPerSubmission = 3
             settings.callTimeout = Milliseconds(4_000)

@@ -150,7 +150,7 @@ final class Cluster: Sendable {
         return EstoqueClient(nodes: order, actor: Actor(unchecked: actor), options: options)
     }
 
-    /// Of a node that must answer. It may have just been started, or share a slow core with the load.
+    /// Of a node that must answer, though it may have just been started or share a slow core with the load.
     func status(_ node: Node) async throws -> ProtoGetStatusResponse {
         try await status(node, timeout: .seconds(30))
     }
