@@ -101,8 +101,6 @@ struct ReadRounds {
 extension ReplicaCore {
     /// Begins a round for what has gathered, or for freshness alone when none began lately.
     mutating func beginReadRounds(now: NodeInstant) {
-        let status = raft.status
-        let isLeader = status.role == .leader
         let freshnessIsDue =
             reads.lastBegunAt.map { now.nanoseconds(since: $0) >= settings.freshnessNanoseconds }
             ?? true
@@ -114,14 +112,14 @@ extension ReplicaCore {
             reads.queries.removeAll(keepingCapacity: true)
         }
         guard isAsked || freshnessIsDue, reads.rounds.count < settings.readRoundsMax,
-            isLeader || status.leader != nil
+            isLeader || raft.leader != nil
         else { return }
 
         reads.lastRound &+= 1
         reads.lastBegunAt = now
         let round = ReadRounds.Round(
             askedAt: now,
-            leader: isLeader ? nil : status.leader,
+            leader: isLeader ? nil : raft.leader,
             reads: reads.gathered,
             queries: reads.queries
         )
@@ -130,7 +128,7 @@ extension ReplicaCore {
         reads.rounds[reads.lastRound] = round
         if isLeader {
             stepRaft(.read(ReadToken(rawValue: reads.lastRound)))
-        } else if let leader = status.leader {
+        } else if let leader = raft.leader {
             peerMessages.append((leader, .readIndexQuery(id: reads.lastRound)))
         }
     }
@@ -166,11 +164,13 @@ extension ReplicaCore {
     }
 
     mutating func expireReads(now: NodeInstant) {
-        let lost = reads.rounds.filter {
-            now.nanoseconds(since: $0.value.askedAt) >= settings.readRoundNanoseconds
+        var lost: [(id: UInt64, leader: NodeID?)] = []
+        for (id, round) in reads.rounds
+        where now.nanoseconds(since: round.askedAt) >= settings.readRoundNanoseconds {
+            lost.append((id, round.leader))
         }
-        for id in lost.keys.sorted() {
-            finishRound(id, from: lost[id]?.leader, index: nil)
+        for (id, leader) in lost.sorted(by: { $0.id < $1.id }) {
+            finishRound(id, from: leader, index: nil)
         }
         reads.expire(now: now)
     }

@@ -70,7 +70,7 @@ extension ReplicaCore {
 
     /// A peer forwarded it: it goes no further.
     mutating func receive(_ request: AdminRequest, id: UInt64, from peer: NodeID) {
-        guard raft.status.role == .leader else {
+        guard isLeader else {
             peerMessages.append((peer, .adminReply(id: id, .noLeader)))
             return
         }
@@ -141,7 +141,7 @@ extension ReplicaCore {
 
     /// Whoever was asked won't answer any more.
     mutating func abandonAdmin(to peer: NodeID?) {
-        let leader = raft.status.leader
+        let leader = raft.leader
         let lost = admin.forwarded.filter { entry in
             peer.map { entry.value.leader == $0 } ?? (entry.value.leader != leader)
         }

@@ -184,7 +184,7 @@ extension ReplicaCore {
 
     /// The peer (or any, for nil) won't answer what was forwarded to it.
     mutating func abandonForwarded(to peer: NodeID?) {
-        let leader = raft.status.leader
+        let leader = raft.leader
         let lost = forwarded.filter { entry in
             peer.map { entry.value.leader == $0 } ?? (entry.value.leader != leader)
         }
@@ -246,7 +246,6 @@ extension ReplicaCore {
     /// What waits past its deadline is refused: nothing of it was written anywhere.
     mutating func expireWaiting(now: NodeInstant) {
         if let first = queue.first, first.waitsUntil <= now {
-            let isLeader = raft.status.role == .leader
             let waiting = queue
             queue.removeAll(keepingCapacity: true)
             for request in waiting {
@@ -272,7 +271,7 @@ extension ReplicaCore {
     mutating func proposeTickIfDue(wallMicroseconds: UInt64, now: NodeInstant) {
         guard let due = state.earliestExpiry, due.microseconds <= wallMicroseconds,
             damage == nil, pending.isEmpty, queue.isEmpty, toApply.isEmpty,
-            raft.status.role == .leader,
+            isLeader,
             clocks.isConfirmed(now: now)
         else { return }
         var entry: [UInt8] = []

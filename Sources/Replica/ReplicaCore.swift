@@ -6,8 +6,8 @@ package import Raft
 /// rounds, freshness, and the ledger, applied in memory.
 ///
 /// No clock, disk, thread or socket: inputs in, effects out, time as data. The driver steps every
-/// input of a turn and then calls ``flush(now:wallMicroseconds:into:)`` once, so that whatever came
-/// together becomes one log write and one message a peer.
+/// input of a turn and then calls ``replicate(now:wallMicroseconds:into:)`` and ``conclude(now:into:)``
+/// once, so that whatever came together becomes one log write and one message a peer.
 ///
 /// Invariants:
 /// - `pending` is ascending and without gaps in its indices within a term; each request in it is
@@ -122,6 +122,7 @@ package struct ReplicaCore<State: ReplicaState> {
     }
 
     package var id: NodeID { settings.raft.id }
+    var isLeader: Bool { raft.role == .leader }
     package var raftStatus: Status { raft.status }
     package var peerStatuses: [PeerStatus] { raft.peerStatuses }
     package var appliedIndex: LogIndex { applied }
@@ -134,9 +135,10 @@ package struct ReplicaCore<State: ReplicaState> {
     /// lack what it acknowledged in its last life. A learner may have applied, and shown, what its
     /// only voter has yet to apply.
     package var isSoleAuthority: Bool {
+        guard isLeader else { return false }
         let status = raft.status
         let configuration = status.configuration.configuration
-        return status.role == .leader && appliedTerm == status.term
+        return appliedTerm == status.term
             && appliedIndex >= status.commitIndex
             && configuration.voters == [id] && configuration.learners.isEmpty
             && !configuration.isJoint
@@ -153,7 +155,7 @@ package struct ReplicaCore<State: ReplicaState> {
             stepRaft(.tick)
         case .raft(let envelope):
             stepRaft(.received(envelope))
-            if settings.raft.has(.certifiesByContact), raft.status.leader == envelope.from {
+            if settings.raft.has(.certifiesByContact), raft.leader == envelope.from {
                 freshness.confirm(index: applied, askedAt: now, applied: applied)
             }
         case .peer(let message, let sender):
@@ -220,20 +222,29 @@ package struct ReplicaCore<State: ReplicaState> {
         }
     }
 
-    /// Proposes, forwards, confirms and applies everything that can be, and says what to do.
-    package mutating func flush(
+    /// The first half of a turn: proposes, forwards and confirms everything that can be.
+    ///
+    /// Where there is something to apply, it hands out the writes and messages of consensus already, so that
+    /// disk and peers work while this node applies.
+    package mutating func replicate(
         now: NodeInstant,
         wallMicroseconds: UInt64,
         into effects: inout ReplicaEffects
     ) {
+        guard halted == nil else { return }
+        readClocks(wallMicroseconds: wallMicroseconds, now: now)
+        proposeQueued(wallMicroseconds: stamp, now: now)
+        settleAdmin(now: now)
+        watchFetch(now: now)
+        serveSnapshots(now: now)
+        beginReadRounds(now: now)
+        flushRaft()
+        if hasMoreToApply { handOutConsensus(into: &effects) }
+    }
+
+    /// The second half: applies what is committed, and says all that is left to do.
+    package mutating func conclude(now: NodeInstant, into effects: inout ReplicaEffects) {
         if halted == nil {
-            readClocks(wallMicroseconds: wallMicroseconds, now: now)
-            proposeQueued(wallMicroseconds: stamp, now: now)
-            settleAdmin(now: now)
-            watchFetch(now: now)
-            serveSnapshots(now: now)
-            beginReadRounds(now: now)
-            flushRaft()
             // Applying can make consensus say more (what became applied), and an expiry due.
             applyCommitted()
             noteLogTime(now: now)
@@ -242,6 +253,16 @@ package struct ReplicaCore<State: ReplicaState> {
             expireWaiting(now: now)
         }
         drain(into: &effects)
+    }
+
+    /// A whole turn, for a driver whose applying takes no time.
+    package mutating func flush(
+        now: NodeInstant,
+        wallMicroseconds: UInt64,
+        into effects: inout ReplicaEffects
+    ) {
+        replicate(now: now, wallMicroseconds: wallMicroseconds, into: &effects)
+        conclude(now: now, into: &effects)
     }
 
     // MARK: - Consensus
@@ -294,6 +315,13 @@ package struct ReplicaCore<State: ReplicaState> {
 
     // MARK: - Effects
 
+    private mutating func handOutConsensus(into effects: inout ReplicaEffects) {
+        effects.persist.append(contentsOf: raftEffects.persist)
+        raftEffects.persist.removeAll(keepingCapacity: true)
+        effects.send.append(contentsOf: raftEffects.send)
+        raftEffects.send.removeAll(keepingCapacity: true)
+    }
+
     private mutating func drain(into effects: inout ReplicaEffects) {
         if hasLostLeadership || halted != nil {
             hasLostLeadership = false
@@ -306,11 +334,12 @@ package struct ReplicaCore<State: ReplicaState> {
             // Nothing may leave a node that halted, not even what was ready before (rule 17).
             raftEffects.removeAll()
             peerMessages.removeAll()
+            effects.persist.removeAll()
+            effects.send.removeAll()
             effects.halt = halted
             return
         }
-        swap(&effects.persist, &raftEffects.persist)
-        swap(&effects.send, &raftEffects.send)
+        handOutConsensus(into: &effects)
         swap(&effects.load, &raftEffects.load)
         swap(&effects.takeSnapshots, &snapshots.takes)
         swap(&effects.readChunks, &snapshots.reads)

@@ -71,7 +71,6 @@ extension ReplicaLoop {
 
     func publishStatus() {
         digests.expire(now: .now())
-        shared.changes.tick(now: .now())
         marks.expire(now: .now())
         let raft = withCore { $0.raftStatus }
         dialPeersIfChanged(raft)

@@ -156,6 +156,7 @@ final class ReplicaLoop {
         tidySnapshots()
         tellContacts()
         keepMarks()
+        shared.changes.tick(now: .now())
         publishStatus()
     }
 
@@ -163,21 +164,16 @@ final class ReplicaLoop {
         isTurnScheduled = false
         guard !isStopped else { return }
         effects.removeAll()
-        core.flush(
-            now: SystemClock.monotonic(),
-            wallMicroseconds: SystemClock.wallMicroseconds(),
-            into: &effects
-        )
+        let now = SystemClock.monotonic()
+        core.replicate(now: now, wallMicroseconds: SystemClock.wallMicroseconds(), into: &effects)
+        sendAndWrite()
+        core.conclude(now: now, into: &effects)
         if let halt = effects.halt {
             stopAfter(halt)
             return
         }
         noteDamage()
-        if !effects.persist.isEmpty {
-            beginExchangeIfDue()
-            log.append(effects.persist)
-        }
-        send()
+        sendAndWrite()
         let names = changedNames()
         bringViewUpToDate()
         publishChanges(names)
@@ -203,6 +199,15 @@ final class ReplicaLoop {
         }
     }
 
+    /// Peers first: their way to a disk is the longer one.
+    private func sendAndWrite() {
+        send()
+        guard !effects.persist.isEmpty else { return }
+        beginExchangeIfDue()
+        log.append(effects.persist)
+        effects.persist.removeAll(keepingCapacity: true)
+    }
+
     private func send() {
         guard !effects.send.isEmpty || !effects.peerMessages.isEmpty else { return }
         remindNewPeers()
@@ -217,6 +222,8 @@ final class ReplicaLoop {
             network.send(kind: FrameKinds.replica, to: peer, payload: scratch.span.bytes)
         }
         if effects.onlyTellsOfCommits { flushSoon() } else { network.flush() }
+        effects.send.removeAll(keepingCapacity: true)
+        effects.peerMessages.removeAll(keepingCapacity: true)
     }
 
     /// No answer waits for a notice of a commit, and under load the next entries take it along: that spares the

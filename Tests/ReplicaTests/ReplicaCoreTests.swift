@@ -62,6 +62,27 @@ import Testing
         #expect(tokens.allSatisfy { cluster.verdicts[$0] != nil })
     }
 
+    @Test func `the log gets new entries before earlier ones are applied, and gets them once`()
+        throws
+    {
+        var cluster = try TestCluster(1)
+        let leader = try cluster.electLeader()
+        let first = cluster.submit(.item("tea"), id: "q1", at: leader)
+        cluster.flush(leader)
+        for (id, input) in cluster.inbox { cluster.step(id, input) }
+        _ = cluster.submit(.item("cup"), id: "q2", at: leader)
+        var node = try #require(cluster.nodes[leader])
+        let before = node.appliedIndex
+        var effects = ReplicaEffects()
+        node.replicate(now: cluster.now, wallMicroseconds: cluster.wall, into: &effects)
+        #expect(effects.persist.flatMap(\.entries).map(\.index) == [before.advanced(by: 2)])
+        #expect(node.appliedIndex == before)
+        effects.removeAll()
+        node.conclude(now: cluster.now, into: &effects)
+        #expect(effects.persist.isEmpty)
+        #expect(effects.verdicts.map(\.token) == [first])
+    }
+
     @Test func `a request at a follower is forwarded once and answered there`() throws {
         var cluster = try stocked()
         let follower = try #require(cluster.followers.first)

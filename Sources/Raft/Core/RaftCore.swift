@@ -23,8 +23,10 @@ public struct RaftCore: Sendable {
     var hardStateTicket: Ticket = 0
 
     // What the node believes about its cluster.
-    var role = Role.follower
-    var leader: NodeID?
+    /// What it is in its term.
+    public internal(set) var role = Role.follower
+    /// Who leads in its term, as far as it knows.
+    public internal(set) var leader: NodeID?
     /// When the leader was heard of; nil once that is too long ago to respect it.
     var leaderHeardAt: Tick?
     /// What the leader says arrives late, so that hearing it means little.

@@ -14,6 +14,7 @@ package struct TimeHistogram: Hashable, Sendable {
     package static let firstBound = Duration.microseconds(64)
     /// How many bounded buckets there are: up to two seconds.
     package static let bucketCount = 16
+    private static let bounds = (0..<bucketCount).compactMap(bound)
 
     /// How many durations fell in each bucket; the last one has no bound.
     package private(set) var buckets = [UInt64](repeating: 0, count: bucketCount + 1)
@@ -34,9 +35,7 @@ package struct TimeHistogram: Hashable, Sendable {
 
     /// Takes note of a duration.
     package mutating func record(_ duration: Duration) {
-        var bucket = 0
-        while let bound = Self.bound(of: bucket), duration > bound { bucket += 1 }
-        buckets[bucket] += 1
+        buckets[Self.bounds.firstIndex { duration <= $0 } ?? Self.bucketCount] += 1
         count += 1
         sum += duration
         longest = max(longest, duration)

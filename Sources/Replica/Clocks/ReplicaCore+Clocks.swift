@@ -51,7 +51,7 @@ extension ReplicaCore {
         logClock.applied(
             through: state.header.logTime,
             now: now,
-            isLeader: raft.status.role == .leader
+            isLeader: isLeader
         )
     }
 }
