@@ -1,8 +1,10 @@
 import Foundation
 import Ledger
-import LedgerAPI
 import SwiftProtobuf
+import TestSupport
 import Testing
+
+@testable import LedgerAPI
 
 @Suite struct `A fact's payload` {
     private let time = LogTime(microseconds: 1_700_000_000_000_000)
@@ -108,6 +110,45 @@ import Testing
             }
         )
         expectUnread(try payload { $0.what = nil })
+    }
+
+    @Test func `of a sale is read by its own reader as the generated messages read it`() {
+        let lines = [("tea", 3), ("5601234567890", 200)].map {
+            StockLine(sku: SKU(unchecked: $0), location: Samples.store, quantity: $1)
+        }
+        let sale = Fact(
+            command: .sell(
+                Sell(
+                    lines: lines,
+                    document: Reference(unchecked: "bill/7"),
+                    sale: SaleID(unchecked: "0193f2a4-7c1e-7b3a-9d42-5e6f7a8b9c0d")
+                )
+            ),
+            rightsEpoch: 300,
+            rights: [-2, 200],
+            prices: [Money(amount: 0, currency: "EUR"), Money(amount: 1_250, currency: "EUR")]
+        )
+        let (kind, version, bytes) = FactPayload.encode(sale, occurredAt: time)
+        #expect(FactPayload.sale(kind: kind, version: version, bytes: bytes) == sale)
+        #expect(FactPayload.sale(kind: kind + 1, version: version, bytes: bytes) == nil)
+        #expect(FactPayload.sale(kind: kind, version: version + 1, bytes: bytes) == nil)
+        var random = SplitMix(seed: 14)
+        let replaced = bytes.indices.flatMap { index in
+            (UInt8.min...UInt8.max).map { bytes[..<index] + [$0] + bytes[(index + 1)...] }
+        }
+        var known = 0
+        for spoilt in replaced.map(Array.init) + (0..<4_000).map({ _ in random.spoil(bytes) }) {
+            guard let fast = FactPayload.sale(kind: kind, version: version, bytes: spoilt) else {
+                continue
+            }
+            let slow = FactPayload.anyFact(kind: kind, version: version, bytes: spoilt)
+            let sound = [fast, slow].map {
+                $0?.violations(at: Samples.store).isEmpty == true ? $0 : nil
+            }
+            #expect(sound[0] == sound[1])
+            if sound[0] != nil { known += 1 }
+        }
+        #expect(known > 1_000)
     }
 
     @Test func `survives bytes that are broken anywhere`() {

@@ -70,7 +70,11 @@ extension Validation {
             "lines",
             "must be 1 to \(LedgerLimits.factLinesMax)"
         )
-        require(Set(lines.map(\.sku)).count == count, "lines", "must not name an item twice")
+        require(
+            count == 1 || Set(lines.map(\.sku)).count == count,
+            "lines",
+            "must not name an item twice"
+        )
         require(
             lines.allSatisfy { ($0.location ?? location) == location },
             "lines",

@@ -46,22 +46,31 @@ public enum FactPayload {
         bytes: [UInt8],
         at location: LocationID
     ) -> SubmittedFact.Content {
-        let unread = UnreadFact(kind: kind, version: version, payload: bytes)
         guard bytes.count <= LedgerLimits.factBytesMax,
-            let proto = try? ProtoFactPayload(serializedBytes: bytes),
-            version == proto.version,
-            let member = proto.what, member.kind == kind, proto.isWhole,
+            let fact = sale(kind: kind, version: version, bytes: bytes)
+                ?? anyFact(kind: kind, version: version, bytes: bytes),
+            fact.violations(at: location).isEmpty
+        else { return .unknown(UnreadFact(kind: kind, version: version, payload: bytes)) }
+        return .known(fact)
+    }
+
+    static func sale(kind: UInt32, version: UInt32, bytes: [UInt8]) -> Fact? {
+        guard kind == JournalRow.Kind.sell.rawValue, version == Self.version else { return nil }
+        return try? SaleFactReader.fact(bytes.span.bytes)
+    }
+
+    static func anyFact(kind: UInt32, version: UInt32, bytes: [UInt8]) -> Fact? {
+        guard let proto = try? ProtoFactPayload(serializedBytes: bytes), version == proto.version,
+            let member = proto.what, member.kind == kind, proto.isWhole, member.isWhole,
             let command = member.command
-        else { return .unknown(unread) }
-        let fact = Fact(
+        else { return nil }
+        return Fact(
             command: command,
             rightsEpoch: proto.rightsEpoch,
             rights: proto.rights,
             prices: proto.prices.map { Money(amount: $0.amount, currency: $0.currency) },
             payment: Payment(proto.payment)
         )
-        guard fact.violations(at: location).isEmpty else { return .unknown(unread) }
-        return .known(fact)
     }
 }
 
@@ -72,8 +81,7 @@ extension ProtoFactPayload {
     fileprivate var isWhole: Bool {
         guard unknownFields.data.isEmpty, prices.allSatisfy({ $0.unknownFields.data.isEmpty })
         else { return false }
-        if hasPayment, Payment(payment).map(ProtoPayment.init) != payment { return false }
-        return what?.isWhole ?? false
+        return !hasPayment || Payment(payment).map(ProtoPayment.init) == payment
     }
 }
 

@@ -16,7 +16,7 @@ enum RequestReader {
         let request =
             switch method {
             case .reserve: try reserve(bytes, range)
-            case .sell: try sell(bytes, range)
+            case .sell: try sale(bytes, range)
             default: throw UnusualMessage()
             }
         guard request.validate().isEmpty else { throw UnusualMessage() }
@@ -82,10 +82,21 @@ enum RequestReader {
         )
     }
 
-    private static func sell(
+    private static func sale(
         _ bytes: RawSpan,
         _ range: Range<Int>
     ) throws(UnusualMessage) -> Request {
+        guard case (let id?, let actor?, let command) = try sell(bytes, range) else {
+            throw UnusualMessage()
+        }
+        return Request(id: id, actor: actor, command: .sell(command))
+    }
+
+    /// Also read in facts, which have no id and no actor.
+    static func sell(
+        _ bytes: RawSpan,
+        _ range: Range<Int>
+    ) throws(UnusualMessage) -> (id: RequestID?, actor: Actor?, command: Sell) {
         var id: RequestID?
         var actor: Actor?
         var lines: [StockLine] = []
@@ -102,12 +113,7 @@ enum RequestReader {
             default: throw UnusualMessage()
             }
         }
-        guard let id, let actor else { throw UnusualMessage() }
-        return Request(
-            id: id,
-            actor: actor,
-            command: .sell(Sell(lines: lines, document: document, sale: sale))
-        )
+        return (id, actor, Sell(lines: lines, document: document, sale: sale))
     }
 
     private static func line(

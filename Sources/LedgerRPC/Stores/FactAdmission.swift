@@ -28,8 +28,8 @@ package struct FactAdmissionLimits: Sendable {
     /// Facts that a store is let have under way.
     ///
     /// Whatever is written meanwhile waits for all of a submission to be applied, so this is what one of
-    /// them may cost everybody else.
-    package var credit = 32
+    /// them may cost everybody else. With fewer, calls take the time that facts should have.
+    package var credit = 64
     /// Who is refused comes again after this at the earliest.
     package var retryDelayMin = Milliseconds(250)
     /// And at the latest.
