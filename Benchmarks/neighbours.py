@@ -34,6 +34,15 @@ def serving(port, *words, **options):
         process.wait(60)
 
 
+def ask_as_redis(port, callers, seconds, *words):
+    def run(count):
+        [row] = csv.DictReader(output("redis-benchmark", "-p", port, "-c", callers, "-n", count, "--csv", *words).splitlines())
+        return float(row["rps"]), float(row["p50_latency_ms"]), float(row["p99_latency_ms"])
+
+    # It takes a count, not a time.
+    return run(round(seconds * run(2_000 + 200 * callers)[0]))
+
+
 class Redis:
     """One node that syncs before it answers; a reservation is a script."""
     IS_THERE = bool(shutil.which("redis-server"))
@@ -51,15 +60,20 @@ class Redis:
                 port, "redis-server", "--bind", "127.0.0.1", "--port", port, "--dir", directory, "--save", "",
                 "--appendonly", "yes", "--appendfsync", "always"):
             script = output("redis-cli", "-p", port, "SCRIPT", "LOAD", cls.SCRIPT).strip()
+            return ask_as_redis(port, callers, seconds, "-r", 1 if is_hot else LEVELS, "EVALSHA", script, 1, "level:__rand_int__")
 
-            def run(count):
-                [row] = csv.DictReader(output(
-                    "redis-benchmark", "-p", port, "-c", callers, "-n", count, "-r", 1 if is_hot else LEVELS, "--csv",
-                    "EVALSHA", script, 1, "level:__rand_int__").splitlines())
-                return float(row["rps"]), float(row["p50_latency_ms"]), float(row["p99_latency_ms"])
 
-            # It takes a count, not a time.
-            return run(round(seconds * run(2_000 + 200 * callers)[0]))
+class BareReplicas:
+    """What the machine allows three durable replicas that do nothing else; see bare_replicas.c."""
+    IS_THERE = bool(shutil.which("redis-benchmark") and shutil.which("clang"))
+
+    @staticmethod
+    def measure(callers, seconds, is_hot):
+        [port] = free_ports(1)
+        with tempfile.TemporaryDirectory() as directory:
+            output("clang", "-O2", pathlib.Path(__file__).with_name("bare_replicas.c"), "-o", f"{directory}/replicas")
+            with serving(port, f"{directory}/replicas", port, directory):
+                return ask_as_redis(port, callers, seconds, "ECHO", "x" * 64)
 
 
 class PostgreSQL:
