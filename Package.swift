@@ -435,6 +435,19 @@ where ["Doubles", "Histories", "Simulation", "Lab"].contains(target.name) {
     target.path = "Sources/Laboratory/\(target.name)"
 }
 
+// For `cluster/test --quick`: the targets that need no package.
+if Context.environment["BUILD_CORES_ONLY"] != nil {
+    let cores = ["Raft", "RaftLog", "Ledger", "LedgerStore", "AgentCore"]
+    let helpers = [
+        "Bytes", "Threads", "CChecksum", "CSQLite", "CZlib", "Doubles", "AgentTesting",
+        "TestSupport",
+    ]
+    let kept = cores + cores.map { $0 + "Tests" } + helpers
+    package.targets.removeAll { !kept.contains($0.name) }
+    package.products = []
+    package.dependencies = []
+}
+
 /// Whoever depends on this package with `traits: []` fetches no others than these, and what they need.
 let packagesOfClient = [
     "swift-asn1", "swift-certificates", "swift-crypto", "swift-nio", "swift-nio-http2",
