@@ -468,6 +468,8 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
     target.swiftSettings = [
         // The mistakes that tests switch on; nothing of them is in a release build.
         .define("KNOWN_BUGS", .when(configuration: .debug)),
+        // Specializes generic code of other modules: without it the rules reach rows through witness tables.
+        .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
         .swiftLanguageMode(.v6),
         .treatAllWarnings(as: .error),
         .enableUpcomingFeature("ExistentialAny"),

@@ -48,11 +48,15 @@ class Cluster:
         self.last = 0
         founders = [self.new_node() for _ in range(3)]
         self.founding = ",".join(f"{name}={self.nodes[name]['peer']}" for name in founders)
-        for name in founders:
-            self.start(name)
         self.members = founders
-        self.leader()
-        self.cluster_id = self.status()["clusterID"]
+        try:
+            for name in founders:
+                self.start(name)
+            self.leader()
+            self.cluster_id = self.status()["clusterID"]
+        except BaseException:
+            self.__exit__()
+            raise
 
     def __enter__(self):
         return self

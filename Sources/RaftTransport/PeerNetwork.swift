@@ -247,12 +247,6 @@ package final class PeerNetwork {
         return outcome
     }
 
-    /// Queues one frame with a copy of `payload`.
-    @discardableResult
-    package func send(kind: UInt8, to peer: NodeID, payload: RawSpan) -> SendOutcome {
-        send(kind: kind, to: peer) { $0.writeBytes(payload) }
-    }
-
     /// Queues one frame whose payload `encode` appends to an empty, reused array.
     ///
     /// For encoders that know nothing of `ByteBuffer`; costs one copy more than

@@ -90,15 +90,8 @@ extension ReplicaLoop {
 
     @discardableResult
     private func send(_ frame: StatusFrame, to peer: NodeID) -> SendOutcome {
-        scratch.removeAll(keepingCapacity: true)
-        frame.encode(into: &scratch)
-        let outcome = network.send(
-            kind: FrameKinds.status,
-            to: peer,
-            payload: scratch.span.bytes
-        )
-        network.flush()
-        return outcome
+        defer { network.flush() }
+        return network.sendEncoded(kind: FrameKinds.status, to: peer, frame.encode)
     }
 }
 

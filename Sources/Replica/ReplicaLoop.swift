@@ -26,8 +26,6 @@ final class ReplicaLoop {
     var core: Core
     var neighbours: Neighbours
     var effects = ReplicaEffects()
-    /// Messages are encoded here before they join a peer's buffer.
-    var scratch: [UInt8] = []
     var submissions = Submissions()
     var readers: [ReadTicket: (ReadFailure?) -> Void] = [:]
     var lastTicket: UInt64 = 0
@@ -212,14 +210,10 @@ final class ReplicaLoop {
         guard !effects.send.isEmpty || !effects.peerMessages.isEmpty else { return }
         remindNewPeers()
         for envelope in effects.send {
-            scratch.removeAll(keepingCapacity: true)
-            envelope.encode(into: &scratch)
-            network.send(kind: FrameKinds.raft, to: envelope.to, payload: scratch.span.bytes)
+            network.sendEncoded(kind: FrameKinds.raft, to: envelope.to, envelope.encode)
         }
         for (peer, message) in effects.peerMessages where isUnderstood(message, by: peer) {
-            scratch.removeAll(keepingCapacity: true)
-            message.encode(into: &scratch)
-            network.send(kind: FrameKinds.replica, to: peer, payload: scratch.span.bytes)
+            network.sendEncoded(kind: FrameKinds.replica, to: peer, message.encode)
         }
         if effects.onlyTellsOfCommits { flushSoon() } else { network.flush() }
         effects.send.removeAll(keepingCapacity: true)

@@ -104,6 +104,23 @@ import Testing
         #expect(Answer(messageBytes: bytes.span.bytes) == answer)
     }
 
+    @Test(arguments: [0, 1, 64, 1_000], [0, 64, Int.max])
+    func `a receipt is what the generated message writes`(facts: Int, credit: Int) {
+        for last in [[], FactFate.oversold] {
+            let receipt = FactsReceipt(
+                location: LocationID(unchecked: String(repeating: "~", count: 64)),
+                epoch: .max,
+                lastSequence: .max,
+                lastHash: Samples.link,
+                fates: (0..<facts).map { $0 == facts - 1 ? last : [] }
+            )
+            let answer = Samples.answer(.facts(receipt))
+            var message = ProtoAnswer(answer)
+            message.credit = UInt32(clamping: credit)
+            #expect(answer.messageBytes(credit: credit) == message.wireBytes)
+        }
+    }
+
     @Test(arguments: [0, 1, 127, 128, 129, 16_383, 16_384, 20_000])
     func `a message of any length has its length before it`(lines: Int) throws {
         var reservation = Samples.held()

@@ -53,6 +53,20 @@ struct IdentityTests {
         #expect(hasher.hash(other) == 3_732_533_793_875_142_552)
     }
 
+    @Test func `an identity is found once, however many came after it`() {
+        var pending = PendingIdentities()
+        var generator = SplitMix(seed: 9)
+        let hashes = (0..<600).map { _ in generator.next() >> 1 }
+        for (index, hash) in hashes.enumerated() {
+            pending.insert(IdentityEntry(hash: hash, sequence: UInt64(index)))
+            for earlier in [0, index / 2, index] {
+                var found: [UInt64] = []
+                pending.find(hashes[earlier], into: &found)
+                #expect(found == [UInt64(earlier)])
+            }
+        }
+    }
+
     @Test func `a sweep covers what came before it, and only that`() throws {
         var pending = PendingIdentities()
         var generator = SplitMix(seed: 4)

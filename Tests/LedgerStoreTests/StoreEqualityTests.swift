@@ -10,6 +10,7 @@ struct StoreEqualityTests {
     private static var tiny: StoreLimits {
         var limits = EqualityTests.tiny
         limits.storeRecordsMax = 1
+        limits.factLinksMax = 1
         limits.traceSegmentRows = 64
         return limits
     }

@@ -95,6 +95,42 @@ struct StoreRecordTests {
         #expect(kinds == expected)
     }
 
+    @Test func `records that go together leave all between and beside them`() throws {
+        let directory = try TemporaryDirectory()
+        let file = directory.store()
+        var twin = try Twin(file)
+        let keys = [(1, 1), (1, 2), (2, 1)].flatMap { store, epoch in
+            (1...12).map { StoreRecordKey.fact(LocationKey(store), epoch, $0) }
+        }
+        let link = StoreRecord.fact(hash: .start, fate: [])
+        for key in keys { twin.state.setStoreRecord(link, key: key) }
+        try twin.settle()
+        // The fourth and fifth, and the last two, follow each other only by their sequences.
+        let gone = [1, 2, 3, 5, 12 + 6, 12 + 8, 24 + 9].map { keys[$0] }
+        for key in gone { twin.state.setStoreRecord(nil, key: key) }
+        try twin.settle()
+        var stored = try file.openState()
+        for key in keys {
+            #expect(try stored.storeRecord(key) == (gone.contains(key) ? nil : link))
+        }
+    }
+
+    @Test func `links of facts don't drive other records out of memory`() throws {
+        let directory = try TemporaryDirectory()
+        var limits = StoreLimits()
+        (limits.storeRecordsMax, limits.factLinksMax) = (8, 8)
+        var twin = try Twin(directory.store(limits: limits))
+        let agent = StoreRecordKey.agent(LocationKey(1))
+        #expect(try twin.state.storeRecord(agent) == nil)
+        for sequence in 1...100 as ClosedRange<UInt64> {
+            let key = StoreRecordKey.fact(LocationKey(1), 1, sequence)
+            twin.state.setStoreRecord(.fact(hash: .start, fate: []), key: key)
+            if sequence.isMultiple(of: 4) { try twin.settle() }
+        }
+        #expect(twin.state.storeRecords.peek(agent) != nil)
+        #expect(twin.state.factLinks.count == 8)
+    }
+
     @Test func `a search for promises ends after as many rows as it does in memory`() throws {
         let directory = try TemporaryDirectory()
         var limits = StoreLimits()

@@ -9,6 +9,7 @@ struct VolumeEqualityTests {
     private static var tiny: StoreLimits {
         var limits = EqualityTests.tiny
         limits.storeRecordsMax = 1
+        limits.factLinksMax = 1
         limits.traceSegmentRows = 64
         limits.volumeRows = 40
         limits.volumeBlockBytes = 600

@@ -73,9 +73,9 @@ import Testing
         let (a, b) = try await makePair()
         let long = (0..<3_000_000).map { UInt8(truncatingIfNeeded: $0 &* 31) }
         try await a.run { network in
-            network.send(kind: 1, to: "b", payload: long.span.bytes)
-            network.send(kind: 2, to: "b", payload: [UInt8]().span.bytes)
-            network.send(kind: 3, to: "b", payload: long.span.bytes)
+            network.send(kind: 1, to: "b") { $0.writeBytes(long) }
+            network.send(kind: 2, to: "b") { _ in }
+            network.send(kind: 3, to: "b") { $0.writeBytes(long) }
         }
         try await eventually { try await b.record { $0.frames.count } == 3 }
         let frames = try await b.record { $0.frames }

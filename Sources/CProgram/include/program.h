@@ -8,4 +8,8 @@ const char *estoque_version(void);
 /// which bare chroots lack, and finds none there.
 char *const *estoque_arguments(void);
 
+/// Lets the allocator keep what was freed for the next use. Otherwise it hands the buffers of each transaction back
+/// to the system, and every page of the next ones costs a fault.
+void estoque_keep_freed_memory(void);
+
 #endif

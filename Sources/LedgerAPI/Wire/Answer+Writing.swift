@@ -9,17 +9,19 @@ extension Answer {
 
     /// The same with how many facts the store may have under way.
     package func messageBytes(credit: Int) -> [UInt8] {
-        var message = ProtoAnswer(self)
-        message.credit = UInt32(clamping: credit)
-        return message.wireBytes
+        var bytes = messageBytes
+        bytes.append(addingCapacity: FieldBytes.number) {
+            $0.append(field: 17, number: UInt64(UInt32(clamping: credit)))
+        }
+        return bytes
     }
 
     /// It is one of those that are written here: the answers to what happens all day.
     var isPlain: Bool {
         switch outcome {
         case .version, .levels, .reservation: !validated
-        case .counted, .sale, .transfer, .offer, .store, .facts, .allotments, .done, .batch,
-            .refused:
+        case .facts(let receipt): !validated && receipt.fates.allSatisfy(\.isEmpty)
+        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .batch, .refused:
             false
         }
     }
@@ -39,8 +41,9 @@ extension Answer {
             }
         case .reservation(let reservation):
             bytes.append(field: 6) { reservation.write(to: &$0) }
-        case .counted, .sale, .transfer, .offer, .store, .facts, .allotments, .done, .batch,
-            .refused:
+        case .facts(let receipt):
+            bytes.append(field: 14) { receipt.write(to: &$0) }
+        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .batch, .refused:
             preconditionFailure("the generated messages write what isn't plain")
         }
     }
@@ -52,8 +55,8 @@ extension Answer {
             case .version: FieldBytes.number
             case .levels(let views): FieldBytes.message + views.count * LevelView.bytesMax
             case .reservation(let reservation): FieldBytes.message + reservation.bytesMax
-            case .counted, .sale, .transfer, .offer, .store, .facts, .allotments, .done, .batch,
-                .refused:
+            case .facts(let receipt): FieldBytes.message + receipt.bytesMax
+            case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .batch, .refused:
                 0
             }
         return 3 * FieldBytes.number + outcomeMax
@@ -75,6 +78,21 @@ extension Reservation {
     fileprivate var bytesMax: Int {
         2 * FieldBytes.identifier + FieldBytes.owner + 4 * FieldBytes.number
             + lines.count * ReservationLine.bytesMax
+    }
+}
+
+extension FactsReceipt {
+    /// Of facts whose fates have no notes.
+    fileprivate func write(to bytes: inout OutputSpan<UInt8>) {
+        bytes.append(field: 1, identifier: location)
+        bytes.append(field: 2, number: UInt64(epoch))
+        bytes.append(field: 3, number: lastSequence)
+        bytes.append(field: 4, bytes: lastHash.bytes)
+        for _ in fates { bytes.append(field: 5) { _ in } }
+    }
+
+    fileprivate var bytesMax: Int {
+        2 * FieldBytes.identifier + 2 * FieldBytes.number + 2 * fates.count
     }
 }
 

@@ -2,7 +2,8 @@ import Ledger
 
 /// Protobuf's binary format, written into room that was made for it (`append(addingCapacity:)`).
 ///
-/// As in every proto3 encoder, a field that has its default value is left out.
+/// As in every proto3 encoder, a field that has its default value is left out. The keys of fields from 16 on
+/// have two bytes, which only those of numbers and bytes get.
 extension OutputSpan<UInt8> {
     mutating func append(varint value: UInt64) {
         var rest = value
@@ -15,7 +16,7 @@ extension OutputSpan<UInt8> {
 
     mutating func append(field: UInt8, number value: UInt64) {
         guard value != 0 else { return }
-        append(field << 3)
+        append(varint: UInt64(field) << 3)
         append(varint: value)
     }
 
@@ -46,7 +47,6 @@ extension OutputSpan<UInt8> {
     }
 
     mutating func append(field: UInt8, bytes: [UInt8]) {
-        // Fields from 16 on have two bytes.
         append(varint: UInt64(field) << 3 | 2)
         append(varint: UInt64(bytes.count))
         bytes.withUnsafeBytes { append(copying: $0) }
@@ -124,7 +124,7 @@ extension OutputSpan<UInt8> {
 
 /// The most bytes that a field takes, its key and length with it.
 enum FieldBytes {
-    static let number = 1 + 10
+    static let number = 2 + 10
     static let identifier = 1 + 1 + 64
     /// Without what is in it.
     static let message = 1 + 10

@@ -17,8 +17,13 @@ struct PendingIdentities {
 
     private static let binBits = 10
     private static let binCount = 1 << binBits
+    /// About as many as a bin holds, since each search reads them too.
+    private static let unbinnedMax = 256
 
     private var bins = [[IdentityEntry]](repeating: [], count: binCount)
+    /// The newest, not in their bins yet. A bin is seldom in the processor's cache: filled in one go, many
+    /// are fetched at the same time.
+    private var unbinned: [IdentityEntry] = []
     private(set) var count = 0
     /// The next bin that a merge takes.
     private var hand = 0
@@ -26,8 +31,14 @@ struct PendingIdentities {
     private var sweepCovers: UInt64 = 0
 
     mutating func insert(_ entry: IdentityEntry) {
-        bins[Self.bin(entry.hash)].append(entry)
+        unbinned.append(entry)
         count += 1
+        if unbinned.count == Self.unbinnedMax { fillBins() }
+    }
+
+    private mutating func fillBins() {
+        for entry in unbinned { bins[Self.bin(entry.hash)].append(entry) }
+        unbinned.removeAll(keepingCapacity: true)
     }
 
     /// Appends the sequences that wait under a hash.
@@ -35,6 +46,7 @@ struct PendingIdentities {
         for entry in bins[Self.bin(hash)] where entry.hash == hash {
             sequences.append(entry.sequence)
         }
+        for entry in unbinned where entry.hash == hash { sequences.append(entry.sequence) }
     }
 
     /// The same for what was taken and is being merged.
@@ -52,6 +64,7 @@ struct PendingIdentities {
     /// `pendingRow` is the last row of `identity_pending` that holds anything inserted so far.
     mutating func take(keeping: Int, limit: Int, pendingRow: UInt64) -> Slice? {
         guard count > keeping else { return nil }
+        fillBins()
         if hand == 0 { sweepCovers = pendingRow }
         let firstBin = hand
         var taken: [[IdentityEntry]] = []

@@ -21,6 +21,8 @@ struct RowCache<Key: SlotKey, Value> {
 
     /// Slots looked at for one eviction before any unpinned one is taken.
     private static var stepsMax: Int { 16 }
+    /// A cache with more rows gets room for all that it may keep.
+    private static var smallMax: Int { 1_024 }
 
     private var index = SlotIndex()
     private var slots: [Slot] = []
@@ -119,6 +121,8 @@ struct RowCache<Key: SlotKey, Value> {
 
     private mutating func place(_ slot: Slot) {
         guard slots.count >= countMax, let victim = evictable() else {
+            // Growing would move megabytes while answers wait; room that is never touched costs nothing.
+            if slots.count == Self.smallMax { slots.reserveCapacity(countMax) }
             index.insert(slots.count, hash: slot.key.slotHash)
             slots.append(slot)
             return

@@ -55,7 +55,7 @@ extension SQLiteLedgerState {
                 written(key, offers).map { Generation.OfferRow(key: key, offer: $0) }
             },
             storeRecords: open.storeRecords.map {
-                Generation.StoreRecordRow(key: $0, record: written($0, storeRecords))
+                Generation.StoreRecordRow(key: $0, record: written($0, self[cacheOf: $0]))
             },
             holds: holds.takeChanges(),
             identities: open.identities,
@@ -124,6 +124,7 @@ extension SQLiteLedgerState {
         documents.committed = number
         offers.committed = number
         storeRecords.committed = number
+        factLinks.committed = number
         let done = sealed.prefix { $0.generation.number <= number }
         for sealed in done {
             backlogSize -= sealed.size

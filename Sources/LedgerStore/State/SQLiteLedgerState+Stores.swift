@@ -5,17 +5,23 @@ extension SQLiteLedgerState {
     package mutating func storeRecord(
         _ key: StoreRecordKey
     ) throws(StoreError) -> StoreRecord? {
-        if let record = storeRecords.find(key) { return record }
+        if let record = self[cacheOf: key].find(key) { return record }
         let record = try reader.storeRecord(key)
-        storeRecords.insert(record, for: key)
+        self[cacheOf: key].insert(record, for: key)
         return record
     }
 
     package mutating func setStoreRecord(_ record: StoreRecord?, key: StoreRecordKey) {
         open.storeRecordBytes += record?.payloadBytes ?? 0
-        if case .first = storeRecords.write(record, for: key, generation: open.number) {
+        if case .first = self[cacheOf: key].write(record, for: key, generation: open.number) {
             open.storeRecords.append(key)
         }
+    }
+
+    /// Changed where it lies: a getter and a setter would copy all its rows.
+    subscript(cacheOf key: StoreRecordKey) -> RowCache<StoreRecordKey, StoreRecord?> {
+        get { key.kind == .fact ? factLinks : storeRecords }
+        _modify { if key.kind == .fact { yield &factLinks } else { yield &storeRecords } }
     }
 }
 

@@ -53,6 +53,8 @@ package struct SQLiteLedgerState: LedgerState {
     var offers: RowCache<LevelKey, Offer?>
     /// Nil: there is none, or none any more.
     var storeRecords: RowCache<StoreRecordKey, StoreRecord?>
+    /// The records of facts, apart: they would drive out all others.
+    var factLinks: RowCache<StoreRecordKey, StoreRecord?>
     /// Where lines may be placed, in the order in which it is tried.
     var online: [OnlineLocation]
     var answers: AnswerRetention
@@ -109,6 +111,7 @@ package struct SQLiteLedgerState: LedgerState {
         documents = RowCache(countMax: limits.reservationsMax)
         offers = RowCache(countMax: limits.itemsMax)
         storeRecords = RowCache(countMax: limits.storeRecordsMax)
+        factLinks = RowCache(countMax: limits.factLinksMax)
         online = loaded.online
         answers = AnswerRetention(forgottenRows: loaded.forgottenRows)
         holds = loaded.holds

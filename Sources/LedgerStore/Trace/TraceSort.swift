@@ -1,61 +1,50 @@
 /// Sorts traces by term, those of one term by sequence.
 ///
-/// A radix sort, a byte of the terms at a time: a segment has some hundred thousand traces, most of
-/// them hashes, for which comparisons cost several times as much.
+/// A radix sort from the top: a segment has some hundred thousand traces, most of them hashes, for which
+/// comparisons cost several times as much. After one pass each part fits into the processor's cache.
 enum TraceSort {
+    /// So few are compared.
+    private static let fewMax = 20
+
     static func sort(_ entries: inout [TraceEntry]) {
-        guard entries.count > 1 else { return }
-        var other = entries
-        for shift in stride(from: 0 as UInt64, to: 64, by: 8) {
-            if pass(entries, into: &other, shift) { swap(&entries, &other) }
+        var spare = entries
+        entries.withUnsafeMutableBufferPointer { entries in
+            spare.withUnsafeMutableBufferPointer { sort(entries, spare: $0) }
         }
-        settleTies(&entries)
     }
 
-    /// Distributes by one byte; false, and nothing done, when it is the same in all.
-    private static func pass(
-        _ entries: [TraceEntry],
-        into other: inout [TraceEntry],
-        _ shift: UInt64
-    ) -> Bool {
-        var starts = [Int](repeating: 0, count: 256)
-        for entry in entries { starts[digit(entry, shift)] += 1 }
-        guard !starts.contains(entries.count) else { return false }
-        var sum = 0
-        for index in starts.indices {
-            let count = starts[index]
-            starts[index] = sum
-            sum += count
-        }
-        starts.withUnsafeMutableBufferPointer { starts in
-            other.withUnsafeMutableBufferPointer { other in
-                for entry in entries {
-                    let digit = digit(entry, shift)
-                    other[starts[digit]] = entry
-                    starts[digit] += 1
-                }
-            }
-        }
-        return true
-    }
+    private typealias Part = UnsafeMutableBufferPointer<TraceEntry>
 
-    @inline(__always)
-    private static func digit(_ entry: TraceEntry, _ shift: UInt64) -> Int {
-        Int(truncatingIfNeeded: entry.term.rawValue >> shift & 0xFF)
+    private static func sort(_ part: Part, spare: Part) {
+        guard part.count > 1 else { return }
+        let first = part[0].term.rawValue
+        let differing = part.reduce(0) { $0 | ($1.term.rawValue ^ first) }
+        guard differing != 0, part.count > fewMax else { return compare(part) }
+        // The topmost eight bits from where the terms differ.
+        let shift = max(56 - differing.leadingZeroBitCount, 0)
+        func digit(_ entry: TraceEntry) -> Int { Int(entry.term.rawValue &>> shift & 0xFF) }
+        var next = [Int](repeating: 0, count: 257)
+        for entry in part { next[digit(entry) + 1] += 1 }
+        for digit in 1..<next.count { next[digit] += next[digit - 1] }
+        for entry in part {
+            spare[next[digit(entry)]] = entry
+            next[digit(entry)] += 1
+        }
+        _ = part.update(fromContentsOf: Part(rebasing: spare[..<part.count]))
+        var start = 0
+        for end in next where end > start {
+            sort(Part(rebasing: part[start..<end]), spare: spare)
+            start = end
+        }
     }
 
     /// The passes keep the order in which traces came, which is nearly that of their sequences.
-    private static func settleTies(_ entries: inout [TraceEntry]) {
-        var start = 0
-        while start < entries.count {
-            var end = start + 1
-            var isSorted = true
-            while end < entries.count, entries[end].term == entries[start].term {
-                if entries[end].sequence < entries[end - 1].sequence { isSorted = false }
-                end += 1
-            }
-            if !isSorted { entries[start..<end].sort { $0.sequence < $1.sequence } }
-            start = end
+    private static func compare(_ part: Part) {
+        var part = part
+        func precedes(_ left: TraceEntry, _ right: TraceEntry) -> Bool {
+            (left.term.rawValue, left.sequence) < (right.term.rawValue, right.sequence)
         }
+        guard (1..<part.count).contains(where: { precedes(part[$0], part[$0 - 1]) }) else { return }
+        part.sort(by: precedes)
     }
 }

@@ -76,7 +76,10 @@ final class RowWriter {
             onConflict: "ON CONFLICT DO UPDATE SET body = excluded.body"
         )
         storeRecordDelete = try connection.prepare(
-            "DELETE FROM store_record WHERE \(StoreRecordColumns.isKey)"
+            """
+            DELETE FROM store_record
+            WHERE kind = ?1 AND place = ?2 AND sequence BETWEEN ?3 AND ?5 AND line = ?4
+            """
         )
         holdReplace = try connection.prepare("INSERT OR REPLACE INTO hold VALUES (?1, ?2)")
         holdDelete = try connection.prepare("DELETE FROM hold WHERE chunk = ?1")
@@ -194,15 +197,8 @@ final class RowWriter {
 
     /// No two have the same key.
     func write(_ records: [Generation.StoreRecordRow]) throws(StoreError) {
-        var kept: [Int] = []
-        for index in records.indices {
-            guard records[index].record == nil else {
-                kept.append(index)
-                continue
-            }
-            StoreRecordColumns.bind(records[index].key, storeRecordDelete)
-            try storeRecordDelete.run()
-        }
+        try delete(records.lazy.filter { $0.record == nil }.map(\.key))
+        let kept = records.indices.filter { records[$0].record != nil }
         var body: [UInt8] = []
         try storeRecordUpsert.run(kept.count) { index, statement, first in
             body.removeAll(keepingCapacity: true)
@@ -212,10 +208,28 @@ final class RowWriter {
         }
     }
 
+    /// Those that follow each other go with one statement: each fact lets an old link go.
+    private func delete(_ keys: [StoreRecordKey]) throws(StoreError) {
+        var first = 0
+        for last in keys.indices where last + 1 == keys.count || !keys[last + 1].follows(keys[last])
+        {
+            StoreRecordColumns.bind(keys[first], storeRecordDelete)
+            storeRecordDelete.bind(5, keys[last].sequence)
+            try storeRecordDelete.run()
+            first = last + 1
+        }
+    }
+
     func write(_ row: Generation.HoldRow) throws(StoreError) {
         let statement = row.bytes.isEmpty ? holdDelete : holdReplace
         statement.bind(1, row.chunk)
         if !row.bytes.isEmpty { statement.bind(2, row.bytes) }
         try statement.run()
+    }
+}
+
+extension StoreRecordKey {
+    fileprivate func follows(_ other: Self) -> Bool {
+        (kind, place, line, sequence) == (other.kind, other.place, other.line, other.sequence + 1)
     }
 }

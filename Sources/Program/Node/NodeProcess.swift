@@ -1,4 +1,5 @@
 import ArgumentParser
+import CProgram
 import Foundation
 import GRPCWire
 import Ledger
@@ -24,6 +25,7 @@ struct NodeProcess {
 
     /// Runs until SIGINT or SIGTERM, or until the node must halt.
     func run() async throws {
+        estoque_keep_freed_memory()
         let configuration = configuration
         LoggingSystem.bootstrap { _ in
             let handler: any LogHandler =

@@ -57,10 +57,9 @@ extension ReplicaLoop {
         let peers = members.filter { network.version(of: $0) ?? 0 >= FrameKinds.contactsSince }
         for start in stride(from: 0, to: contacts.count, by: StoreContactsFrame.countMax) {
             let end = min(start + StoreContactsFrame.countMax, contacts.count)
-            scratch.removeAll(keepingCapacity: true)
-            StoreContactsFrame(Array(contacts[start..<end])).encode(into: &scratch)
+            let frame = StoreContactsFrame(Array(contacts[start..<end]))
             for peer in peers {
-                network.send(kind: FrameKinds.contacts, to: peer, payload: scratch.span.bytes)
+                network.sendEncoded(kind: FrameKinds.contacts, to: peer, frame.encode)
             }
         }
         network.flush()

@@ -34,10 +34,8 @@ package final class Rooms: Sendable {
 extension ReplicaLoop {
     func tellRoom(to members: some Sequence<NodeID>) {
         guard let places = shared.rooms.own else { return }
-        scratch.removeAll(keepingCapacity: true)
-        scratch.appendNumber(UInt64(places))
         for peer in members where network.version(of: peer) ?? 0 >= FrameKinds.roomSince {
-            network.send(kind: FrameKinds.room, to: peer, payload: scratch.span.bytes)
+            network.sendEncoded(kind: FrameKinds.room, to: peer) { $0.appendNumber(UInt64(places)) }
         }
         network.flush()
     }

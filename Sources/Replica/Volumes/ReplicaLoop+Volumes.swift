@@ -104,10 +104,8 @@ extension ReplicaLoop {
         guard !isStopped, network.version(of: peer) ?? 0 >= FrameKinds.volumesSince else {
             return false
         }
-        scratch.removeAll(keepingCapacity: true)
-        frame.encode(into: &scratch)
         defer { network.flush() }
-        return network.send(kind: FrameKinds.volumes, to: peer, payload: scratch.span.bytes)
+        return network.sendEncoded(kind: FrameKinds.volumes, to: peer, frame.encode)
             == .queued
     }
 }

@@ -86,7 +86,7 @@ struct TestNode: Sendable {
 
     @discardableResult
     func send(_ payload: [UInt8], kind: UInt8 = 1, to peer: NodeID) async throws -> SendOutcome {
-        try await run { $0.send(kind: kind, to: peer, payload: payload.span.bytes) }
+        try await run { $0.send(kind: kind, to: peer) { $0.writeBytes(payload) } }
     }
 
     func status(of peer: NodeID) async throws -> PeerLinkStatus? {

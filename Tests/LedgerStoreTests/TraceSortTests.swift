@@ -1,0 +1,21 @@
+import TestSupport
+import Testing
+
+@testable import LedgerStore
+
+struct TraceSortTests {
+    /// Terms differ in all bits, in none, in the lowest, and in some at both ends.
+    @Test(arguments: [0, 1, 20, 21, 5_000], [UInt64.max, 0, 0x1F, 0x8000_03FF_0000_0007])
+    func `traces come in the order that comparisons give`(count: Int, mask: UInt64) {
+        var generator = SplitMix(seed: 6)
+        var traces = (0..<count).map { _ in
+            TraceEntry(
+                term: TraceTerm(rawValue: generator.next() & mask),
+                sequence: generator.next() % 100
+            )
+        }
+        let expected = traces.sorted { ($0.term, $0.sequence) < ($1.term, $1.sequence) }
+        TraceSort.sort(&traces)
+        #expect(traces == expected)
+    }
+}
