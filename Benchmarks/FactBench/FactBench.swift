@@ -21,6 +21,10 @@ struct FactBench: AsyncParsableCommand {
     var facts = 100_000
     @Option(help: "Facts in a submission at most; 1 is a store that tells each sale as it is made.")
     var atOnce = LedgerLimits.factsMax
+    @Option(
+        help: "Facts that all stores together make in a second. Without it they have all been made."
+    )
+    var perSecond: Int?
     @Option(help: "Items that they sell.")
     var skus = 1_000
     @Option(help: "Other writes a second.")
@@ -33,7 +37,7 @@ struct FactBench: AsyncParsableCommand {
     func validate() throws {
         guard (1...1_000).contains(stores), (stores...100_000_000).contains(facts),
             (1...100_000).contains(skus), (1...50_000).contains(rate), (1...600).contains(seconds),
-            (1...LedgerLimits.factsMax).contains(atOnce)
+            (1...LedgerLimits.factsMax).contains(atOnce), (1...1_000_000).contains(perSecond ?? 1)
         else { throw ValidationError("a number is out of bounds") }
     }
 
@@ -53,7 +57,8 @@ struct FactBench: AsyncParsableCommand {
         let tallies = try await chains.indices.concurrently {
             // Agents come back apart from each other, and have a processor each.
             try await Task.sleep(for: .milliseconds($0))
-            return try await chains[$0].tell(owns[$0], atOnce: atOnce)
+            let pace = perSecond.map { Duration.seconds(stores) / $0 }
+            return try await chains[$0].tell(owns[$0], atOnce: atOnce, pace: pace)
         }
         let took = Double((NIODeadline.now() - begun).nanoseconds) / 1e9
         stop.set()

@@ -66,12 +66,17 @@ struct StoreChain: Sendable {
     }
 
     /// Tells all of them, as many at once as the credit allows and an agent has under way.
-    func tell(_ client: EstoqueClient, atOnce: Int) async throws -> FactTally {
+    ///
+    /// With a pace, a fact is made each time that it has passed, and a submission leaves when it is full.
+    func tell(_ client: EstoqueClient, atOnce: Int, pace: Duration?) async throws -> FactTally {
+        let begun = ContinuousClock.now
         var tally = FactTally()
         var next = 0
-        var size = min(16, atOnce)
+        // Stores that sell don't fill their submissions in step.
+        var size = pace == nil ? min(16, atOnce) : Int.random(in: 1...min(64, atOnce))
         while next < facts.count {
             let end = min(next + size, facts.count)
+            if let pace { try await Task.sleep(until: begun + pace * end) }
             let submission = FactSubmission(
                 location: location,
                 epoch: epoch,
