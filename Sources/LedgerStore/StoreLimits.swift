@@ -19,7 +19,7 @@ package struct StoreLimits: Equatable, Sendable {
     package var reservationsMax = 65_536
     /// See ``itemsMax``; of all that is kept for store agents, but for their facts' links.
     package var storeRecordsMax = 65_536
-    /// See ``itemsMax``. Every fact writes a link, and only one that is sent again reads it.
+    /// See ``itemsMax``; every fact writes a link, and only one that is sent again reads it.
     package var factLinksMax = 4_096
 
     /// Identities that may wait in memory before they are merged into the index on disk.

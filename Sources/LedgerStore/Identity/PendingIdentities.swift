@@ -21,8 +21,9 @@ struct PendingIdentities {
     private static let unbinnedMax = 256
 
     private var bins = [[IdentityEntry]](repeating: [], count: binCount)
-    /// The newest, not in their bins yet. A bin is seldom in the processor's cache: filled in one go, many
-    /// are fetched at the same time.
+    /// The newest, not in their bins yet.
+    ///
+    /// A bin is seldom in the processor's cache: filled in one go, many are fetched at the same time.
     private var unbinned: [IdentityEntry] = []
     private(set) var count = 0
     /// The next bin that a merge takes.
