@@ -42,6 +42,20 @@ def listens(port):
         return one.connect_ex(("127.0.0.1", port)) == 0
 
 
+def ended(one):
+    """What came before the end, or None while there is none."""
+    received = b""
+    one.setblocking(False)
+    try:
+        while more := one.recv(65536):
+            received += more
+    except BlockingIOError:
+        return None
+    except ConnectionResetError:
+        pass
+    return received
+
+
 class Node:
     """One process, and a channel to it."""
 

@@ -6,7 +6,7 @@ import resource
 import socket
 import time
 
-from checks.cluster import FILES
+from checks.cluster import FILES, ended
 from checks.hostile import others_unharmed, throw
 from checks.http_reads import http_ask, is_problem
 from checks.runner import check, eventually
@@ -110,20 +110,6 @@ def opened(port, sent=b""):
     one = socket.create_connection(("127.0.0.1", port), timeout=5)
     one.sendall(sent)
     return one
-
-
-def ended(one):
-    """What came before the end, or None while there is none."""
-    received = b""
-    one.setblocking(False)
-    try:
-        while more := one.recv(65536):
-            received += more
-    except BlockingIOError:
-        return None
-    except ConnectionResetError:
-        pass
-    return received
 
 
 @check

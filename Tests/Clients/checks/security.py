@@ -8,7 +8,8 @@ import time
 import grpc
 
 from checks.apart import NAMES, Folders, apart, fetch
-from checks.asking import ask, level, line, make, stocked
+from checks.asking import level, line, make, stocked, until_answered
+from checks.cluster import ended
 from checks.runner import check, eventually
 
 
@@ -125,20 +126,21 @@ def handshakes_that_never_end_hold_nobody_up(cluster):
     folders.nodes()
     with apart(cluster, folders.settings, folders.credentials()) as own, contextlib.ExitStack() as stack:
         node = own.leader()
-        # The head of a record of 512 bytes, which never come.
+        request = make("Receive", lines=[line(*stocked(node, 0), 1)])
         slow = [stack.enter_context(socket.create_connection(("127.0.0.1", port)))
                 for port in (node.peer_port, node.rpc_port, node.http_port) for _ in range(100)]
         for one in slow:
+            # The head of a record of 512 bytes, which never come.
             one.sendall(b"\x16\x03\x01\x02\x00")
-        start = time.monotonic()
-        for _ in range(20):
-            with node.connect() as channel:
-                grpc.channel_ready_future(channel).result(timeout=5)
-        ask(node, "Receive", lines=[line(*stocked(node, 0), 1)])
-        assert time.monotonic() - start < 5
+        node.channel.close()
+        node.call()
+        until_answered(node, "Receive", request)
+        assert fetch(node, "--cacert", str(folders.directory / "till/authority.pem"), path="/livez")[0] == 0
+        # Newcomers were served before any of those who came earlier was given up; peers are given less time.
+        assert all(ended(one) is None for one in slow[100:])
         # They are closed, without an answer or with an alert.
         for one in slow:
-            one.settimeout(max(0.1, 20 - (time.monotonic() - start)))
+            one.settimeout(30)
             with contextlib.suppress(ConnectionResetError):
                 while one.recv(1_000):
                     pass
