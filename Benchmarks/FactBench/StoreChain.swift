@@ -72,8 +72,8 @@ struct StoreChain: Sendable {
         let begun = ContinuousClock.now
         var tally = FactTally()
         var next = 0
-        // Stores that sell don't fill their submissions in step.
-        var size = pace == nil ? min(16, atOnce) : Int.random(in: 1...min(64, atOnce))
+        // Until the node has named its credit.
+        var size = min(16, atOnce)
         while next < facts.count {
             let end = min(next + size, facts.count)
             if let pace { try await Task.sleep(until: begun + pace * end) }
@@ -87,6 +87,8 @@ struct StoreChain: Sendable {
             do {
                 let taken = try await client.submitFacts(submission, timeout: .seconds(60))
                 size = max(1, min(atOnce, taken.value.credit))
+                // Stores that sell don't fill their submissions in step.
+                if pace != nil, next == 0 { size = Int.random(in: 1...size) }
                 next = Int(taken.value.receipt.lastSequence)
                 tally.submissions += 1
             } catch {

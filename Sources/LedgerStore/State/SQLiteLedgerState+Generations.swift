@@ -55,7 +55,10 @@ extension SQLiteLedgerState {
                 written(key, offers).map { Generation.OfferRow(key: key, offer: $0) }
             },
             storeRecords: open.storeRecords.map {
-                Generation.StoreRecordRow(key: $0, record: written($0, self[cacheOf: $0]))
+                Generation.StoreRecordRow(
+                    key: $0,
+                    record: written($0, $0.kind == .fact ? factLinks : storeRecords)
+                )
             },
             holds: holds.takeChanges(),
             identities: open.identities,

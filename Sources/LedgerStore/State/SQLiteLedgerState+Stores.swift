@@ -5,23 +5,27 @@ extension SQLiteLedgerState {
     package mutating func storeRecord(
         _ key: StoreRecordKey
     ) throws(StoreError) -> StoreRecord? {
-        if let record = self[cacheOf: key].find(key) { return record }
+        if let record = withCache(of: key, { $0.find(key) }) { return record }
         let record = try reader.storeRecord(key)
-        self[cacheOf: key].insert(record, for: key)
+        withCache(of: key) { $0.insert(record, for: key) }
         return record
     }
 
     package mutating func setStoreRecord(_ record: StoreRecord?, key: StoreRecordKey) {
         open.storeRecordBytes += record?.payloadBytes ?? 0
-        if case .first = self[cacheOf: key].write(record, for: key, generation: open.number) {
+        let generation = open.number
+        if case .first = withCache(of: key, { $0.write(record, for: key, generation: generation) })
+        {
             open.storeRecords.append(key)
         }
     }
 
-    /// Changed where it lies: a getter and a setter would copy all its rows.
-    subscript(cacheOf key: StoreRecordKey) -> RowCache<StoreRecordKey, StoreRecord?> {
-        get { key.kind == .fact ? factLinks : storeRecords }
-        _modify { if key.kind == .fact { yield &factLinks } else { yield &storeRecords } }
+    /// Uses it where it lies: a getter and a setter would copy all its rows.
+    private mutating func withCache<Value>(
+        of key: StoreRecordKey,
+        _ use: (inout RowCache<StoreRecordKey, StoreRecord?>) -> Value
+    ) -> Value {
+        key.kind == .fact ? use(&factLinks) : use(&storeRecords)
     }
 }
 

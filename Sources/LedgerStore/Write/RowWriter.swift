@@ -197,7 +197,7 @@ final class RowWriter {
 
     /// No two have the same key.
     func write(_ records: [Generation.StoreRecordRow]) throws(StoreError) {
-        try delete(records.lazy.filter { $0.record == nil }.map(\.key))
+        try delete(records.compactMap { $0.record == nil ? $0.key : nil })
         let kept = records.indices.filter { records[$0].record != nil }
         var body: [UInt8] = []
         try storeRecordUpsert.run(kept.count) { index, statement, first in

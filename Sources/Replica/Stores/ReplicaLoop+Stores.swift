@@ -57,9 +57,10 @@ extension ReplicaLoop {
         let peers = members.filter { network.version(of: $0) ?? 0 >= FrameKinds.contactsSince }
         for start in stride(from: 0, to: contacts.count, by: StoreContactsFrame.countMax) {
             let end = min(start + StoreContactsFrame.countMax, contacts.count)
-            let frame = StoreContactsFrame(Array(contacts[start..<end]))
+            var frame: [UInt8] = []
+            StoreContactsFrame(Array(contacts[start..<end])).encode(into: &frame)
             for peer in peers {
-                network.sendEncoded(kind: FrameKinds.contacts, to: peer, frame.encode)
+                network.send(kind: FrameKinds.contacts, to: peer) { $0.writeBytes(frame) }
             }
         }
         network.flush()
