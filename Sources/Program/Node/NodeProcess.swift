@@ -51,19 +51,18 @@ struct NodeProcess {
         } catch {
             if case .listen = error {
                 let peers = (configuration.node.peerListen, configuration.peerListenFlag)
-                try await TakenAddress.refuse("the node", [peers], on: loops)
+                try TakenAddress.refuse("the node", [peers])
             }
             let hasHalted = if case .halted = error { true } else { false }
             throw CommandFailure("the node can't start: \(error)", hasHalted ? .halted : .failed)
         }
         do {
-            try await TakenAddress.refuse(
+            try TakenAddress.refuse(
                 "the node",
                 [
                     (configuration.rpc, "--rpc-address"), (configuration.http, "--http-address"),
                     (configuration.staff, "--staff-address"),
-                ],
-                on: loops
+                ]
             )
         } catch {
             await node.shutdown()

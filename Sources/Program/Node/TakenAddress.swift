@@ -1,6 +1,5 @@
-import Foundation
+import Glibc
 import NIOCore
-import NIOPosix
 import RaftTransport
 
 /// Finds out whether a process can listen where it is to, before it says that it has started.
@@ -8,12 +7,11 @@ enum TakenAddress {
     /// Fails for the first address that is another's, and names the flag that changes it.
     static func refuse(
         _ program: String,
-        _ addresses: [(address: PeerAddress?, flag: String)],
-        on loops: any EventLoopGroup
-    ) async throws {
+        _ addresses: [(address: PeerAddress?, flag: String)]
+    ) throws {
         for case (let address?, let flag) in addresses {
             let beginning = "\(program) can't listen on \(address)"
-            switch await failure(at: address, on: loops) {
+            switch failure(at: address) {
             case EADDRINUSE:
                 throw CommandFailure(
                     "\(beginning), where another process does; give another address with \(flag)"
@@ -29,19 +27,16 @@ enum TakenAddress {
         }
     }
 
-    private static func failure(
-        at address: PeerAddress,
-        on loops: any EventLoopGroup
-    ) async -> CInt? {
-        do {
-            let listener = try await ServerBootstrap(group: loops)
-                .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-                .bind(host: address.host, port: address.port).get()
-            try await listener.close()
-            return nil
-        } catch {
-            if case SocketAddressError.unknown = error { return EADDRNOTAVAIL }
-            return (error as? IOError)?.errnoCode
-        }
+    /// It binds and doesn't listen: who called just then would be let in, and never be answered.
+    private static func failure(at address: PeerAddress) -> CInt? {
+        let resolved = try? SocketAddress.makeAddressResolvingHost(address.host, port: address.port)
+        guard let resolved else { return EADDRNOTAVAIL }
+        let probe = socket(resolved.protocol.rawValue, CInt(SOCK_STREAM.rawValue), 0)
+        guard probe >= 0 else { return errno }
+        defer { close(probe) }
+        // Connections of an earlier run that still linger don't take the address.
+        var reuses: CInt = 1
+        setsockopt(probe, SOL_SOCKET, SO_REUSEADDR, &reuses, socklen_t(MemoryLayout<CInt>.size))
+        return resolved.withSockAddr { bind(probe, $0, socklen_t($1)) == 0 ? nil : errno }
     }
 }

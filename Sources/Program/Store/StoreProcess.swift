@@ -54,10 +54,9 @@ struct StoreProcess {
             EstoqueClient(nodes: nodes, actor: actor, options: options)
         }
         let directory = try takeDirectory()
-        try await TakenAddress.refuse(
+        try TakenAddress.refuse(
             "the agent",
-            [(configuration.rpc, "--rpc-address"), (configuration.http, "--http-address")],
-            on: loops
+            [(configuration.rpc, "--rpc-address"), (configuration.http, "--http-address")]
         )
         let agent = try makeAgent(centre, directory)
         let desk = AgentDesk(of: agent, settings: configuration.settings)

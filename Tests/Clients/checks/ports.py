@@ -5,6 +5,7 @@ import socket
 import subprocess
 import tempfile
 import threading
+import time
 
 from checks.cluster import reserve_ports
 from checks.runner import check
@@ -42,6 +43,33 @@ def a_reset_before_the_first_word_is_a_wrong_port_too(cluster):
         asked = run(cluster, "item", "list", "--node", f"127.0.0.1:{listener.getsockname()[1]}", "--timeout", "2s")
         listener.shutdown(socket.SHUT_RDWR)
     assert asked.returncode == 69 and "the address for other nodes" in asked.stderr, asked
+
+
+@check
+def who_calls_while_a_program_starts_is_refused_or_answered(cluster):
+    def first_connection():
+        deadline = time.monotonic() + 60
+        while time.monotonic() < deadline:
+            with contextlib.suppress(ConnectionRefusedError):
+                return socket.create_connection(("127.0.0.1", http_port), timeout=20)
+        raise AssertionError("it never listens")
+
+    reserved = reserve_ports(2)
+    peer_port, http_port = (one.getsockname()[1] for one in reserved)
+    node = ("node", "start", "--id", "x", "--members", f"x=127.0.0.1:{peer_port}", "--peer-address", f"127.0.0.1:{peer_port}")
+    agent = ("store", "run", "--location", "x", "--node", f"127.0.0.1:{peer_port}")
+    for words in (node, agent) * 3:
+        with tempfile.TemporaryDirectory() as directory, subprocess.Popen(
+                [cluster.binary, *words, "--data", directory, "--rpc-address", "127.0.0.1:0",
+                 "--http-address", f"127.0.0.1:{http_port}"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
+            try:
+                with first_connection() as one:
+                    one.sendall(b"GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n")
+                    assert one.recv(100).startswith(b"HTTP/1.1 "), words
+            finally:
+                process.kill()
+    for one in reserved:
+        one.close()
 
 
 @check
