@@ -140,6 +140,15 @@ import Testing
         #expect(Self.take(&holds, Self.wish("more"), promisable: ["tea": 15]) == nil)
     }
 
+    @Test func `a look from before a hold was there frees no room, however late it comes`() {
+        var holds = VisitorHolds(VisitorLimits(sharePercentMax: 50))
+        #expect(Self.take(&holds, Self.wish("a", ["tea": 5]), promisable: ["tea": 10]) == nil)
+        holds.taken("a", until: Self.start + .minutes(10))
+        holds.saw("a", .held)
+        holds.saw("a", nil)
+        #expect(Self.take(&holds, Self.wish("b"), promisable: ["tea": 5]) == .item("tea", left: 0))
+    }
+
     @Test func `the last unit can be held, and large numbers are numbers`() {
         var holds = VisitorHolds(VisitorLimits(sharePercentMax: 1))
         #expect(

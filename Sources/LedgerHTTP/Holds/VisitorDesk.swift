@@ -120,12 +120,13 @@ final class VisitorDesk: Sendable {
 
     // MARK: What the node's own state says
 
-    /// Items that can't be looked at without waiting; usually they can from then on.
+    /// The items, for the case that they can't be looked at without waiting later; usually they can from then on.
     private func load(
         _ skus: [SKU],
         _ deadline: NIODeadline
     ) async throws(Problem) -> [ItemView?] {
-        guard !skus.isEmpty, node.itemsInView(skus) == nil else { return [] }
+        guard !skus.isEmpty else { return [] }
+        if let read = node.itemsInView(skus) { return read.value }
         switch await node.items(skus, .stale, deadline) {
         case .success(let read): return read.value
         case .failure(let failure): throw .unreadable(failure)

@@ -136,7 +136,10 @@ struct VisitorHolds: Sendable {
         if let replaced = entry.replaced { forget(replaced) }
     }
 
-    /// What the node's own state says of it now; nil when it has no such hold, or not yet.
+    /// What the node's own state has said of it; nil when it had no such hold.
+    ///
+    /// Nil says nothing: a look from before the hold was there may come after a later one, and a hold that
+    /// has ended is known as such for longer than it could have lasted.
     mutating func saw(_ id: ReservationID, _ state: Reservation.State?) {
         guard let entry = entries[id] else { return }
         switch state {
@@ -144,7 +147,7 @@ struct VisitorHolds: Sendable {
         case .held:
             entries[id]?.isSeen = true
             for (sku, units) in entry.wish.units { change(sku) { $0.seenUnits += units } }
-        case nil where !entry.isSeen: break
+        case nil: break
         default: forget(id)
         }
     }

@@ -102,7 +102,7 @@ struct NaiveHolds {
         guard let place = place(id) else { return }
         if state == .held {
             holds[place].isSeen = true
-        } else if state != nil || holds[place].isSeen {
+        } else if state != nil {
             forget(id)
         }
     }
