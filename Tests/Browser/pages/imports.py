@@ -114,8 +114,9 @@ def staff_sign_in_and_bring_in_what_the_ledger_lets_them(shop):
         expect(page.locator("#run")).to_have_text("Import 1 line")
         do(page)
         expect(page.locator('[data-count="importRefused"] td')).to_have_text("1")
-        history = json.loads(node.run("history", "--document", "N1", "--output", "json"))
-        assert {entry["actor"] for entry in history["entries"]} == {"lisbon/staff"}, history
+        history = eventually(lambda: json.loads(node.run("history", "--document", "N1", "--output", "json")).get("entries"),
+                             10, "the database has it")
+        assert {entry["actor"] for entry in history} == {"lisbon/staff"}, history
         page.get_by_role("button", name="Sign out").click()
         sign_in(page, node.grant("rita", "reader"))
         expect(page.locator(".notice")).to_contain_text("Your token is for other things.")

@@ -51,7 +51,8 @@ def an_order_by_keyboard_reaches_the_till_and_nobody_else_learns_whose_it_is(sho
         other = stranger.go(f"/order/{number}")
         expect(other.get_by_role("heading", level=1)).to_have_text("We can’t find this order")
         searchable(stranger)
-        for path, has in ((f"reservations/{order.reservation_id}", number), (f"movements?document={number}", number),
+        for path, has in ((f"reservations/{order.reservation_id}", number),
+                          (f"movements?document={number}&consistency=linearizable", number),
                           (f"changes:poll?sku={sku}&after=1&wait=1s", sku)):
             text = other.request.get(f"{stranger.base}/v1/{path}").text()
             assert has in text and "Lima" not in text and "ana@" not in text, text

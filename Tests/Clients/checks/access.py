@@ -393,11 +393,13 @@ def the_command_line_gives_and_takes_access(cluster):
                    "--output", "json", "--token-file", str(file))
         assert made.returncode == 0, made
         token = json.loads(made.stdout)["token"]
-        assert run("stock", "sell", f"{mine.sku}@{mine.location}=1", token=token).returncode == 0
+        sold = run("stock", "sell", f"{mine.sku}@{mine.location}=1", "--output", "json", token=token)
+        assert sold.returncode == 0, sold
         assert "STORE_SCOPE" in run("stock", "sell", f"{mine.sku}@{theirs.location}=1", token=token).stderr
         listed = run("access", "list", "--token-file", str(file)).stdout
         assert "lisbon-till" in listed and mine.location in listed and token not in listed, listed
         assert run("access", "revoke", "lisbon-till", "--token-file", str(file)).returncode == 0
         assert "UNAUTHENTICATED" in run("stock", "sell", f"{mine.sku}@{mine.location}=1", token=token).stderr
-        history = run("history", "--item", mine.sku, "--at", mine.location, "--token-file", str(file)).stdout
+        history = run("history", "--item", mine.sku, "--at", mine.location, "--token-file", str(file),
+                      "--min-position", str(json.loads(sold.stdout)["position"])).stdout
         assert "lisbon-till/" in history, history
