@@ -132,15 +132,20 @@ def handshakes_that_never_end_hold_nobody_up(cluster):
         for one in slow:
             # The head of a record of 512 bytes, which never come.
             one.sendall(b"\x16\x03\x01\x02\x00")
-        node.channel.close()
-        node.call()
+        start = time.monotonic()
+        # By calls: grpcio looks only every 0.2 s whether a channel is ready.
+        for _ in range(20):
+            node.channel.close()
+            node.call()
+            node.status()
         until_answered(node, "Receive", request)
+        assert time.monotonic() - start < 5
         assert fetch(node, "--cacert", str(folders.directory / "till/authority.pem"), path="/livez")[0] == 0
         # Newcomers were served before any of those who came earlier was given up; peers are given less time.
         assert all(ended(one) is None for one in slow[100:])
         # They are closed, without an answer or with an alert.
         for one in slow:
-            one.settimeout(30)
+            one.settimeout(max(0.1, 20 - (time.monotonic() - start)))
             with contextlib.suppress(ConnectionResetError):
                 while one.recv(1_000):
                     pass
