@@ -1,9 +1,11 @@
 """Strangers on the HTTP port: framing tricks, path tricks, the slow, the deaf, and crowds."""
 import concurrent.futures
+import contextlib
 import os
 import re
 import resource
 import socket
+import threading
 import time
 
 from checks.cluster import FILES, ended
@@ -157,6 +159,35 @@ def the_slow_and_the_deaf_are_cut_off(cluster):
             one.close()
 
 
+@contextlib.contextmanager
+def regulars(port, crowd):
+    """Gives a way to add a visitor to `crowd` that is served and goes on asking.
+
+    The node sends the idle away, so a slow machine would never fill it with visitors that ask once.
+    """
+    visitors, over = [], threading.Event()
+
+    def add():
+        crowd.append(opened(port, SMUGGLED))
+        crowd[-1].recv(65536)
+        visitors.append(crowd[-1])
+
+    def ask_again():
+        while not over.wait(10):
+            for one in visitors.copy():
+                # Who came when the node was full already has had its one answer.
+                with contextlib.suppress(ConnectionError):
+                    one.sendall(SMUGGLED)
+
+    thread = threading.Thread(target=ask_again)
+    thread.start()
+    try:
+        yield add
+    finally:
+        over.set()
+        thread.join()
+
+
 @check
 def ten_thousand_connections_leave_the_node_unharmed(cluster):
     soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
@@ -169,27 +200,27 @@ def ten_thousand_connections_leave_the_node_unharmed(cluster):
     crowd = []
     try:
         with others_unharmed(Others(others, cluster)):
-            for number in range(count):
-                crowd.append(opened(node.http_port, SMUGGLED if number < SERVED else b""))
-                if number < SERVED:
-                    # Who has asked something may stay longer than who hasn't, and is there for certain.
-                    crowd[-1].recv(65536)
-            # Everybody is told at once; probes are let in as soon as no more strangers come.
-            begun = time.monotonic()
-            answer = http_ask(node, "/v1/items/none")
-            # On a slow machine the first silent ones have been sent away by now, and others take their places.
-            while answer.status == 404 and len(crowd) < hard - 1_000:
-                crowd.extend(opened(node.http_port, b"") for _ in range(500))
+            with regulars(node.http_port, crowd) as add_regular:
+                for _ in range(SERVED):
+                    add_regular()
+                crowd.extend(opened(node.http_port) for _ in range(count - SERVED))
+                silent = crowd[SERVED:]
+                # Everybody is told at once; probes are let in as soon as no more strangers come.
                 begun = time.monotonic()
                 answer = http_ask(node, "/v1/items/none")
-            is_problem(answer, 503, "too-many-connections")
-            assert answer.headers["connection"] == "close", answer.headers
-            assert time.monotonic() - begun < 5, time.monotonic() - begun
-            eventually(lambda: http_ask(node, "/livez").body == b"ok\n", 10, "alive")
-            eventually(lambda: http_ask(node, "/readyz").status == 200, 10, "ready")
-            is_problem(http_ask(node, "/v1/items/none"), 503, "too-many-connections")
+                # A connection of an earlier check may have held a place until now.
+                while answer.status == 404 and len(crowd) < count + 100:
+                    add_regular()
+                    begun = time.monotonic()
+                    answer = http_ask(node, "/v1/items/none")
+                is_problem(answer, 503, "too-many-connections")
+                assert answer.headers["connection"] == "close", answer.headers
+                assert time.monotonic() - begun < 5, time.monotonic() - begun
+                eventually(lambda: http_ask(node, "/livez").body == b"ok\n", 10, "alive")
+                eventually(lambda: http_ask(node, "/readyz").status == 200, 10, "ready")
+                is_problem(http_ask(node, "/v1/items/none"), 503, "too-many-connections")
             # Of the silent ones too, unless the kernel hasn't even handed them over yet.
-            told = [r for r in map(ended, crowd[SERVED:]) if r]
+            told = [r for r in map(ended, silent) if r]
             assert all(statuses(r) == [503] for r in told), told[:1]
             # Gone without a word from them, the places are free again, though nobody closed anything.
             eventually(lambda: http_ask(node, "/v1/items/none").status == 404, 60, "served again")
