@@ -18,6 +18,9 @@ def title(function):
 def run(cluster, patterns):
     """Runs the checks one after another and returns how many passed and failed."""
     chosen = [c for c in CHECKS if not patterns or any(p in title(c) for p in patterns)]
+    if not chosen:
+        print(f"FAILED: no check's name contains any of {patterns}; names are words with spaces between", flush=True)
+        return 0, 1
     passed = failed = 0
     for function in chosen:
         begun = time.monotonic()
