@@ -103,6 +103,28 @@ struct ThreadTests {
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 
+    @Test func `a writer rests within a transaction, until more work waits or it is to stop`()
+        throws
+    {
+        let directory = try TemporaryDirectory()
+        var limits = StoreLimits()
+        limits.sliceMicroseconds = 0
+        limits.restMicroseconds = 3_600_000_000
+        let file = directory.store(limits: limits)
+        var twin = try Twin(file)
+        var history = RandomHistory(seed: 8)
+        for entry in history.opening() { try twin.apply(entry) }
+        try fill(&twin, &history, generations: 2)
+        let running = try Running(file)
+        running.writer.enqueue(twin.sealed[0])
+        let early = running.events.wait(timeout: .milliseconds(200)) { $0.first }
+        #expect(early == nil)
+        running.writer.enqueue(twin.sealed[1])
+        #expect(running.waitForCommit(twin.sealed[0].number))
+        #expect(running.writer.stop(within: .milliseconds(Self.limitMilliseconds)))
+        #expect(try file.openReader().digest() == twin.memory.digest())
+    }
+
     @Test func `a writer that is behind coalesces, but never over a boundary`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.store()

@@ -6,7 +6,7 @@ import Ledger
 /// Confined to one thread; it is the only writer of the file. After an error nothing of the
 /// generation is kept, and the same generation may be written again.
 package final class GenerationWriter {
-    private let connection: Connection
+    let connection: Connection
     private let rows: RowWriter
     private let identities: IdentityMerger
     private let traces: TraceWriter
