@@ -140,11 +140,8 @@ extension ReplicaCore {
     }
 
     /// Whoever was asked won't answer any more.
-    mutating func abandonAdmin(to peer: NodeID?) {
-        let leader = raft.leader
-        let lost = admin.forwarded.filter { entry in
-            peer.map { entry.value.leader == $0 } ?? (entry.value.leader != leader)
-        }
+    mutating func abandonAdmin(to peer: NodeID) {
+        let lost = admin.forwarded.filter { $0.value.leader == peer }
         for id in lost.keys.sorted() {
             guard let request = admin.forwarded.removeValue(forKey: id) else { continue }
             admin.results.append((request.token, .unknown))
@@ -156,6 +153,11 @@ extension ReplicaCore {
             admin.results.append((entry.token, .noLeader))
         }
         admin.waiting.removeAll { $0.deadline <= now }
+        // One that leads no more still answers, and the election that a transfer begins may overtake its answer.
+        let latest = now.advanced(byNanoseconds: settings.leaderAnswerNanoseconds)
+        for (id, request) in admin.forwarded where request.leader != raft.leader {
+            admin.forwarded[id]?.deadline = min(request.deadline, latest)
+        }
         for id in admin.forwarded.filter({ $0.value.deadline <= now }).keys.sorted() {
             guard let request = admin.forwarded.removeValue(forKey: id) else { continue }
             admin.results.append((request.token, .unknown))

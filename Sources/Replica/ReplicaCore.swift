@@ -299,7 +299,6 @@ package struct ReplicaCore<State: ReplicaState> {
             case .leaderChanged:
                 // A new leader doesn't know what the old one was doing with these.
                 abandonForwarded(to: nil)
-                abandonAdmin(to: nil)
             default:
                 break
             }

@@ -18,7 +18,7 @@ package struct ReplicaSettings: Sendable {
     package var freshnessNanoseconds: UInt64 = 50_000_000
     /// A round without an answer is given up after this.
     package var readRoundNanoseconds: UInt64 = 1_000_000_000
-    /// A follower that isn't answered for so long respects its leader no more.
+    /// A follower that isn't answered for so long respects its leader no more; so long it waits for a former one's answer to an admin.
     package var leaderAnswerNanoseconds: UInt64 = 1_000_000_000
     /// Without a leader, requests wait this long at most before they are refused.
     package var leaderWaitNanoseconds: UInt64 = 2_000_000_000

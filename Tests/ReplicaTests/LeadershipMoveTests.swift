@@ -27,4 +27,28 @@ import Testing
         }
         #expect(!answer.outcome.isRefusal)
     }
+
+    /// The election that a transfer begins may be quicker than the answer of the leader that began it.
+    @Test(arguments: [true, false], [true, false])
+    func `hear the old leader out, but not for long`(isAtTarget: Bool, arrives: Bool) throws {
+        var cluster = try TestCluster(3)
+        let old = try cluster.electLeader()
+        let next = cluster.followers[0]
+        let asked = cluster.followers[isAtTarget ? 0 : 1]
+        let token = AdminToken(rawValue: 1_000_000)
+        let deadline = cluster.now.advanced(byNanoseconds: 60_000_000_000)
+        cluster.step(asked, .administer(token, .transferLeadership(to: next), deadline: deadline))
+        cluster.flush(asked)
+        while let (id, input) = cluster.inbox.popLast() { cluster.step(id, input) }
+        cluster.flush(old)
+        let place = cluster.inbox.firstIndex {
+            if case .peer(.adminReply, _) = $0.input { true } else { false }
+        }
+        let reply = cluster.inbox.remove(at: try #require(place))
+        cluster.run(ticks: 20)
+        #expect(cluster.leader == next)
+        if arrives { cluster.step(reply.to, reply.input) }
+        cluster.run(ticks: 100)
+        #expect(cluster.admin[token] == (arrives ? .transferring(to: next) : .unknown))
+    }
 }
