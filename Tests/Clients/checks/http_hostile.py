@@ -1,6 +1,7 @@
 """Strangers on the HTTP port: framing tricks, path tricks, the slow, the deaf, and crowds."""
 import concurrent.futures
 import contextlib
+import itertools
 import os
 import re
 import resource
@@ -173,11 +174,15 @@ def regulars(port, crowd):
         visitors.append(crowd[-1])
 
     def ask_again():
-        while not over.wait(10):
-            for one in visitors.copy():
+        """Each once in 20 s, and in turn: all at once would keep a slow node from accepting anybody for seconds."""
+        begun = time.monotonic()
+        for turn in itertools.count():
+            if over.wait(begun + 20 * turn / SERVED - time.monotonic()):
+                return
+            if turn % SERVED < len(visitors):
                 # Who came when the node was full already has had its one answer.
                 with contextlib.suppress(ConnectionError):
-                    one.sendall(SMUGGLED)
+                    visitors[turn % SERVED].sendall(SMUGGLED)
 
     thread = threading.Thread(target=ask_again)
     thread.start()
