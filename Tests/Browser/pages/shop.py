@@ -56,6 +56,9 @@ class Shop:
     def assert_healthy(self):
         self.cluster.assert_healthy()
 
+    def logged_since(self, moment):
+        return self.cluster.logged_since(moment)
+
     def resume_all(self):
         self.cluster.resume_all()
 

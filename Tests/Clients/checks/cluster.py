@@ -214,6 +214,11 @@ class Cluster:
         for node in self.nodes:
             assert node.process.poll() in (None, 0), f"{node.name} ended:\n{node.log[-4000:]}"
 
+    def logged_since(self, moment):
+        """What the nodes said first from a time of day on: an election explains many a failure."""
+        lines = sorted(line for node in self.nodes for line in node.log.splitlines() if line[:1].isdigit() and line >= moment)
+        return "\n".join(lines[:40])
+
     def resume_all(self):
         for node in self.nodes:
             if node.process.poll() is None:

@@ -7,7 +7,7 @@ import grpc
 from checks.asking import TIMEOUT, ask, batch, failing, level, line, make, stocked
 from checks.http_reads import http_ask, is_problem, is_stamped
 from checks.runner import check, eventually
-from checks.sessions import tagged
+from checks.sessions import sell_in_many_sessions, tagged
 from estoque.v1 import commands_pb2, reads_pb2
 
 Code = grpc.StatusCode
@@ -166,6 +166,17 @@ def a_leader_that_slept_through_its_deposition_never_lies(cluster):
             assert answer.stamp.staleness_ms >= least, (answer, least)
     cluster.leader()
     assert level(old, sku, location).on_hand == 99
+
+
+@check
+def sessions_outlive_their_leader_and_each_sale_counts_once(cluster):
+    leader, node = cluster.leader(), cluster.followers()[0]
+    sku, location = stocked(node, 100_000)
+    with concurrent.futures.ThreadPoolExecutor(1) as beside:
+        selling = beside.submit(sell_in_many_sessions, node, sku, location)
+        eventually(lambda: level(node, sku, location).on_hand < 100_000, 30, "the first sale")
+        leader.stop()
+        assert selling.result() > 0, "no sale was on its way to the leader"
 
 
 @check

@@ -23,7 +23,7 @@ def run(cluster, patterns):
         return 0, 1
     passed = failed = 0
     for function in chosen:
-        begun = time.monotonic()
+        begun, begun_at = time.monotonic(), time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime())
         try:
             function(cluster)
             cluster.assert_healthy()
@@ -31,7 +31,7 @@ def run(cluster, patterns):
             verdict = "ok"
         except Exception:  # each check reports, none stops the others
             failed += 1
-            verdict = "FAILED\n" + traceback.format_exc()
+            verdict = "FAILED\n" + traceback.format_exc() + cluster.logged_since(begun_at)
         finally:
             cluster.resume_all()
         print(f"{time.monotonic() - begun:6.2f} s  {title(function)}: {verdict}", flush=True)

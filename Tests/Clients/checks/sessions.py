@@ -1,16 +1,18 @@
 """Sessions: many commands a message, answers in any order, many streams at once."""
 import asyncio
 import queue
+import re
 import time
 
 import grpc
 
-from checks.asking import failing, level, line, make, stocked
+from checks.asking import asked_again, batch, failing, level, line, make, stocked
 from checks.cluster import CHANNEL_OPTIONS
 from checks.runner import check
 from estoque.v1 import commands_pb2, ledger_pb2_grpc
 
 Code = grpc.StatusCode
+LEADER_CHANGED = ("OUTCOME_UNKNOWN", "NOT_LEADER")
 
 
 def tagged(tag, kind, /, **fields):
@@ -113,38 +115,50 @@ def a_session_that_is_cancelled_leaves_whole_commands(cluster):
 
 
 async def many_sessions(node, count, at_once, make_command):
-    """Opens `count` sessions, `at_once` of them side by side, and returns how many had answers."""
+    """Opens `count` sessions of six commands, `at_once` of them side by side; gives the commands that met a change of leader."""
     gate = asyncio.Semaphore(at_once)
     options = CHANNEL_OPTIONS + [("grpc.use_local_subchannel_pool", 1)]
     async with grpc.aio.insecure_channel(f"127.0.0.1:{node.rpc_port}", options=options) as channel:
         stub = ledger_pb2_grpc.LedgerServiceStub(channel)
 
-        async def one(number):
+        async def one():
             async with gate:
                 stream = stub.Session(timeout=60)
-                for turn in range(2):
-                    await stream.write(commands_pb2.SessionRequest(
-                        commands=[make_command(number, turn, tag) for tag in range(3)]))
-                tags = []
+                # A tag is the client's own affair: it may use one again.
+                messages = [[make_command(tag) for tag in range(3)] for _ in range(2)]
+                for commands in messages:
+                    await stream.write(commands_pb2.SessionRequest(commands=commands))
                 await stream.done_writing()
-                async for response in stream:
-                    tags += [a.tag for a in response.answers
-                             if a.WhichOneof("result") == "answer"]
-                return sorted(tags) == [0, 0, 1, 1, 2, 2]
+                answers = [answer async for response in stream for answer in response.answers]
+            assert sorted(a.tag for a in answers) == [0, 0, 1, 1, 2, 2], answers
+            unanswered = [a for a in answers if a.WhichOneof("result") != "answer"]
+            assert all(a.problem.reason in LEADER_CHANGED for a in unanswered), unanswered
+            return [commands[tag].command for tag in {a.tag for a in unanswered} for commands in messages]
 
-        return sum(await asyncio.gather(*(one(number) for number in range(count))))
+        return [command for again in await asyncio.gather(*(one() for _ in range(count))) for command in again]
+
+
+def sell_in_many_sessions(node, sku, location):
+    """Each sale counts once; gives how many were asked for again, which only the loss of a leader excuses."""
+    before = level(node, sku, location).on_hand
+    logged = len(node.log)
+
+    def make_command(tag):
+        return tagged(tag, "Sell", lines=[line(sku, location, 1)])
+
+    again = asyncio.run(many_sessions(node, 2000, 500, make_command))
+    if again:
+        assert re.search("leader (lost|found)", node.log[logged:]), f"{len(again)} to ask again, under one leader"
+        asked_again["a change of leader in a session"] += len(again)
+        assert all(a.WhichOneof("result") == "answer" for a in batch(node, again))
+    assert level(node, sku, location).on_hand == before - 2000 * 6
+    return len(again)
 
 
 @check
 def five_hundred_sessions_side_by_side_and_two_thousand_in_all(cluster):
     node = cluster.followers()[0]
-    sku, location = stocked(node, 100_000)
-
-    def make_command(number, turn, tag):
-        return tagged(tag, "Sell", lines=[line(sku, location, 1)])
-
-    assert asyncio.run(many_sessions(node, 2000, 500, make_command)) == 2000
-    assert level(node, sku, location).on_hand == 100_000 - 2000 * 6
+    sell_in_many_sessions(node, *stocked(node, 100_000))
 
 
 @check
