@@ -106,13 +106,13 @@ import Testing
 
     @Test(arguments: [0, 1, 64, 1_000], [0, 64, Int.max])
     func `a receipt is what the generated message writes`(facts: Int, credit: Int) {
-        for last in [[], FactFate.oversold] {
+        for fate in Samples.fates {
             let receipt = FactsReceipt(
                 location: LocationID(unchecked: String(repeating: "~", count: 64)),
                 epoch: .max,
                 lastSequence: .max,
                 lastHash: Samples.link,
-                fates: (0..<facts).map { $0 == facts - 1 ? last : [] }
+                fates: (0..<facts).map { $0 == 1 ? [] : fate }
             )
             let answer = Samples.answer(.facts(receipt))
             var message = ProtoAnswer(answer)

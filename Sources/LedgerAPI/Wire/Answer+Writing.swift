@@ -19,8 +19,7 @@ extension Answer {
     /// It is one of those that are written here: the answers to what happens all day.
     var isPlain: Bool {
         switch outcome {
-        case .version, .levels, .reservation: !validated
-        case .facts(let receipt): !validated && receipt.fates.allSatisfy(\.isEmpty)
+        case .version, .levels, .reservation, .facts: !validated
         case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .batch, .refused:
             false
         }
@@ -82,17 +81,30 @@ extension Reservation {
 }
 
 extension FactsReceipt {
-    /// Of facts whose fates have no notes.
     fileprivate func write(to bytes: inout OutputSpan<UInt8>) {
         bytes.append(field: 1, identifier: location)
         bytes.append(field: 2, number: UInt64(epoch))
         bytes.append(field: 3, number: lastSequence)
         bytes.append(field: 4, bytes: lastHash.bytes)
-        for _ in fates { bytes.append(field: 5) { _ in } }
+        for fate in fates { bytes.append(field: 5) { fate.write(to: &$0) } }
     }
 
     fileprivate var bytesMax: Int {
-        2 * FieldBytes.identifier + 2 * FieldBytes.number + 2 * fates.count
+        2 * FieldBytes.identifier + 2 * FieldBytes.number + fates.count * FactFate.bytesMax
+    }
+}
+
+extension FactFate {
+    /// The fate and its list have a key and a length each; each of these, and each note, takes one byte.
+    fileprivate static let bytesMax = 4 + ProtoFactFate.allNotes.count
+
+    fileprivate func write(to bytes: inout OutputSpan<UInt8>) {
+        guard !isDisjoint(with: .all) else { return }
+        bytes.append(field: 1) { bytes in
+            for (note, fate) in ProtoFactFate.allNotes where contains(fate) {
+                bytes.append(varint: UInt64(note.rawValue))
+            }
+        }
     }
 }
 
