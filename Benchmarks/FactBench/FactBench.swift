@@ -5,6 +5,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import NIOCore
+import NIOPosix
 
 /// What it takes to take in the facts of many stores that come back at once, and what others notice.
 @main
@@ -33,6 +34,8 @@ struct FactBench: AsyncParsableCommand {
     var seconds = 10
 
     private static let stockEach: Quantity = 1_000_000
+    /// No sale that is timed waits in this program while a store's facts are encoded.
+    private static let threadOfStores = MultiThreadedEventLoopGroup(numberOfThreads: 1)
 
     func validate() throws {
         guard (1...1_000).contains(stores), (stores...100_000_000).contains(facts),
@@ -89,7 +92,12 @@ struct FactBench: AsyncParsableCommand {
         var options = ClientOptions()
         options.spreadBy = store.text
         let actor = Ledger.Actor(unchecked: store.text)
-        let client = EstoqueClient(nodes: nodes, actor: actor, options: options)
+        let client = EstoqueClient(
+            nodes: nodes,
+            actor: actor,
+            options: options,
+            group: Self.threadOfStores
+        )
         _ = try await client.location(store, .linearizable)
         return client
     }
