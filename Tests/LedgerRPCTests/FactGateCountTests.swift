@@ -52,7 +52,7 @@ import Testing
     @Test(arguments: [(100, 0), (50, 1), (20, 4), (1, 99)] as [(Int, Double)])
     func `a share of the time is a rest`(share: Int, factor: Double) {
         var limits = FactAdmissionLimits()
-        #expect(limits.share == 50)
+        #expect(limits.share == 33)
         limits.share = share
         #expect(limits.restFactor == factor)
         #expect(limits.share == share)

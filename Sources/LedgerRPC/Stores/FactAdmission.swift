@@ -22,7 +22,7 @@ package struct FactAdmissionLimits: Sendable {
     package var patience = TimeAmount.seconds(5)
     /// A submission keeps its room for so many times as long as it took: what facts leave of a node
     /// that has its hands full to everybody else.
-    package var restFactor = 1.0
+    package var restFactor = 2.0
     /// And no longer than this.
     package var restMax = TimeAmount.milliseconds(100)
     /// Facts that a store is let have under way.
