@@ -6,7 +6,7 @@ import time
 
 import grpc
 
-from checks.asking import asked_again, batch, failing, level, line, make, stocked
+from checks.asking import batch, failing, level, line, make, stocked
 from checks.cluster import CHANNEL_OPTIONS
 from checks.runner import check
 from estoque.v1 import commands_pb2, ledger_pb2_grpc
@@ -149,7 +149,6 @@ def sell_in_many_sessions(node, sku, location):
     again = asyncio.run(many_sessions(node, 2000, 500, make_command))
     if again:
         assert re.search("leader (lost|found)", node.log[logged:]), f"{len(again)} to ask again, under one leader"
-        asked_again["a change of leader in a session"] += len(again)
         assert all(a.WhichOneof("result") == "answer" for a in batch(node, again))
     assert level(node, sku, location).on_hand == before - 2000 * 6
     return len(again)
@@ -158,7 +157,7 @@ def sell_in_many_sessions(node, sku, location):
 @check
 def five_hundred_sessions_side_by_side_and_two_thousand_in_all(cluster):
     node = cluster.followers()[0]
-    sell_in_many_sessions(node, *stocked(node, 100_000))
+    assert sell_in_many_sessions(node, *stocked(node, 100_000)) == 0, "the leader was lost, though nothing was done to it"
 
 
 @check
