@@ -73,6 +73,7 @@ struct FactBench: AsyncParsableCommand {
             ("stores", Double(stores)), ("facts", Double(tally.facts)), ("seconds", took),
             ("factsPerSecond", Double(tally.facts) / took),
             ("submissions", Double(tally.submissions)), ("retries", Double(tally.retries)),
+            ("longestLagSeconds", tally.longestLag / .seconds(1)),
             ("writesPerSecondInPeace", peace.perSecond),
             ("writeP50MillisecondsInPeace", peace.milliseconds(0.5)),
             ("writeP99MillisecondsInPeace", peace.milliseconds(0.99)),

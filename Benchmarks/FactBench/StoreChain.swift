@@ -7,11 +7,14 @@ struct FactTally: Sendable {
     var facts = 0
     var submissions = 0
     var retries = 0
+    /// From when a fact was made until its store knew it taken in.
+    var longestLag = Duration.zero
 
     mutating func add(_ other: Self) {
         facts += other.facts
         submissions += other.submissions
         retries += other.retries
+        longestLag = max(longestLag, other.longestLag)
     }
 }
 
@@ -65,18 +68,23 @@ struct StoreChain: Sendable {
         sold[line.sku, default: 0] += line.quantity
     }
 
-    /// Tells all of them, as many at once as the credit allows and an agent has under way.
+    /// Tells all of them as an agent does: one submission at a time, of what has been made and the credit allows.
     ///
-    /// With a pace, a fact is made each time that it has passed, and a submission leaves when it is full.
+    /// With a pace, a fact is made each time that it has passed; without, all have been.
     func tell(_ client: EstoqueClient, atOnce: Int, pace: Duration?) async throws -> FactTally {
-        let begun = ContinuousClock.now
+        // Stores don't sell in step.
+        let begun = ContinuousClock.now + (pace ?? .zero) * Double.random(in: 0..<1)
         var tally = FactTally()
         var next = 0
         // Until the node has named its credit.
         var size = min(16, atOnce)
         while next < facts.count {
-            let end = min(next + size, facts.count)
-            if let pace { try await Task.sleep(until: begun + pace * end) }
+            var end = min(next + size, facts.count)
+            let madeAt = begun + (pace ?? .zero) * next
+            if let pace {
+                if madeAt > .now { try await Task.sleep(until: madeAt) }
+                end = min(end, next + 1 + Int((.now - madeAt) / pace))
+            }
             let submission = FactSubmission(
                 location: location,
                 epoch: epoch,
@@ -87,8 +95,7 @@ struct StoreChain: Sendable {
             do {
                 let taken = try await client.submitFacts(submission, timeout: .seconds(60))
                 size = max(1, min(atOnce, taken.value.credit))
-                // Stores that sell don't fill their submissions in step.
-                if pace != nil, next == 0 { size = Int.random(in: 1...size) }
+                tally.longestLag = max(tally.longestLag, .now - madeAt)
                 next = Int(taken.value.receipt.lastSequence)
                 tally.submissions += 1
             } catch {

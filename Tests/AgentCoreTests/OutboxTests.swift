@@ -42,6 +42,20 @@ struct OutboxTests {
         shop.expectAgreement()
     }
 
+    @Test("A sale is told at once, and those made before the answer go together")
+    func gathers() {
+        var shop = Shop()
+        shop.isWired = false
+        for _ in 0..<4 { shop.sell(1) }
+        #expect(submissions(shop.calls).map(\.facts.count) == [1])
+        let first = shop.calls.removeFirst()
+        shop.handle([.answered(call: first.id, shop.centre.answer(first.question))])
+        #expect(submissions(shop.calls).map(\.facts.count) == [3])
+        shop.isWired = true
+        shop.settle()
+        shop.expectAgreement()
+    }
+
     @Test("Submissions that overtake each other are told again from where the ledger is")
     func survivesOvertaking() {
         var settings = AgentSettings()

@@ -14,6 +14,7 @@ import Testing
     ) -> FactAdmissionLimits {
         var limits = FactAdmissionLimits()
         limits.bytesUnderWayMax = 100
+        limits.submissionsUnderWayMax = 4
         limits.bytesPerStoreMax = 60
         limits.submissionsPerStoreMax = 2
         limits.waitingPerStoreMax = 4
@@ -117,6 +118,14 @@ import Testing
         #expect(scene.started == ["a1", "b1", "c1"])
     }
 
+    @Test func `however short they are, only so many submissions are under way`() {
+        var scene = Scene()
+        for name in ["a1", "b1", "c1", "d1", "e1", "f1"] { scene.arrive(name, bytes: 1) }
+        #expect(scene.started == ["a1", "b1", "c1", "d1"])
+        scene.finish("c1", bytes: 1)
+        #expect(scene.started == ["a1", "b1", "c1", "d1", "e1"])
+    }
+
     @Test func `what is longer than the limits is let in alone`() {
         var scene = Scene()
         scene.arrive("a1", bytes: 500)
@@ -198,6 +207,7 @@ import Testing
             let sum = open.reduce(0) { $0 + (bytes[$1] ?? 0) }
             #expect(scene.admission.bytesUnderWay == sum)
             #expect(sum <= 100 || open.count == 1)
+            #expect(open.count <= 4)
         }
         while let name = open.popLast() {
             scene.finish(name, bytes: bytes[name] ?? 0)

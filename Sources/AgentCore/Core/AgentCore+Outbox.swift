@@ -4,9 +4,7 @@ import Ledger
 extension AgentCore {
     /// Sends what isn't sent yet, as long as there is credit.
     mutating func pumpFacts() throws(Rows.Failure) {
-        while link.submissionCount < settings.submissionsMax, link.room > 0,
-            link.sentThrough < head.sequence
-        {
+        while link.submissionCount < settings.submissionsMax, link.room > 0, isWorthACall {
             try flush()
             let rows = try staged.facts(
                 after: link.sentThrough,
@@ -20,6 +18,14 @@ extension AgentCore {
             }
             submit(Array(fitting), after: link.sentThrough, first.previous)
         }
+    }
+
+    /// While facts are under way, further ones wait for the answer or until they fill a submission.
+    ///
+    /// A call costs the cluster as much as several facts: the slower it answers, the fewer it gets.
+    private var isWorthACall: Bool {
+        let fewest = link.factsUnderWay == 0 ? 1 : settings.factsPerSubmission
+        return link.sentThrough + UInt64(fewest) <= head.sequence
     }
 
     /// When there has been nothing to tell for a while, says so.

@@ -59,14 +59,15 @@ struct CentreLink: Sendable {
         calls.count { if case .submit = $0.purpose { true } else { false } }
     }
 
-    /// How many facts may be sent now; one at least may be under way.
-    var room: Int {
-        let sent = calls.reduce(0) { sum, call in
+    var factsUnderWay: Int {
+        calls.reduce(0) { sum, call in
             guard case .submit(let after, let through) = call.purpose else { return sum }
             return sum + Int(clamping: through - after)
         }
-        return max(0, max(1, credit) - sent)
     }
+
+    /// How many facts may be sent now; one at least may be under way.
+    var room: Int { max(0, max(1, credit) - factsUnderWay) }
 
     var isGranting: Bool { has { if case .grant = $0 { true } else { false } } }
 

@@ -8,7 +8,11 @@ package import NIOCore
 package struct FactAdmissionLimits: Sendable {
     /// Bytes of facts that are being proposed: those of several stores go in one write to the log.
     package var bytesUnderWayMax = 4 << 10
-    /// Of one store; a single submission may be longer.
+    /// Submissions that are being proposed: a call costs as much as several facts, however short it is.
+    ///
+    /// Stores that have to wait gather what they sell meanwhile, so calls get fuller as a chain gets busier.
+    package var submissionsUnderWayMax = 8
+    /// Bytes of one store that are being proposed; a single submission may be longer.
     package var bytesPerStoreMax = 4 << 10
     /// Submissions of one store that are being proposed.
     package var submissionsPerStoreMax = 4
@@ -76,6 +80,7 @@ struct FactAdmission<Work> {
     private var stores: [LocationID: Store] = [:]
     /// Whose turn is next.
     private var round = Queue<LocationID>()
+    private var submissionsUnderWay = 0
     private(set) var bytesUnderWay = 0
     private(set) var waitingCount = 0
     private(set) var waitingBytes = 0
@@ -116,6 +121,7 @@ struct FactAdmission<Work> {
         }
         store.submissions -= 1
         store.bytes -= bytes
+        submissionsUnderWay -= 1
         bytesUnderWay -= bytes
         join(&store, location)
         keep(store, location)
@@ -177,6 +183,7 @@ struct FactAdmission<Work> {
     private mutating func begin(_ bytes: Int, _ store: inout Store) {
         store.submissions += 1
         store.bytes += bytes
+        submissionsUnderWay += 1
         bytesUnderWay += bytes
     }
 
@@ -206,7 +213,9 @@ struct FactAdmission<Work> {
     }
 
     private func fits(_ bytes: Int) -> Bool {
-        bytesUnderWay == 0 || bytesUnderWay + bytes <= limits.bytesUnderWayMax
+        guard submissionsUnderWay > 0 else { return true }
+        return submissionsUnderWay < limits.submissionsUnderWayMax
+            && bytesUnderWay + bytes <= limits.bytesUnderWayMax
     }
 }
 
