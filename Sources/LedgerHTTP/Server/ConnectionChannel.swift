@@ -10,6 +10,7 @@ extension HTTPServerBuilder {
         metrics: HTTPMetrics,
         limits: HTTPLimits,
         feed: Feed,
+        tasks: ConnectionTasks,
         prepareChannel: ChannelPreparation?,
         takeHTTP2: ChannelPreparation?
     ) -> HTTPServerBuilder {
@@ -33,8 +34,9 @@ extension HTTPServerBuilder {
                 feed: feed,
                 prepareChannel: prepareChannel
             )
-            guard let takeHTTP2 else { return http }
-            return SharedChannel(http: http, takeHTTP2: takeHTTP2)
+            guard let takeHTTP2 else { return ConnectionTasks.Handover(base: http, tasks: tasks) }
+            let shared = SharedChannel(http: http, takeHTTP2: takeHTTP2)
+            return ConnectionTasks.Handover(base: shared, tasks: tasks)
         }
     }
 }

@@ -11,6 +11,7 @@ import ServiceLifecycle
 /// Give it to the process's one `ServiceGroup`: graceful shutdown reaches it through there.
 package struct LedgerHTTPServer: Service {
     private let application: Application<OperationsResponder>
+    private let connections = ConnectionTasks()
     private let feed: Feed
     private let vitals: VitalsWatch
     /// Where the feed's source lives.
@@ -55,6 +56,7 @@ package struct LedgerHTTPServer: Service {
                 metrics: metrics,
                 limits: limits,
                 feed: feed,
+                tasks: connections,
                 prepareChannel: configuration.prepareChannel,
                 takeHTTP2: configuration.takeHTTP2
             ),
@@ -79,6 +81,6 @@ package struct LedgerHTTPServer: Service {
         feed.start(on: feedLoop)
         defer { feed.stop(on: feedLoop) }
         async let _ = vitals.run()
-        try await application.run()
+        try await connections.outlast { try await application.run() }
     }
 }
