@@ -34,6 +34,7 @@ let package = Package(
     targets: [
         // floor 0: C
         .target(name: "CChecksum"),
+        .target(name: "CScheduler"),
         // A target of its own, so that another version compiles one small file anew.
         .target(
             name: "CProgram",
@@ -45,7 +46,7 @@ let package = Package(
         .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
 
         // What the threads of the edges have in common.
-        .target(name: "Threads"),
+        .target(name: "Threads", dependencies: ["CScheduler"]),
 
         // The one reader of bytes, which each codec extends.
         .target(name: "Bytes"),
@@ -440,8 +441,8 @@ where ["Doubles", "Histories", "Simulation", "Lab"].contains(target.name) {
 if Context.environment["BUILD_CORES_ONLY"] != nil {
     let cores = ["Raft", "RaftLog", "Ledger", "LedgerStore", "AgentCore"]
     let helpers = [
-        "Bytes", "Threads", "CChecksum", "CSQLite", "CZlib", "Doubles", "AgentTesting",
-        "TestSupport",
+        "Bytes", "Threads", "CChecksum", "CScheduler", "CSQLite", "CZlib", "Doubles",
+        "AgentTesting", "TestSupport",
     ]
     let kept = cores + cores.map { $0 + "Tests" } + helpers
     package.targets.removeAll { !kept.contains($0.name) }
@@ -465,7 +466,7 @@ for target in package.targets {
 }
 
 for target in package.targets where ![.system, .plugin, .binary].contains(target.type) {
-    guard !["CChecksum", "CProgram"].contains(target.name) else { continue }
+    guard !["CChecksum", "CProgram", "CScheduler"].contains(target.name) else { continue }
     target.swiftSettings = [
         // The mistakes that tests switch on; nothing of them is in a release build.
         .define("KNOWN_BUGS", .when(configuration: .debug)),

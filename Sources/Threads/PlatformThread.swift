@@ -1,20 +1,23 @@
+import CScheduler
 import Glibc
 
 /// A thread that may block: never one of Swift's cooperative pool, which must not.
 package final class PlatformThread: Sendable {
     /// How much of the processors a thread may claim from others.
-    package enum Priority: CInt {
-        case normal = 0
+    package enum Priority {
+        /// For short steps between waits that answers depend on: no more than others, but at once.
+        case prompt
+        case normal
         /// For work that follows behind the answers, and stops them if it falls too far behind: on a busy machine
         /// it must still get about a quarter of a processor.
-        case following = 5
+        case following
         /// For what somebody waits for who may wait longer than others.
-        case modest = 10
+        case modest
         /// For work that nobody waits for.
         ///
         /// With less than all of it Linux more often lets such a thread, once it has its turn, keep a
         /// whole slice of milliseconds while one that answers clients waits.
-        case background = 19
+        case background
     }
 
     private final class Start {
@@ -77,11 +80,22 @@ package final class PlatformThread: Sendable {
         isRunning.wait(timeout: limit) { $0 ? nil : true } == true
     }
 
+    /// A thread that wakes takes the processor from one that has asked for longer turns.
+    private static func set(_ priority: Priority) {
+        switch priority {
+        case .prompt: estoque_ask_for_slice(200, false)
+        case .normal: break
+        case .following: giveWay(niceness: 5)
+        case .modest: giveWay(niceness: 10)
+        case .background: giveWay(niceness: 19)
+        }
+    }
+
     /// On Linux a "process" of `setpriority` is a thread, and 0 the calling one; failing to lower it
     /// harms nobody.
-    private static func set(_ priority: Priority) {
-        guard priority != .normal else { return }
-        _ = setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, priority.rawValue)
+    private static func giveWay(niceness: CInt) {
+        _ = setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, niceness)
+        estoque_ask_for_slice(4_000, true)
     }
 
     /// Names the thread through its file, the one way that needs no GNU extension; it may fail.

@@ -41,7 +41,7 @@ package final class LogWriter: Sendable {
         preparer = PlatformThread(name: "log-prepare", priority: .background) {
             supply.prepareUntilClosed()
         }
-        thread = PlatformThread(name: "log-writer") {
+        thread = PlatformThread(name: "log-writer", priority: .prompt) {
             LogWriterLoop(store: store, queue: queue, exchange: exchange, report: report).run()
         }
     }

@@ -3,6 +3,7 @@ import collections
 import contextlib
 import os
 import pathlib
+import re
 import struct
 import subprocess
 import time
@@ -100,13 +101,32 @@ def a_reservation_costs_no_more_than_usual(cluster):
             assert counts(node).unsynced_pages_max <= 128, counts(node)
 
 
+def threads(process):
+    """Their ids by name."""
+    found = {}
+    for thread in pathlib.Path(f"/proc/{process}/task").iterdir():
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            found[(thread / "comm").read_text().strip()] = int(thread.name)
+    return found
+
+
 @check
 def the_writers_of_the_database_have_a_priority_that_does_not_starve(cluster):
     """Linux gives a thread at 5 a third of what it gives one at 0, and one at 19 a seventieth: that starves."""
     process = cluster.nodes[0].process.pid
-    priorities = {}
-    for thread in pathlib.Path(f"/proc/{process}/task").iterdir():
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
-            priorities[(thread / "comm").read_text().strip()] = os.getpriority(os.PRIO_PROCESS, int(thread.name))
     for name in ("store-writer", "store-checkpoin"):
-        assert priorities[name] <= os.getpriority(os.PRIO_PROCESS, process) + 5, priorities
+        priority = os.getpriority(os.PRIO_PROCESS, threads(process)[name])
+        assert priority <= os.getpriority(os.PRIO_PROCESS, process) + 5, (name, priority)
+
+
+@check
+def the_writer_of_the_log_goes_first_and_that_of_the_database_last(cluster):
+    process = cluster.nodes[0].process.pid
+    in_order = [threads(process)["log-writer"], process, threads(process)["store-writer"]]
+    if os.sched_getscheduler(0) != os.SCHED_OTHER or tuple(map(int, re.findall(r"\d+", os.uname().release)[:2])) < (6, 15):
+        print("        not looked at: it takes the usual policy, and Linux 6.15 to show the length of turns", flush=True)
+        return
+    assert [os.sched_getscheduler(thread) for thread in in_order] == [os.SCHED_OTHER, os.SCHED_OTHER, os.SCHED_BATCH]
+    log, usual, database = (int(re.search(r"se\.slice +: +(\d+)", pathlib.Path(f"/proc/{thread}/sched").read_text())[1])
+                            for thread in in_order)
+    assert log < usual < database, (log, usual, database)
