@@ -7,7 +7,7 @@ package import NIOCore
 /// of commands, so that those of everybody else go on as ever.
 package struct FactAdmissionLimits: Sendable {
     /// Bytes of facts that are being proposed: those of several stores go in one write to the log.
-    package var bytesUnderWayMax = 4 << 10
+    package var bytesUnderWayMax = 8 << 10
     /// Submissions that are being proposed: a call costs as much as several facts, however short it is.
     ///
     /// Stores that have to wait gather what they sell meanwhile, so calls get fuller as a chain gets busier.
