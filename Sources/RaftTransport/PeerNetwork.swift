@@ -268,6 +268,12 @@ package final class PeerNetwork {
         for link in links { link.flush() }
     }
 
+    /// The same for one peer.
+    package func flush(to peer: NodeID) {
+        eventLoop.assertInEventLoop()
+        link(to: peer)?.flush()
+    }
+
     /// Bytes that wait for the peer's socket, so that bulk can be paced to leave room for the rest.
     package func waitingByteCount(to peer: NodeID) -> Int {
         eventLoop.assertInEventLoop()

@@ -37,7 +37,7 @@ extension ReplicaCore {
     private mutating func proposeAsLeader(wallMicroseconds: UInt64) {
         let room = settings.unappliedMax - pending.count
         let count = min(room, queue.count)
-        guard count > 0 else { return }
+        guard count > 0, queue.count >= proposalMin else { return }
         var payloads: [[UInt8]] = []
         payloads.reserveCapacity(count)
         for index in 0..<count {

@@ -40,7 +40,10 @@ struct SnapshotTraffic {
 
 extension ReplicaCore {
     /// Whether the state machine's contents are being exchanged: nothing is applied meanwhile.
-    package var isInstalling: Bool { installing != nil }
+    ///
+    /// Inlined, since for a call the whole core is copied, several times a turn.
+    @inline(__always)
+    package var isInstalling: Bool { if case .some = installing { true } else { false } }
 
     /// Whether a state is being brought here.
     package var isFetching: Bool { snapshots.fetch != nil }

@@ -52,6 +52,8 @@ package struct ReplicaCore<State: ReplicaState> {
 
     var queue = Deque<QueuedRequest>()
     var queuedBytes = 0
+    /// A leader leaves fewer requests than these in the queue, for as long as its driver says so.
+    var proposalMin = 1
     var pending = Deque<PendingRequest>()
     var forwarded: [UInt64: ForwardedRequest] = [:]
     var lastForwardID: UInt64 = 0

@@ -124,14 +124,6 @@ package struct ReplicaEffects: Sendable {
 
     package init() {}
 
-    /// All that peers are sent are heartbeats that ask for no reply.
-    var onlyTellsOfCommits: Bool {
-        peerMessages.isEmpty
-            && send.allSatisfy {
-                if case .heartbeat(let beat) = $0.message { beat.sequence == 0 } else { false }
-            }
-    }
-
     package mutating func removeAll() {
         persist.removeAll(keepingCapacity: true)
         send.removeAll(keepingCapacity: true)

@@ -14,6 +14,7 @@ extension ReplicaLoop: PeerNetworkDelegate {
                 counters.malformedFrames += 1
                 return
             }
+            pace.note(received: envelope)
             step(.raft(envelope))
         case FrameKinds.replica:
             guard let message = try? PeerMessage(decoding: payload) else {

@@ -26,6 +26,7 @@ final class ReplicaLoop {
     var core: Core
     var neighbours: Neighbours
     var effects = ReplicaEffects()
+    var pace = SendPace()
     var submissions = Submissions()
     var readers: [ReadTicket: (ReadFailure?) -> Void] = [:]
     var lastTicket: UInt64 = 0
@@ -51,7 +52,7 @@ final class ReplicaLoop {
 
     var isTurnScheduled = false
     private var isApplyingOn = false
-    private var areNoticesWaiting = false
+    var isFlushScheduled = false
     var isStopped = false
     var isApplyPaused = false
     /// The log's disk is full: no more is written for now; what is in flight waits, reads go on.
@@ -163,6 +164,7 @@ final class ReplicaLoop {
         guard !isStopped else { return }
         effects.removeAll()
         let now = SystemClock.monotonic()
+        core.proposalMin = pace.proposalMin(among: core.configuration.configuration, now: now)
         core.replicate(now: now, wallMicroseconds: SystemClock.wallMicroseconds(), into: &effects)
         sendAndWrite()
         core.conclude(now: now, into: &effects)
@@ -199,36 +201,14 @@ final class ReplicaLoop {
 
     /// Peers first: their way to a disk is the longer one.
     private func sendAndWrite() {
+        if let index = effects.persist.last?.entries.last?.index {
+            pace.noteWrite(through: index, now: SystemClock.monotonic())
+        }
         send()
         guard !effects.persist.isEmpty else { return }
         beginExchangeIfDue()
         log.append(effects.persist)
         effects.persist.removeAll(keepingCapacity: true)
-    }
-
-    private func send() {
-        guard !effects.send.isEmpty || !effects.peerMessages.isEmpty else { return }
-        remindNewPeers()
-        for envelope in effects.send {
-            network.sendEncoded(kind: FrameKinds.raft, to: envelope.to, envelope.encode)
-        }
-        for (peer, message) in effects.peerMessages where isUnderstood(message, by: peer) {
-            network.sendEncoded(kind: FrameKinds.replica, to: peer, message.encode)
-        }
-        if effects.onlyTellsOfCommits { flushSoon() } else { network.flush() }
-        effects.send.removeAll(keepingCapacity: true)
-        effects.peerMessages.removeAll(keepingCapacity: true)
-    }
-
-    /// No answer waits for a notice of a commit, and under load the next entries take it along: that spares the
-    /// leader a write and each follower a turn.
-    private func flushSoon() {
-        guard !areNoticesWaiting else { return }
-        areNoticesWaiting = true
-        eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(1)) { [self] in
-            areNoticesWaiting = false
-            if !isStopped { network.flush() }
-        }
     }
 
     /// Answers leave after the view shows what they say, so that a client that has its answer
