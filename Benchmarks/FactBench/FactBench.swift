@@ -49,7 +49,7 @@ struct FactBench: AsyncParsableCommand {
         let client = EstoqueClient(nodes: addresses, actor: Ledger.Actor(unchecked: "fact-bench"))
         try await setUp(client)
         let chains = try await (0..<stores).concurrently { try await chain($0, client) }
-        let owns = try await chains.concurrently { try await connect($0.location, to: addresses) }
+        let owns = try await chains.indices.concurrently { try await connect($0, to: addresses) }
         let stock = (0..<skus).map { (sku: Self.sku($0), location: Self.other) }
         let writer = PacedWriter(client: client, stock: stock, rate: rate)
         _ = await writer.run(seconds: 2)
@@ -87,16 +87,16 @@ struct FactBench: AsyncParsableCommand {
         guard differences == 0 else { throw ExitCode.failure }
     }
 
-    /// Each store is a machine with a connection of its own, to the node that its agent would choose.
-    private func connect(_ store: LocationID, to nodes: [NodeAddress]) async throws -> EstoqueClient
-    {
-        var options = ClientOptions()
-        options.spreadBy = store.text
-        let actor = Ledger.Actor(unchecked: store.text)
+    /// Each store is a machine with a connection of its own.
+    ///
+    /// They are dealt to the nodes in turn. By their names, as agents choose, twenty fall as unevenly as 4, 7 and 9, and
+    /// the run would measure the fullest node alone.
+    private func connect(_ index: Int, to nodes: [NodeAddress]) async throws -> EstoqueClient {
+        let store = Self.store(index)
+        let first = index % nodes.count
         let client = EstoqueClient(
-            nodes: nodes,
-            actor: actor,
-            options: options,
+            nodes: Array(nodes[first...] + nodes[..<first]),
+            actor: Ledger.Actor(unchecked: store.text),
             group: Self.threadOfStores
         )
         _ = try await client.location(store, .linearizable)
