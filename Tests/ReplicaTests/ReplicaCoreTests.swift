@@ -33,6 +33,27 @@ import Testing
         #expect(!answer.replayed)
     }
 
+    @Test func `requests that the driver lets gather are proposed together, and none is lost`()
+        throws
+    {
+        var cluster = try stocked()
+        let leader = try #require(cluster.leader)
+        cluster.nodes[leader]?.proposalMin = 2
+        var tokens: [SubmitToken] = []
+        func answered() -> Int {
+            cluster.settle()
+            return tokens.count {
+                if case .result(.answered)? = cluster.verdicts[$0] { true } else { false }
+            }
+        }
+        for (number, expected) in [0, 2, 2].enumerated() {
+            tokens.append(cluster.submit(.item("i\(number)"), id: "q\(number)", at: leader))
+            #expect(answered() == expected)
+        }
+        cluster.nodes[leader]?.proposalMin = 1
+        #expect(answered() == 3)
+    }
+
     @Test(arguments: [(3, Int.max, [3, 3, 3, 1]), (3, 1, Array(repeating: 1, count: 10))])
     func `much that is committed is applied in turns, between which the node goes on`(
         entries: Int,
