@@ -96,6 +96,25 @@ import Testing
         }
     }
 
+    @Test func `a clear refusal stays one when another attempt would hardly have time`()
+        async throws
+    {
+        let delays = [Self.delay, Milliseconds(8_000)]
+        let node = try await FakeNode.start { _, number in
+            number < 2 ? .result(.failed(.overloaded(retryDelay: delays[number]))) : .silence
+        }
+        var options = ClientOptions()
+        options.timeout = .seconds(10)
+        options.lastAttemptMin = options.timeout
+        try await withClient(of: [node], options: options) { client in
+            let error = await #expect(throws: EstoqueError.self) {
+                try await client.send(Sample.sell)
+            }
+            #expect(error?.isOutcomeUnknown == false)
+            #expect(node.requests.count == 2)
+        }
+    }
+
     @Test(arguments: Way.allCases)
     func `a silent node is given up for another, with the same id`(way: Way) async throws {
         let silent = try await FakeNode.start { _, _ in .silence }

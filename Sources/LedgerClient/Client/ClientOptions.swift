@@ -8,8 +8,10 @@ public struct ClientOptions: Sendable {
     public var timeout: Duration = .seconds(10)
     /// How long one attempt at one node may take before another is asked; three times as long with a store's facts.
     public var attemptTimeout: Duration = .seconds(2)
-    /// What may not be asked twice isn't begun again with less time than this left: cut off in its middle, it
-    /// would turn a clear refusal into an unknown outcome.
+    /// A call isn't begun again with less time than this left: cut off in its middle, it would turn a clear refusal
+    /// into an unknown outcome.
+    ///
+    /// For what may be asked twice it is a quarter of the call's time at most, so that short calls try other nodes too.
     public var lastAttemptMin: Duration = .milliseconds(100)
     /// How long a connection may take to come about.
     public var connectTimeout: Duration = .seconds(2)

@@ -46,15 +46,17 @@ struct Failover: Sendable {
     /// Runs attempts until one is done or it makes no sense to go on; if `only` names a node, all at
     /// that one.
     ///
-    /// Unless the call `isRepeatable`, an attempt whose outcome is unknown is the last, and none is begun
-    /// that hardly has time.
+    /// Unless the call `isRepeatable`, an attempt whose outcome is unknown is the last. As long as the outcome is
+    /// known, none is begun that hardly has time.
     func run<Value: Sendable>(
         timeout: Duration?,
         at only: NodeAddress? = nil,
         isRepeatable: Bool = true,
         _ attempt: (NodeLink, NIODeadline) async -> Attempt<Value>
     ) async throws(Failure) -> Value {
-        let deadline = NIODeadline.now() + TimeAmount(timeout ?? options.timeout)
+        let timeout = timeout ?? options.timeout
+        let deadline = NIODeadline.now() + TimeAmount(timeout)
+        let attemptMin = min(options.lastAttemptMin, isRepeatable ? timeout / 4 : timeout)
         var backoff = Backoff(options)
         var random = SystemRandomNumberGenerator()
         var failure = Failure(problem: .neverSent)
@@ -99,7 +101,7 @@ struct Failover: Sendable {
                 Duration.milliseconds(Int64(clamping: $0.rawValue))
             }
             let rest = pause ?? backoff.next(atLeast: asked, using: &random)
-            let needed = isRepeatable ? rest : rest + options.lastAttemptMin
+            let needed = failure.isOutcomeUnknown ? rest : rest + attemptMin
             guard NIODeadline.now() + TimeAmount(needed) < deadline else { throw failure }
             if rest > .zero {
                 do {
