@@ -55,6 +55,7 @@ extension PeerNetwork {
         inbound.status.isConnected = true
         inbound.status.since = now
         inbound.status.incarnation = hello.incarnation
+        if inbound.status.connects > 0 { tell(.interrupted(hello.node)) }
         inbound.status.connects += 1
         logger.info("peer connected", metadata: ["peer.id": "\(hello.node)"])
         return inbound
@@ -104,6 +105,7 @@ extension PeerNetwork {
             inbound.status.isConnected = false
             inbound.status.since = now
             inbound.status.lastFailure = failure
+            if phase == .running { tell(.interrupted(inbound.peer)) }
             metadata["peer.id"] = "\(inbound.peer)"
             logger.info("peer disconnected", metadata: metadata)
         } else if let held = strangers.admit(at: now) {

@@ -52,6 +52,7 @@ package final class PeerNetwork {
     enum Notice {
         case changed(NodeID, PeerState)
         case overflowed(NodeID)
+        case interrupted(NodeID)
     }
 
     /// Makes a network that does nothing yet; called on `eventLoop`.
@@ -294,6 +295,7 @@ package final class PeerNetwork {
                 switch notice {
                 case .changed(let peer, let state): delegate?.peerChanged(peer, to: state)
                 case .overflowed(let peer): delegate?.peerOverflowed(peer)
+                case .interrupted(let peer): delegate?.peerInterrupted(peer)
                 }
             }
         }

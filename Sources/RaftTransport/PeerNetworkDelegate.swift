@@ -26,6 +26,10 @@ package protocol PeerNetworkDelegate: AnyObject {
     /// Frames to `peer` are dropped because its buffer is full: told once, and again only after
     /// the buffer was half empty; never called from within a call to the network.
     func peerOverflowed(_ peer: NodeID)
+
+    /// Frames from `peer` may be lost: told when its connection ends, and again when the next begins, for
+    /// what it could not send in between; never called from within a call to the network.
+    func peerInterrupted(_ peer: NodeID)
 }
 
 /// The owner's answer to a node that wants to connect.

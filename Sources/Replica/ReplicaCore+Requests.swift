@@ -16,7 +16,7 @@ extension ReplicaCore {
     }
 
     /// Everything that waits becomes one proposal on a leader, or is forwarded by a follower.
-    mutating func proposeQueued(wallMicroseconds: UInt64, now: NodeInstant) {
+    mutating func proposeQueued(atLeast fewest: Int, wallMicroseconds: UInt64, now: NodeInstant) {
         guard !queue.isEmpty else { return }
         let status = raft.status
         if status.role == .leader, isApplyPaused, applyWatch.isDiskBlocked {
@@ -26,7 +26,7 @@ extension ReplicaCore {
             guard clocks.isConfirmed(now: now), status.transferTarget == nil, damage == nil else {
                 return
             }
-            proposeAsLeader(wallMicroseconds: wallMicroseconds)
+            if queue.count >= fewest { proposeAsLeader(wallMicroseconds: wallMicroseconds) }
         } else if let leader = status.leader, leader != id {
             forwardAll(to: leader, now: now)
         } else {
@@ -37,7 +37,7 @@ extension ReplicaCore {
     private mutating func proposeAsLeader(wallMicroseconds: UInt64) {
         let room = settings.unappliedMax - pending.count
         let count = min(room, queue.count)
-        guard count > 0, queue.count >= proposalMin else { return }
+        guard count > 0 else { return }
         var payloads: [[UInt8]] = []
         payloads.reserveCapacity(count)
         for index in 0..<count {
@@ -180,6 +180,12 @@ extension ReplicaCore {
         while let request = pending.popFirst() {
             finish(request.origin, .unknown)
         }
+    }
+
+    /// A question or its answer may be lost, and nothing here asks twice: callers do, with the ids they had.
+    mutating func abandonQuestions(to peer: NodeID) {
+        abandonForwarded(to: peer)
+        abandonAdmin(to: peer)
     }
 
     /// The peer (or any, for nil) won't answer what was forwarded to it.

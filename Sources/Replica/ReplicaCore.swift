@@ -6,7 +6,7 @@ package import Raft
 /// rounds, freshness, and the ledger, applied in memory.
 ///
 /// No clock, disk, thread or socket: inputs in, effects out, time as data. The driver steps every
-/// input of a turn and then calls ``replicate(now:wallMicroseconds:into:)`` and ``conclude(now:into:)``
+/// input of a turn and then calls ``replicate(now:wallMicroseconds:proposalMin:into:)`` and ``conclude(now:into:)``
 /// once, so that whatever came together becomes one log write and one message a peer.
 ///
 /// Invariants:
@@ -52,8 +52,6 @@ package struct ReplicaCore<State: ReplicaState> {
 
     var queue = Deque<QueuedRequest>()
     var queuedBytes = 0
-    /// A leader leaves fewer requests than these in the queue, for as long as its driver says so.
-    var proposalMin = 1
     var pending = Deque<PendingRequest>()
     var forwarded: [UInt64: ForwardedRequest] = [:]
     var lastForwardID: UInt64 = 0
@@ -166,8 +164,9 @@ package struct ReplicaCore<State: ReplicaState> {
             versions[peer] = version
         case .peerUnreachable(let peer):
             stepRaft(.peerUnreachable(peer))
-            abandonForwarded(to: peer)
-            abandonAdmin(to: peer)
+            abandonQuestions(to: peer)
+        case .peerInterrupted(let peer):
+            abandonQuestions(to: peer)
         case .submit(let token, let entry, let deadline):
             let patience = now.advanced(byNanoseconds: settings.leaderWaitNanoseconds)
             enqueue(
@@ -227,15 +226,16 @@ package struct ReplicaCore<State: ReplicaState> {
     /// The first half of a turn: proposes, forwards and confirms everything that can be.
     ///
     /// Where there is something to apply, it hands out the writes and messages of consensus already, so that
-    /// disk and peers work while this node applies.
+    /// disk and peers work while this node applies. A leader leaves fewer requests than `proposalMin` in the queue.
     package mutating func replicate(
         now: NodeInstant,
         wallMicroseconds: UInt64,
+        proposalMin: Int = 1,
         into effects: inout ReplicaEffects
     ) {
         guard halted == nil else { return }
         readClocks(wallMicroseconds: wallMicroseconds, now: now)
-        proposeQueued(wallMicroseconds: stamp, now: now)
+        proposeQueued(atLeast: proposalMin, wallMicroseconds: stamp, now: now)
         settleAdmin(now: now)
         watchFetch(now: now)
         serveSnapshots(now: now)

@@ -31,6 +31,8 @@ package enum ReplicaInput: Sendable {
     case peerConnected(NodeID, version: UInt16)
     /// The connection to a peer broke: what was sent there lately may be lost.
     case peerUnreachable(NodeID)
+    /// The connection from a peer broke: what it answered lately may be lost.
+    case peerInterrupted(NodeID)
     /// An encoded ``LedgerEntry`` that a client wants committed; given up at `deadline` while it
     /// has not been written anywhere.
     case submit(SubmitToken, entry: [UInt8], deadline: NodeInstant)

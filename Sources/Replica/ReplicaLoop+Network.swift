@@ -125,6 +125,12 @@ extension ReplicaLoop: PeerNetworkDelegate {
         guard !isStopped else { return }
         step(.peerUnreachable(peer))
     }
+
+    func peerInterrupted(_ peer: NodeID) {
+        guard !isStopped else { return }
+        abandonStatusQueries(to: peer)
+        step(.peerInterrupted(peer))
+    }
 }
 
 /// What the peers were last taken from.

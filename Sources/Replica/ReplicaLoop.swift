@@ -164,8 +164,12 @@ final class ReplicaLoop {
         guard !isStopped else { return }
         effects.removeAll()
         let now = SystemClock.monotonic()
-        core.proposalMin = pace.proposalMin(among: core.configuration.configuration, now: now)
-        core.replicate(now: now, wallMicroseconds: SystemClock.wallMicroseconds(), into: &effects)
+        core.replicate(
+            now: now,
+            wallMicroseconds: SystemClock.wallMicroseconds(),
+            proposalMin: pace.proposalMin(among: core.configuration.configuration, now: now),
+            into: &effects
+        )
         sendAndWrite()
         core.conclude(now: now, into: &effects)
         if let halt = effects.halt {

@@ -196,6 +196,16 @@ import Testing
         try await b.shutdown()
     }
 
+    @Test func `a way in that breaks is told when it ends and when it is back`() async throws {
+        let (a, b) = try await makePair()
+        #expect(try await b.record { $0.interruptions } == [])
+        try await b.run { $0.dismiss("a", because: "the cable is pulled") }
+        try await eventually { try await b.record { $0.interruptions } == ["a", "a"] }
+        #expect(try await a.record { $0.interruptions } == [])
+        try await a.shutdown()
+        try await b.shutdown()
+    }
+
     @Test func `a way in that is cut hears nothing until it is mended`() async throws {
         let (a, b) = try await makePair {
             $0.limits.silenceMax = .milliseconds(80)

@@ -33,12 +33,25 @@ import Testing
         #expect(!answer.replayed)
     }
 
+    @Test func `what was forwarded is unknown once the leader's answers may be lost`() throws {
+        var cluster = try stocked()
+        let leader = try #require(cluster.leader)
+        let (asked, other) = (cluster.followers[0], cluster.followers[1])
+        let token = cluster.submit(.item("cup"), id: "q1", at: asked)
+        cluster.flush(asked)
+        for (peer, verdict) in [(other, nil), (leader, SubmitVerdict.result(.unknown))] {
+            cluster.step(asked, .peerInterrupted(peer))
+            cluster.flush(asked)
+            #expect(cluster.verdicts[token] == verdict)
+        }
+    }
+
     @Test func `requests that the driver lets gather are proposed together, and none is lost`()
         throws
     {
         var cluster = try stocked()
         let leader = try #require(cluster.leader)
-        cluster.nodes[leader]?.proposalMin = 2
+        cluster.proposalMin = 2
         var tokens: [SubmitToken] = []
         func answered() -> Int {
             cluster.settle()
@@ -50,7 +63,7 @@ import Testing
             tokens.append(cluster.submit(.item("i\(number)"), id: "q\(number)", at: leader))
             #expect(answered() == expected)
         }
-        cluster.nodes[leader]?.proposalMin = 1
+        cluster.proposalMin = 1
         #expect(answered() == 3)
     }
 

@@ -27,6 +27,8 @@ struct TestCluster {
     var tellsNoTime: Set<NodeID> = []
     /// What nodes tell of their clocks doesn't arrive.
     var losesTimes = false
+    /// The fewest requests that a leader proposes.
+    var proposalMin = 1
     var verdicts: [SubmitToken: SubmitVerdict] = [:]
     var reads: [ReadTicket: ReadVerdict] = [:]
     var inbox: [(to: NodeID, input: ReplicaInput)] = []
@@ -102,7 +104,13 @@ struct TestCluster {
     mutating func flush(_ id: NodeID) {
         var effects = ReplicaEffects()
         let wall = UInt64(Int64(wall) + wallErrors[id, default: 0])
-        nodes[id]?.flush(now: now, wallMicroseconds: wall, into: &effects)
+        nodes[id]?.replicate(
+            now: now,
+            wallMicroseconds: wall,
+            proposalMin: proposalMin,
+            into: &effects
+        )
+        nodes[id]?.conclude(now: now, into: &effects)
         for batch in effects.persist {
             if let install = batch.install { finish(install, on: id) }
             inbox.append((id, .storageDone(batch.ticket)))

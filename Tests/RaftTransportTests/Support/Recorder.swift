@@ -16,6 +16,7 @@ final class Recorder: PeerNetworkDelegate {
     var batches: [Int] = []
     var states: [NodeID: [PeerState]] = [:]
     var overflows: [NodeID] = []
+    var interruptions: [NodeID] = []
     var verdict: (NodeID, Incarnation) -> PeerVerdict = { _, _ in .welcome }
     /// Done within the callback of each frame.
     var onFrame: () -> Void = {}
@@ -48,5 +49,9 @@ final class Recorder: PeerNetworkDelegate {
 
     func peerOverflowed(_ peer: NodeID) {
         overflows.append(peer)
+    }
+
+    func peerInterrupted(_ peer: NodeID) {
+        interruptions.append(peer)
     }
 }
