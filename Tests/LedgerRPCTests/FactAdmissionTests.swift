@@ -15,8 +15,6 @@ import Testing
         var limits = FactAdmissionLimits()
         limits.bytesUnderWayMax = 100
         limits.submissionsUnderWayMax = 4
-        limits.bytesPerStoreMax = 60
-        limits.submissionsPerStoreMax = 2
         limits.waitingPerStoreMax = 4
         limits.waitingMax = 20
         limits.waitingBytesMax = 1_000
@@ -50,8 +48,8 @@ import Testing
             }
         }
 
-        mutating func finish(_ name: String, bytes: Int = 30) {
-            started += admission.finish(from: store(name), bytes: bytes)
+        mutating func finish(bytes: Int = 30) {
+            started += admission.finish(bytes: bytes)
         }
 
         mutating func expire(after wait: TimeAmount) {
@@ -66,46 +64,28 @@ import Testing
         }
     }
 
-    @Test func `alone, a store has as much under way as one may have`() {
+    @Test func `alone, a store has all the room`() {
         var scene = Scene()
         for name in ["a1", "a2", "a3", "a4"] { scene.arrive(name) }
-        #expect(scene.started == ["a1", "a2"])
-        #expect(scene.admission.bytesUnderWay == 60)
-        scene.finish("a1")
         #expect(scene.started == ["a1", "a2", "a3"])
-        scene.finish("a2")
-        scene.finish("a3")
+        #expect(scene.admission.bytesUnderWay == 90)
+        scene.finish()
         #expect(scene.started == ["a1", "a2", "a3", "a4"])
-        scene.finish("a4")
+        for _ in 0..<3 { scene.finish() }
         #expect(scene.admission.storeCount == 0)
         #expect(scene.admission.bytesUnderWay == 0)
     }
 
     @Test func `stores that wait take turns, whoever has sent how much`() {
         var scene = Scene()
-        for name in ["a1", "a2", "a3", "a4", "a5"] { scene.arrive(name) }
-        for name in ["b1", "b2", "b3"] { scene.arrive(name) }
-        for name in ["c1", "c2"] { scene.arrive(name) }
-        scene.arrive("d1")
-        #expect(scene.started == ["a1", "a2", "b1"])
+        let names = ["a1", "a2", "a3", "a4", "a5", "b1", "b2", "b3", "c1", "c2", "d1"]
+        for name in names { scene.arrive(name) }
+        #expect(scene.started == ["a1", "a2", "a3"])
         // What ends is followed by whoever has waited longest for a turn.
-        for name in ["a1", "a2", "b1", "b2", "c1", "a3", "d1", "c2", "b3", "a4", "a5"] {
-            scene.finish(name)
-        }
-        #expect(
-            scene.started == [
-                "a1", "a2", "b1", "b2", "c1", "d1", "a3", "c2", "b3", "a4", "a5",
-            ]
-        )
+        for _ in names { scene.finish() }
+        #expect(scene.started[3...] == ["a4", "b1", "c1", "d1", "a5", "b2", "c2", "b3"])
         #expect(scene.admission.storeCount == 0)
         #expect(scene.admission.waitingBytes == 0)
-    }
-
-    @Test func `a store that only waits for itself is in nobody's way`() {
-        var scene = Scene()
-        for name in ["a1", "a2", "a3", "b1"] { scene.arrive(name) }
-        #expect(scene.started == ["a1", "a2", "b1"])
-        #expect(scene.admission.waitingCount == 1)
     }
 
     @Test func `a newcomer doesn't overtake those that wait`() {
@@ -114,7 +94,7 @@ import Testing
         scene.arrive("b1", bytes: 60)
         scene.arrive("c1", bytes: 10)
         #expect(scene.started == ["a1"])
-        scene.finish("a1", bytes: 60)
+        scene.finish(bytes: 60)
         #expect(scene.started == ["a1", "b1", "c1"])
     }
 
@@ -122,7 +102,7 @@ import Testing
         var scene = Scene()
         for name in ["a1", "b1", "c1", "d1", "e1", "f1"] { scene.arrive(name, bytes: 1) }
         #expect(scene.started == ["a1", "b1", "c1", "d1"])
-        scene.finish("c1", bytes: 1)
+        scene.finish(bytes: 1)
         #expect(scene.started == ["a1", "b1", "c1", "d1", "e1"])
     }
 
@@ -132,19 +112,19 @@ import Testing
         #expect(scene.started == ["a1"])
         scene.arrive("b1", bytes: 1)
         scene.arrive("c1", bytes: 500)
-        scene.finish("a1", bytes: 500)
+        scene.finish(bytes: 500)
         #expect(scene.started == ["a1", "b1"])
-        scene.finish("b1", bytes: 1)
+        scene.finish(bytes: 1)
         #expect(scene.started == ["a1", "b1", "c1"])
     }
 
     @Test func `what is too much is refused at once`() {
         var scene = Scene()
-        for number in 1...7 { scene.arrive("a\(number)") }
-        #expect(scene.refused == ["a7"])
+        for number in 1...8 { scene.arrive("a\(number)") }
+        #expect(scene.refused == ["a8"])
         scene = Scene(Self.limits { $0.waitingBytesMax = 50 })
         for name in ["a1", "a2", "a3", "b1", "b2"] { scene.arrive(name) }
-        #expect(scene.started == ["a1", "a2", "b1"])
+        #expect(scene.started == ["a1", "a2", "a3"])
         #expect(scene.refused == ["b2"])
         scene = Scene(Self.limits { $0.waitingMax = 1 })
         for name in ["a1", "a2", "b1", "c1", "d1"] { scene.arrive(name) }
@@ -154,22 +134,22 @@ import Testing
     @Test func `what has waited too long is refused, with what the store sent after it`() {
         var scene = Scene()
         scene.arrive("a1", bytes: 60)
+        scene.arrive("b1", bytes: 50, after: .seconds(1))
+        scene.arrive("c1", bytes: 40, after: .seconds(5))
         scene.arrive("a2", after: .seconds(5))
         scene.arrive("a3", after: .seconds(1))
         scene.arrive("a4", after: .seconds(5))
-        scene.arrive("b1", bytes: 50, after: .seconds(1))
-        scene.arrive("c1", bytes: 40, after: .seconds(5))
         #expect(scene.started == ["a1"])
         scene.expire(after: .milliseconds(999))
         #expect(scene.refused.isEmpty)
         scene.expire(after: .seconds(1))
-        #expect(scene.refused == ["a3", "a4", "b1"])
+        #expect(scene.refused.sorted() == ["a3", "a4", "b1"])
         // The room for which b had waited is c's now.
         #expect(scene.started == ["a1", "c1"])
-        scene.finish("a1", bytes: 60)
+        scene.finish(bytes: 60)
         #expect(scene.started == ["a1", "c1", "a2"])
-        scene.finish("c1", bytes: 40)
-        scene.finish("a2")
+        scene.finish(bytes: 40)
+        scene.finish()
         #expect(scene.admission.storeCount == 0)
         #expect(scene.admission.waitingCount == 0)
     }
@@ -199,7 +179,7 @@ import Testing
             case 5..<9:
                 guard let name = open.randomElement(using: &random) else { break }
                 open.removeAll { $0 == name }
-                scene.finish(name, bytes: bytes[name] ?? 0)
+                scene.finish(bytes: bytes[name] ?? 0)
             default: scene.expire(after: now)
             }
             open += scene.started[seen...]
@@ -210,7 +190,7 @@ import Testing
             #expect(open.count <= 4)
         }
         while let name = open.popLast() {
-            scene.finish(name, bytes: bytes[name] ?? 0)
+            scene.finish(bytes: bytes[name] ?? 0)
             open += scene.started[seen...]
             seen = scene.started.count
         }

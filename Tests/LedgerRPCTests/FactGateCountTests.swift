@@ -14,7 +14,7 @@ import Testing
 
     private func gate(_ change: (inout FactAdmissionLimits) -> Void = { _ in }) -> FactGate {
         var limits = FactAdmissionLimits()
-        limits.submissionsPerStoreMax = 1
+        limits.submissionsUnderWayMax = 1
         limits.waitingPerStoreMax = 1
         limits.restFactor = 0
         change(&limits)
@@ -39,9 +39,9 @@ import Testing
         #expect(standing.counts.refused == 1)
         #expect(standing.waiting == 1)
         #expect(standing.bytesUnderWay == 100)
-        gate.leave(store, bytes: 100, after: .milliseconds(1), on: loop)
+        gate.leave(bytes: 100, after: .milliseconds(1), on: loop)
         #expect(diary.withLock { $0.last } == "b starts")
-        gate.leave(store, bytes: 100, after: .milliseconds(1), on: loop)
+        gate.leave(bytes: 100, after: .milliseconds(1), on: loop)
         standing = gate.standing
         #expect(standing.counts.started == 2)
         #expect(standing.counts.waited > .zero)
@@ -52,7 +52,7 @@ import Testing
     @Test(arguments: [(100, 0), (50, 1), (20, 4), (1, 99)] as [(Int, Double)])
     func `a share of the time is a rest`(share: Int, factor: Double) {
         var limits = FactAdmissionLimits()
-        #expect(limits.share == 33)
+        #expect(limits.share == 50)
         limits.share = share
         #expect(limits.restFactor == factor)
         #expect(limits.share == share)
@@ -69,7 +69,7 @@ import Testing
         gate.enter(store, bytes: 100, deadline: .distantFuture, on: loop, job)
         // Nothing that is scheduled on the loop comes between.
         let resting = try await loop.submit {
-            gate.leave(store, bytes: 100, after: .milliseconds(1), on: loop)
+            gate.leave(bytes: 100, after: .milliseconds(1), on: loop)
             return gate.standing.bytesUnderWay
         }.get()
         #expect(resting == 100)

@@ -9,7 +9,7 @@ import Testing
 @Suite struct `Too many facts at once` {
     private static var limits: LedgerServiceLimits {
         var limits = LedgerServiceLimits()
-        limits.facts.submissionsPerStoreMax = 1
+        limits.facts.submissionsUnderWayMax = 1
         limits.facts.waitingPerStoreMax = 0
         return limits
     }

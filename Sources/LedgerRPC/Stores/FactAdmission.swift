@@ -7,15 +7,11 @@ package import NIOCore
 /// of commands, so that those of everybody else go on as ever.
 package struct FactAdmissionLimits: Sendable {
     /// Bytes of facts that are being proposed: those of several stores go in one write to the log.
-    package var bytesUnderWayMax = 8 << 10
+    package var bytesUnderWayMax = 4 << 10
     /// Submissions that are being proposed: a call costs as much as several facts, however short it is.
     ///
     /// Stores that have to wait gather what they sell meanwhile, so calls get fuller as a chain gets busier.
-    package var submissionsUnderWayMax = 8
-    /// Bytes of one store that are being proposed; a single submission may be longer.
-    package var bytesPerStoreMax = 4 << 10
-    /// Submissions of one store that are being proposed.
-    package var submissionsPerStoreMax = 4
+    package var submissionsUnderWayMax = 2
     /// Submissions of one store that wait.
     package var waitingPerStoreMax = 8
     /// Submissions that wait.
@@ -26,7 +22,7 @@ package struct FactAdmissionLimits: Sendable {
     package var patience = TimeAmount.seconds(5)
     /// A submission keeps its room for so many times as long as it took: what facts leave of a node
     /// that has its hands full to everybody else.
-    package var restFactor = 2.0
+    package var restFactor = 1.0
     /// And no longer than this.
     package var restMax = TimeAmount.milliseconds(100)
     /// Facts that a store is let have under way.
@@ -54,7 +50,7 @@ package struct FactAdmissionLimits: Sendable {
 /// * A store's submissions start in the order in which they came; a later one is never let in while an
 ///   earlier one waits, and is refused with it.
 /// * What is under way is within the limits, but for a single submission that is longer than they are.
-/// * A store is in the round exactly when something of it waits that its own limits would let in.
+/// * A store is in the round, once, exactly when something of it waits.
 struct FactAdmission<Work> {
     /// What is done with a submission that has come.
     enum Verdict {
@@ -69,17 +65,10 @@ struct FactAdmission<Work> {
         let work: Work
     }
 
-    private struct Store {
-        var submissions = 0
-        var bytes = 0
-        var waiting = Queue<Waiting>()
-        var isInRound = false
-    }
-
     private let limits: FactAdmissionLimits
-    private var stores: [LocationID: Store] = [:]
+    private var stores: [LocationID: [Waiting]] = [:]
     /// Whose turn is next.
-    private var round = Queue<LocationID>()
+    private var round = CircularBuffer<LocationID>()
     private var submissionsUnderWay = 0
     private(set) var bytesUnderWay = 0
     private(set) var waitingCount = 0
@@ -87,7 +76,7 @@ struct FactAdmission<Work> {
 
     init(limits: FactAdmissionLimits) { self.limits = limits }
 
-    /// Stores that have something under way or waiting.
+    /// Stores that have something waiting.
     var storeCount: Int { stores.count }
 
     /// Takes a submission that has come.
@@ -97,34 +86,23 @@ struct FactAdmission<Work> {
         until deadline: NIODeadline,
         _ work: Work
     ) -> Verdict {
-        var store = stores[location] ?? Store()
-        if store.waiting.isEmpty, round.isEmpty, fits(bytes, store), fits(bytes) {
-            begin(bytes, &store)
-            stores[location] = store
-            return .start(work)
-        }
-        guard store.waiting.count < limits.waitingPerStoreMax, waitingCount < limits.waitingMax,
+        if round.isEmpty, takeRoom(for: bytes) { return .start(work) }
+        let before = stores[location]?.count ?? 0
+        guard before < limits.waitingPerStoreMax, waitingCount < limits.waitingMax,
             waitingBytes + bytes <= limits.waitingBytesMax
         else { return .refuse(work) }
-        store.waiting.append(Waiting(bytes: bytes, deadline: deadline, work: work))
+        if before == 0 { round.append(location) }
+        stores[location, default: []].append(Waiting(bytes: bytes, deadline: deadline, work: work))
         waitingCount += 1
         waitingBytes += bytes
-        join(&store, location)
-        stores[location] = store
         return .wait
     }
 
     /// What may start now that a submission is done.
-    mutating func finish(from location: LocationID, bytes: Int) -> [Work] {
-        guard var store = stores[location], store.submissions > 0 else {
-            preconditionFailure("only what was let in is done")
-        }
-        store.submissions -= 1
-        store.bytes -= bytes
+    mutating func finish(bytes: Int) -> [Work] {
+        precondition(submissionsUnderWay > 0, "only what was let in is done")
         submissionsUnderWay -= 1
         bytesUnderWay -= bytes
-        join(&store, location)
-        keep(store, location)
         return next()
     }
 
@@ -132,17 +110,13 @@ struct FactAdmission<Work> {
     /// gap; and what may start in its place.
     mutating func expire(at now: NIODeadline) -> (refused: [Work], started: [Work]) {
         var refused: [Work] = []
-        let late = stores.filter { $0.value.waiting.firstIndex { $0.deadline <= now } != nil }
-        for (location, var store) in late.sorted(by: { $0.key < $1.key }) {
-            let kept = store.waiting.firstIndex { $0.deadline <= now } ?? store.waiting.count
-            for waiting in store.waiting.removeAll(from: kept) {
-                waitingCount -= 1
-                waitingBytes -= waiting.bytes
-                refused.append(waiting.work)
-            }
-            keep(store, location)
+        for (location, waiting) in stores {
+            guard let late = waiting.firstIndex(where: { $0.deadline <= now }) else { continue }
+            refused += take(late..<waiting.count, of: location)
         }
-        return (refused, refused.isEmpty ? [] : next())
+        guard !refused.isEmpty else { return ([], []) }
+        round = round.filter { stores[$0] != nil }
+        return (refused, next())
     }
 
     /// When to come again: later and more spread the more stores wait.
@@ -153,100 +127,38 @@ struct FactAdmission<Work> {
         return Milliseconds(UInt64.random(in: low...max(low, high), using: &random))
     }
 
-    /// Goes round the stores that wait for as long as there is room.
+    /// Goes round the stores that wait for as long as there is room: nobody overtakes one that is long.
     private mutating func next() -> [Work] {
         var started: [Work] = []
-        while let location = round.first {
-            guard var store = stores[location], let head = store.waiting.first,
-                fits(head.bytes, store)
-            else {
-                // Nothing of it waits any more.
-                round.removeFirst()
-                leave(location)
-                continue
-            }
-            // Nobody overtakes one that is long.
-            guard fits(head.bytes) else { break }
+        while let location = round.first, let head = stores[location]?.first,
+            takeRoom(for: head.bytes)
+        {
             round.removeFirst()
-            store.isInRound = false
-            store.waiting.removeFirst()
-            waitingCount -= 1
-            waitingBytes -= head.bytes
-            begin(head.bytes, &store)
-            join(&store, location)
-            stores[location] = store
-            started.append(head.work)
+            started += take(0..<1, of: location)
+            if stores[location] != nil { round.append(location) }
         }
         return started
     }
 
-    private mutating func begin(_ bytes: Int, _ store: inout Store) {
-        store.submissions += 1
-        store.bytes += bytes
+    /// These of a store's submissions wait no more.
+    private mutating func take(_ places: Range<Int>, of location: LocationID) -> [Work] {
+        var waiting = stores.removeValue(forKey: location) ?? []
+        let taken = waiting[places].map(\.work)
+        waitingCount -= places.count
+        waitingBytes -= waiting[places].reduce(0) { $0 + $1.bytes }
+        waiting.removeSubrange(places)
+        if !waiting.isEmpty { stores[location] = waiting }
+        return taken
+    }
+
+    /// False if there is none.
+    private mutating func takeRoom(for bytes: Int) -> Bool {
+        let fits =
+            submissionsUnderWay < limits.submissionsUnderWayMax
+            && bytesUnderWay + bytes <= limits.bytesUnderWayMax
+        guard fits || submissionsUnderWay == 0 else { return false }
         submissionsUnderWay += 1
         bytesUnderWay += bytes
-    }
-
-    private mutating func join(_ store: inout Store, _ location: LocationID) {
-        guard !store.isInRound, let head = store.waiting.first, fits(head.bytes, store) else {
-            return
-        }
-        store.isInRound = true
-        round.append(location)
-    }
-
-    private mutating func leave(_ location: LocationID) {
-        guard var store = stores[location] else { return }
-        store.isInRound = false
-        keep(store, location)
-    }
-
-    private mutating func keep(_ store: Store, _ location: LocationID) {
-        let isIdle = store.submissions == 0 && store.waiting.isEmpty && !store.isInRound
-        stores[location] = isIdle ? nil : store
-    }
-
-    private func fits(_ bytes: Int, _ store: Store) -> Bool {
-        guard store.submissions > 0 else { return true }
-        return store.submissions < limits.submissionsPerStoreMax
-            && store.bytes + bytes <= limits.bytesPerStoreMax
-    }
-
-    private func fits(_ bytes: Int) -> Bool {
-        guard submissionsUnderWay > 0 else { return true }
-        return submissionsUnderWay < limits.submissionsUnderWayMax
-            && bytesUnderWay + bytes <= limits.bytesUnderWayMax
-    }
-}
-
-/// First in, first out.
-private struct Queue<Element> {
-    private var elements: [Element] = []
-    private var head = 0
-
-    var count: Int { elements.count - head }
-    var isEmpty: Bool { count == 0 }
-    var first: Element? { isEmpty ? nil : elements[head] }
-
-    mutating func append(_ element: Element) { elements.append(element) }
-
-    mutating func removeFirst() {
-        head += 1
-        // Each element is moved at most once for one that has left.
-        guard head * 2 >= elements.count else { return }
-        elements.removeFirst(head)
-        head = 0
-    }
-
-    /// How many are before the first of which it is so.
-    func firstIndex(where isSo: (Element) -> Bool) -> Int? {
-        elements[head...].firstIndex(where: isSo).map { $0 - head }
-    }
-
-    /// Takes out those from a place on.
-    mutating func removeAll(from place: Int) -> [Element] {
-        let rest = Array(elements[(head + place)...])
-        elements.removeLast(rest.count)
-        return rest
+        return true
     }
 }

@@ -69,12 +69,12 @@ extension LedgerServices {
             loop.execute {
                 // Whoever has gone will ask again, with the id it had.
                 guard !handle.onLoop.isFinished else {
-                    gate.leave(store, bytes: bytes, after: .zero, on: loop)
+                    gate.leave(bytes: bytes, after: .zero, on: loop)
                     return
                 }
                 let begun = NIODeadline.now()
                 let done: @Sendable (Int, CommandResult) -> Void = { _, result in
-                    gate.leave(store, bytes: bytes, after: .now() - begun, on: loop)
+                    gate.leave(bytes: bytes, after: .now() - begun, on: loop)
                     let credit = gate.credit
                     handle.run { call in
                         call.end(with: result) { $0.messageBytes(credit: credit) }

@@ -55,7 +55,7 @@ final class FactGate: Sendable {
         state.withLock { ($0.counts, $0.admission.waitingCount, $0.admission.bytesUnderWay) }
     }
 
-    /// Starts a submission, now or later, or refuses it; ``leave(_:bytes:after:on:)`` must follow a start.
+    /// Starts a submission, now or later, or refuses it; ``leave(bytes:after:on:)`` must follow a start.
     func enter(
         _ store: LocationID,
         bytes: Int,
@@ -80,21 +80,16 @@ final class FactGate: Sendable {
     ///
     /// The busier the node is the longer one takes, and so is the rest: without it facts would have
     /// all of the node's time until the last store has told everything.
-    func leave(
-        _ store: LocationID,
-        bytes: Int,
-        after took: TimeAmount,
-        on loop: any EventLoop
-    ) {
+    func leave(bytes: Int, after took: TimeAmount, on loop: any EventLoop) {
         let wanted = Double(took.nanoseconds) * limits.restFactor
         let rest = min(wanted, Double(limits.restMax.nanoseconds))
-        guard rest > 0 else { return finish(store, bytes) }
-        loop.scheduleTask(in: .nanoseconds(Int64(rest))) { self.finish(store, bytes) }
+        guard rest > 0 else { return finish(bytes) }
+        loop.scheduleTask(in: .nanoseconds(Int64(rest))) { self.finish(bytes) }
     }
 
-    private func finish(_ store: LocationID, _ bytes: Int) {
+    private func finish(_ bytes: Int) {
         state.withLock { state in
-            for job in state.admission.finish(from: store, bytes: bytes) { state.start(job) }
+            for job in state.admission.finish(bytes: bytes) { state.start(job) }
         }
     }
 

@@ -89,7 +89,7 @@ struct NodeOptions: ParsableArguments {
         name: .long,
         help: ArgumentHelp(
             """
-            The most of its time that facts of stores may be under way, 1 to 100 percent (default: 33). More \
+            The most of its time that facts of stores may be under way, 1 to 100 percent (default: 50). More \
             of it lets stores that were cut off tell faster, and everybody else wait longer meanwhile.
             """
         )
