@@ -102,6 +102,8 @@ def a_till_shows_who_it_is_to_its_agent_also_while_that_is_cut_off(cluster):
             eventually(lambda: agent.sell(tokens.ana) == "", 30, "ana sells")
             assert agent.sell() == agent.sell(tokens.eve) == "UNAUTHENTICATED"
             kept = agent.directory / "access.json"
+            # What the agent hears counts at once; its disk follows.
+            eventually(lambda: kept.exists() and '"ana"' in kept.read_text(), 10, "it is kept")
             assert kept.stat().st_mode & 0o777 == 0o600
             try:
                 for other in own.nodes:
@@ -123,7 +125,7 @@ def a_till_shows_who_it_is_to_its_agent_also_while_that_is_cut_off(cluster):
             finally:
                 own.resume_all()
             eventually(lambda: agent.sell(tokens.ana) == "", 60, "the agent has heard again who may sell")
-            assert '"ana"' in kept.read_text()
+            eventually(lambda: '"ana"' in kept.read_text(), 10, "and has kept it")
             grant(own.leader(), "ana", 0)
             eventually(lambda: agent.sell(tokens.ana) == "UNAUTHENTICATED", 30, "what was taken away is taken there")
 
