@@ -27,6 +27,8 @@ import Testing
                 #expect(response.body.contains("\"snapshot\":\"/v1/changes\""))
                 #expect(response.body.contains("begin anew without a cursor, which tells"))
             }
+            let metrics = try await server.get("/metrics").body
+            #expect(metrics.contains("\nestoque_feed_cursors_refused_total 2\n"))
             // Without a cursor these are told nothing of the present state.
             for query in ["after=73", "location=x&after=73", "sku=a&mode=log&after=73"] {
                 let body = try await server.get("/v1/changes:poll?\(query)").body

@@ -172,6 +172,8 @@ final class FeedHub {
         if slices.allSatisfy(\.isEmpty) {
             rounds?.cancel()
             rounds = nil
+            // No round will.
+            report()
         }
     }
 }
