@@ -373,7 +373,7 @@ def a_cursor_too_old_is_gone_and_too_many_watchers_are_turned_away(cluster):
         with Stream(node, {"sku": sku}) as stream:
             assert stream.changes(1)[0].data["available"] == 60
         assert metric(node, "estoque_feed_watchers_rejected_total") == 2
-        eventually(lambda: metric(node, "estoque_feed_cursors_refused_total") == 2, 10, "both are counted")
+        assert metric(node, "estoque_feed_cursors_refused_total") == 2
 
 
 @check
