@@ -4,7 +4,7 @@ import Testing
 /// Entries that a lagging peer needs and memory no longer holds.
 struct LoadingTests {
     @Test func `a peer gets the rest although its acknowledgement overtook the reading`() throws {
-        var core = try leaderWithoutWindow()
+        var core = try leader(keeping: 0)
         var effects = try step(&core, .appendReply(.rejected(previous: 4, hint: hint(1))))
         effects = try step(&core, .appendReply(.accepted(match: 1, room: 1 << 20, applied: 1)))
         let load = try #require(effects.load.first)
@@ -22,12 +22,27 @@ struct LoadingTests {
         #expect(effects.load.map(\.from) == [3])
     }
 
+    @Test func `a peer gets into the window although that moves on during the reading`() throws {
+        var core = try leader(keeping: 3)
+        _ = try step(&core, .appendReply(.rejected(previous: 4, hint: hint(1))))
+        var effects = try step(&core, .appendReply(.accepted(match: 1, room: 1 << 20, applied: 1)))
+        let load = try #require(effects.load.first)
+        _ = try run(&core, .propose(Proposal(token: ProposalToken(rawValue: 1), payloads: [[1]])))
+        #expect(core.entry(at: 3) == nil)
+        let entries = testEntries([1, 1, 1, 1]).filter { load.from...load.through ~= $0.index }
+        effects = try run(
+            &core,
+            .entriesLoaded(LoadedEntries(peer: "n2", from: load.from, entries: entries))
+        )
+        #expect(effects.load.isEmpty)
+    }
+
     private func hint(_ index: LogIndex) -> LogPosition { LogPosition(index: index, term: 1) }
 
-    /// A leader of three that keeps nothing in memory which is durable and applied.
-    private func leaderWithoutWindow() throws -> RaftCore {
+    /// A leader of three that keeps so few entries in memory which are durable and applied.
+    private func leader(keeping count: Int) throws -> RaftCore {
         var limits = Limits()
-        limits.windowEntriesMax = 0
+        limits.windowEntriesMax = count
         var core = try RaftCore(
             RaftConfiguration(id: "n1", limits: limits),
             restoring: RestoredState(

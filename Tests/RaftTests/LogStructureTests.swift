@@ -12,7 +12,8 @@ struct LogStructureTests {
         var first: UInt64 = 1
         for _ in 0..<300 {
             let count = UInt64(model.count)
-            switch random.next() % 4 {
+            // From windows of a few entries to such as grow when they have gone round.
+            switch random.next() % (4 + seed) {
             case 0 where count > 0:
                 let place = random.next() % count
                 window.truncate(from: LogIndex(first + place))
@@ -35,6 +36,24 @@ struct LogStructureTests {
             }
             compare(window, model, first: first, &random)
         }
+    }
+
+    @Test func `the window lets go of an entry when it drops it, not of many later`() {
+        func address(_ bytes: [UInt8]) -> Int {
+            bytes.withUnsafeBytes { Int(bitPattern: $0.baseAddress) }
+        }
+        var payload = [UInt8](repeating: 0, count: 100)
+        var window = LogWindow(first: 1)
+        window.append(Entry(term: 1, index: 1, kind: .command, payload: payload))
+        for _ in 0..<10 {
+            window.append(Entry(term: 1, index: window.end, kind: .command, payload: []))
+        }
+        window.drop(before: 2)
+        // Bytes that are still shared move when they are written.
+        let before = address(payload)
+        payload[0] = 1
+        #expect(address(payload) == before)
+        #expect(window.count == 10)
     }
 
     private func compare(

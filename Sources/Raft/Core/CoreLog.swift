@@ -44,7 +44,6 @@ struct CoreLog: Sendable {
 
     /// Appends commands in one term, made into entries on the way.
     mutating func append(commands payloads: [[UInt8]], term: Term) {
-        window.reserve(payloads.count)
         var index = lastIndex.next
         for payload in payloads {
             window.append(Entry(term: term, index: index, kind: .command, payload: payload))
@@ -93,8 +92,8 @@ struct CoreLog: Sendable {
         while window.count > limits.windowEntriesMax || window.byteCount > limits.windowBytesMax,
             window.first <= index
         {
-            // An eighth at a time: trimming is then rare, and the window stays useful.
-            let step = max(1, window.count / 8)
+            // Several at a time, so that trimming is rare; few, since answers wait for it.
+            let step = min(max(1, window.count / 8), 64)
             window.drop(before: min(index.next, window.first.advanced(by: step)))
         }
     }

@@ -1,110 +1,98 @@
 /// The newest entries of the log, in memory, contiguous up to its end.
 ///
-/// Appending, dropping from either end and summing payload bytes take constant time each, amortised.
-/// Dropped entries may stay allocated until as many again are dropped, so memory is at most twice
-/// what the window holds.
-///
-/// Invariant: `ends[i]` is the sum of payload bytes of every entry ever appended up to `slots[i]`.
+/// A ring, so that dropping entries takes time by their number, and never by that of those that stay.
 struct LogWindow: Sendable {
-    /// The index of the first entry held, or of the next one to come if none is.
-    private(set) var first: LogIndex
-    private var slots: [Entry] = []
-    private var ends: [UInt64] = []
-    private var head = 0
-    private var bytesBeforeHead: UInt64 = 0
-
-    /// An empty window whose first entry will have this index.
-    init(first: LogIndex) { self.first = first }
-
-    var count: Int { slots.count - head }
-
-    /// The index after the last entry held.
-    var end: LogIndex { first.advanced(by: count) }
-
-    /// The payload bytes of all entries held.
-    var byteCount: Int { Int((ends.last ?? bytesBeforeHead) - bytesBeforeHead) }
-
-    subscript(index: LogIndex) -> Entry { slots[slot(index)] }
-
-    mutating func append(_ entry: Entry) {
-        ends.append((ends.last ?? bytesBeforeHead) + UInt64(entry.payload.count))
-        slots.append(entry)
+    private struct Slot {
+        var entry: Entry?
+        /// The payload bytes of all that were appended before it.
+        var start = 0
     }
 
-    mutating func reserve(_ additional: Int) {
-        // Growing to exactly what is asked each time would make appending quadratic.
-        guard slots.capacity < slots.count + additional else { return }
-        slots.reserveCapacity(max(slots.count + additional, slots.count * 2))
-        ends.reserveCapacity(max(slots.count + additional, slots.count * 2))
+    /// The index of the first entry held, or of the next one to come if none is.
+    private(set) var first: LogIndex
+    /// The index after the last entry held.
+    private(set) var end: LogIndex
+    /// A power of two of them, and more than are held: the slot of `end` has its `start` already.
+    private var slots = [Slot](repeating: Slot(), count: 8)
+
+    /// An empty window whose first entry will have this index.
+    init(first: LogIndex) { (self.first, end) = (first, first) }
+
+    var count: Int { first.distance(to: end) }
+
+    /// The payload bytes of all entries held.
+    var byteCount: Int { slots[slot(end)].start - slots[slot(first)].start }
+
+    subscript(index: LogIndex) -> Entry {
+        guard let entry = slots[slot(index)].entry else { preconditionFailure("it is held") }
+        return entry
+    }
+
+    mutating func append(_ entry: Entry) {
+        if count + 1 == slots.count { grow() }
+        let place = slot(end)
+        slots[place].entry = entry
+        end = end.next
+        slots[slot(end)].start = slots[place].start + entry.payload.count
     }
 
     /// Drops every entry from the index on.
     mutating func truncate(from index: LogIndex) {
-        guard index < end else { return }
-        guard index > first else {
-            removeAll(next: index)
-            return
+        guard index >= first else { return removeAll(next: index) }
+        while end > index {
+            end = end.previous
+            slots[slot(end)].entry = nil
         }
-        let kept = slot(index)
-        slots.removeSubrange(kept...)
-        ends.removeSubrange(kept...)
     }
 
     /// Drops every entry before the index.
     mutating func drop(before index: LogIndex) {
-        guard index > first else { return }
-        guard index < end else {
-            removeAll(next: index)
-            return
-        }
-        let newHead = slot(index)
-        bytesBeforeHead = ends[newHead - 1]
-        first = index
-        head = newHead
-        if head >= count {
-            slots.removeFirst(head)
-            ends.removeFirst(head)
-            head = 0
+        guard index <= end else { return removeAll(next: index) }
+        while first < index {
+            slots[slot(first)].entry = nil
+            first = first.next
         }
     }
 
     /// Forgets everything; the next entry will have this index.
-    mutating func removeAll(next index: LogIndex) {
-        slots.removeAll(keepingCapacity: true)
-        ends.removeAll(keepingCapacity: true)
-        head = 0
-        bytesBeforeHead = 0
-        first = index
-    }
+    mutating func removeAll(next index: LogIndex) { self = LogWindow(first: index) }
 
     /// The entries from one index through another, both of which are held.
     func entries(from low: LogIndex, through high: LogIndex) -> [Entry] {
         guard low <= high else { return [] }
-        return Array(slots[slot(low)...slot(high)])
+        return (0..<low.distance(to: high.next)).map { self[low.advanced(by: $0)] }
     }
 
     /// The payload bytes from one index through another, both of which are held.
     func byteCount(from low: LogIndex, through high: LogIndex) -> Int {
-        guard low <= high else { return 0 }
-        let start = slot(low)
-        let before = start == 0 ? bytesBeforeHead : ends[start - 1]
-        return Int(ends[slot(high)] - before)
+        low <= high ? slots[slot(high.next)].start - slots[slot(low)].start : 0
     }
 
     /// The last index of a message that starts at `low` and keeps to both limits; one entry at least.
     func lastFitting(from low: LogIndex, entriesMax: Int, bytesMax: Int) -> LogIndex {
-        var lower = slot(low)
-        let start = lower
-        let before = start == 0 ? bytesBeforeHead : ends[start - 1]
-        var upper = min(slots.count, start + entriesMax) - 1
-        if Int(ends[upper] - before) <= bytesMax { return low.advanced(by: upper - start) }
-        // The answer is in [lower, upper): `ends` rises, so halve.
-        while upper - lower > 1 {
-            let middle = (lower + upper) / 2
-            if Int(ends[middle] - before) <= bytesMax { lower = middle } else { upper = middle }
+        var lower = low
+        var upper = low.advanced(by: min(low.distance(to: end), entriesMax) - 1)
+        if byteCount(from: low, through: upper) <= bytesMax { return upper }
+        // The answer is in [lower, upper), and sums rise: so halve.
+        while lower.next < upper {
+            let middle = lower.advanced(by: lower.distance(to: upper) / 2)
+            let fits = byteCount(from: low, through: middle) <= bytesMax
+            if fits { lower = middle } else { upper = middle }
         }
-        return low.advanced(by: lower - start)
+        return lower
     }
 
-    private func slot(_ index: LogIndex) -> Int { head + first.distance(to: index) }
+    private func slot(_ index: LogIndex) -> Int {
+        precondition(first <= index && index <= end, "an index is within the window")
+        return Int(truncatingIfNeeded: index.rawValue) & (slots.count - 1)
+    }
+
+    private mutating func grow() {
+        let half = slots.count
+        slots.append(contentsOf: repeatElement(Slot(), count: half))
+        for offset in 0...count {
+            let place = slot(first.advanced(by: offset))
+            slots.swapAt(place & (half - 1), place)
+        }
+    }
 }

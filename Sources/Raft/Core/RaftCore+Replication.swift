@@ -139,7 +139,9 @@ extension RaftCore {
         let from = peers[place].next
         peers[place].loadingFrom = from
         let entriesMax = peers[place].room > 0 ? limits.appendEntriesMax : 1
-        let through = min(log.window.first.previous, from.advanced(by: entriesMax - 1))
+        // Into the window: its beginning moves on meanwhile, and the peer would never get there.
+        let stored = max(log.window.first.previous, min(releasedIndex, storage.durableIndex))
+        let through = min(stored, from.advanced(by: entriesMax - 1))
         effects.load.append(
             LoadRequest(
                 peer: peers[place].id,

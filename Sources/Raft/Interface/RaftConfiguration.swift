@@ -66,8 +66,9 @@ public struct Limits: Hashable, Sendable {
     public var inFlightBytesMax = 8 << 20
     /// Payload bytes that a leader has appended and not yet committed; beyond, proposals are refused.
     public var uncommittedBytesMax = 64 << 20
-    /// Entries kept in memory once durable and applied.
-    public var windowEntriesMax = 65_536
+    /// Entries kept in memory once durable and applied; so few that their memory is still in the
+    /// processor's cache when it is used again.
+    public var windowEntriesMax = 8_192
     /// Payload bytes kept in memory once durable and applied.
     public var windowBytesMax = 32 << 20
     /// Payload bytes that a follower keeps in memory before they are durable and applied; of an
