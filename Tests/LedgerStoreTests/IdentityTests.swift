@@ -7,13 +7,20 @@ import Threads
 
 /// The filter, the waiting identities, and the packed index.
 struct IdentityTests {
-    @Test func `the filter forgets nothing, errs seldom, and grows within its bound`() {
+    @Test
+    func `the filter forgets nothing, errs seldom, and grows in small steps within its bound`() {
         var generator = SplitMix(seed: 1)
         let bound = 4 << 20
         var filter = IdentityFilter(expected: 1_000, bytesMax: bound)
         let known = (0..<400_000).map { _ in generator.next() >> 1 }
         let before = filter.byteCount
-        for hash in known { filter.insert(hash) }
+        var longestStep = 0
+        for hash in known {
+            let bytes = filter.byteCount
+            filter.insert(hash)
+            longestStep = max(longestStep, filter.byteCount - bytes)
+        }
+        #expect(longestStep <= 4_096)
         #expect(filter.byteCount > before)
         #expect(filter.byteCount <= bound)
         #expect(known.allSatisfy { filter.mayContain($0) })

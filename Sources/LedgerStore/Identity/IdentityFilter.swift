@@ -10,12 +10,8 @@ struct IdentityFilter {
         /// One block holds eight words.
         var blocks: [SIMD8<UInt32>]
         var count = 0
-        let capacity: Int
 
-        init(blockCount: Int) {
-            blocks = [SIMD8<UInt32>](repeating: .zero, count: blockCount)
-            capacity = blockCount * IdentityFilter.entriesPerBlock
-        }
+        var isFull: Bool { count >= blocks.count * IdentityFilter.entriesPerBlock }
 
         func contains(_ hash: UInt64) -> Bool {
             let bits = IdentityFilter.bits(hash)
@@ -37,19 +33,23 @@ struct IdentityFilter {
     private static let entriesPerBlock = 12
     private static let blockBytes = 32
     private static let blocksMin = 16_384
+    private static let blocksClearedAtOnce = 16
 
     private var layers: [Layer]
+    /// The beginning of the next layer.
+    private var cleared: [SIMD8<UInt32>] = []
     private let bytesMax: Int
 
     /// Room for the expected identities and a quarter more, within the bound.
     init(expected: Int, bytesMax: Int) {
         self.bytesMax = max(bytesMax, Self.blocksMin * Self.blockBytes)
         let wanted = max(Self.blocksMin, expected / Self.entriesPerBlock * 5 / 4)
-        layers = [Layer(blockCount: min(wanted, self.bytesMax / Self.blockBytes))]
+        let count = min(wanted, self.bytesMax / Self.blockBytes)
+        layers = [Layer(blocks: Array(repeating: .zero, count: count))]
     }
 
     /// Bytes that the filter takes.
-    var byteCount: Int { layers.reduce(0) { $0 + $1.blocks.count * Self.blockBytes } }
+    var byteCount: Int { layers.reduce(cleared.count) { $0 + $1.blocks.count } * Self.blockBytes }
 
     /// False only if the identity was never inserted.
     func mayContain(_ hash: UInt64) -> Bool {
@@ -60,15 +60,23 @@ struct IdentityFilter {
 
     mutating func insert(_ hash: UInt64) {
         let last = layers.count - 1
-        if layers[last].count >= layers[last].capacity {
-            let room = (bytesMax - byteCount) / Self.blockBytes
-            let next = min(layers[last].blocks.count * 4, room)
-            if next >= Self.blocksMin {
-                layers.append(Layer(blockCount: next))
-                return layers[last + 1].insert(hash)
-            }
-        }
         layers[last].insert(hash)
+        if layers[last].isFull { clearMore() }
+    }
+
+    /// A layer may have hundreds of megabytes, and all nodes come to it at the same entry.
+    private mutating func clearMore() {
+        let room = (bytesMax - byteCount) / Self.blockBytes + cleared.count
+        let wanted = min(layers[layers.count - 1].blocks.count * 4, room)
+        guard wanted >= Self.blocksMin else { return }
+        cleared.reserveCapacity(wanted)
+        cleared += repeatElement(
+            .zero,
+            count: min(Self.blocksClearedAtOnce, wanted - cleared.count)
+        )
+        guard cleared.count == wanted else { return }
+        layers.append(Layer(blocks: cleared))
+        cleared = []
     }
 
     /// One bit in each of eight words, by eight odd multipliers (as in Parquet's split blocks).
