@@ -215,31 +215,6 @@ final class ReplicaLoop {
         effects.persist.removeAll(keepingCapacity: true)
     }
 
-    /// Answers leave after the view shows what they say, so that a client that has its answer
-    /// reads it back from this node.
-    private func answer() {
-        let now = effects.verdicts.isEmpty ? nil : SystemClock.monotonic()
-        for (token, verdict) in effects.verdicts {
-            counters.count(verdict)
-            guard let submission = submissions.remove(token) else { continue }
-            if let now {
-                counters.durations.record(nanoseconds: now.nanoseconds(since: submission.begunAt))
-            }
-            submission.done(submission.index, verdict)
-        }
-        // Who is told that a change has begun finds it in the status.
-        if !effects.admin.isEmpty { publishStatus() }
-        for (token, result) in effects.admin { admins.removeValue(forKey: token)?(result) }
-        for (ticket, verdict) in effects.reads {
-            guard let reader = readers.removeValue(forKey: ticket) else { continue }
-            switch verdict {
-            case .ready: reader(nil)
-            case .timedOut: reader(.noQuorum)
-            case .overloaded: reader(.overloaded)
-            }
-        }
-    }
-
     // MARK: - Requests
 
     /// Takes encoded entries in; `done` is called once for each, with its index.

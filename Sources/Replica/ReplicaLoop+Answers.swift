@@ -1,0 +1,41 @@
+import NIOCore
+
+/// What goes to those who have asked.
+extension ReplicaLoop {
+    /// Answers leave after the view shows what they say, so that a client that has its answer
+    /// reads it back from this node.
+    func answer() {
+        if !effects.verdicts.isEmpty { tell(effects.verdicts[...]) }
+        // Who is told that a change has begun finds it in the status.
+        if !effects.admin.isEmpty { publishStatus() }
+        for (token, result) in effects.admin { admins.removeValue(forKey: token)?(result) }
+        for (ticket, verdict) in effects.reads {
+            guard let reader = readers.removeValue(forKey: ticket) else { continue }
+            switch verdict {
+            case .ready: reader(nil)
+            case .timedOut: reader(.noQuorum)
+            case .overloaded: reader(.overloaded)
+            }
+        }
+    }
+
+    /// A batch, or a message of a session, is one call.
+    static let callsPerSlice = 16
+
+    /// Connections flush between the slices, so the first callers go on while the last are answered.
+    private func tell(_ verdicts: ArraySlice<(token: SubmitToken, verdict: SubmitVerdict)>) {
+        let now = SystemClock.monotonic()
+        var calls = 0
+        for place in verdicts.indices {
+            guard calls < Self.callsPerSlice else {
+                return eventLoop.assumeIsolated().execute { [self] in tell(verdicts[place...]) }
+            }
+            let (token, verdict) = verdicts[place]
+            counters.count(verdict)
+            guard let submission = submissions.remove(token) else { continue }
+            counters.durations.record(nanoseconds: now.nanoseconds(since: submission.begunAt))
+            submission.done(submission.index, verdict)
+            if submission.index == 0 { calls += 1 }
+        }
+    }
+}
