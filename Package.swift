@@ -34,7 +34,7 @@ let package = Package(
     targets: [
         // floor 0: C
         .target(name: "CChecksum"),
-        .target(name: "CScheduler"),
+        .target(name: "CLinux"),
         // A target of its own, so that another version compiles one small file anew.
         .target(
             name: "CProgram",
@@ -46,7 +46,7 @@ let package = Package(
         .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
 
         // What the threads of the edges have in common.
-        .target(name: "Threads", dependencies: ["CScheduler"]),
+        .target(name: "Threads", dependencies: ["CLinux"]),
 
         // The one reader of bytes, which each codec extends.
         .target(name: "Bytes"),
@@ -173,7 +173,7 @@ let package = Package(
             dependencies: [
                 "Raft", "Ledger", "Replica", "RaftTransport", "LedgerRPC", "LedgerHTTP",
                 "LedgerAPI", "LedgerClient", "LedgerStore", "GRPCWire", "AgentCore",
-                "StoreAgent", "SecureWire", "CProgram", "CZlib", "CChecksum", "RaftLog",
+                "StoreAgent", "SecureWire", "CProgram", "CZlib", "CChecksum", "RaftLog", "Threads",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Configuration", package: "swift-configuration"),
                 .product(name: "Logging", package: "swift-log"),
@@ -441,7 +441,7 @@ where ["Doubles", "Histories", "Simulation", "Lab"].contains(target.name) {
 if Context.environment["BUILD_CORES_ONLY"] != nil {
     let cores = ["Raft", "RaftLog", "Ledger", "LedgerStore", "AgentCore"]
     let helpers = [
-        "Bytes", "Threads", "CChecksum", "CScheduler", "CSQLite", "CZlib", "Doubles",
+        "Bytes", "Threads", "CChecksum", "CLinux", "CSQLite", "CZlib", "Doubles",
         "AgentTesting", "TestSupport",
     ]
     let kept = cores + cores.map { $0 + "Tests" } + helpers
@@ -466,7 +466,7 @@ for target in package.targets {
 }
 
 for target in package.targets where ![.system, .plugin, .binary].contains(target.type) {
-    guard !["CChecksum", "CProgram", "CScheduler"].contains(target.name) else { continue }
+    guard !["CChecksum", "CProgram", "CLinux"].contains(target.name) else { continue }
     target.swiftSettings = [
         // The mistakes that tests switch on; nothing of them is in a release build.
         .define("KNOWN_BUGS", .when(configuration: .debug)),

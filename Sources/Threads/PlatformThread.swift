@@ -1,4 +1,4 @@
-import CScheduler
+import CLinux
 import Glibc
 
 /// A thread that may block: never one of Swift's cooperative pool, which must not.
@@ -80,8 +80,10 @@ package final class PlatformThread: Sendable {
         isRunning.wait(timeout: limit) { $0 ? nil : true } == true
     }
 
+    /// Of the calling thread.
+    ///
     /// A thread that wakes takes the processor from one that has asked for longer turns.
-    private static func set(_ priority: Priority) {
+    package static func set(_ priority: Priority) {
         switch priority {
         case .prompt: estoque_ask_for_slice(200, false)
         case .normal: break

@@ -1,4 +1,4 @@
-// Preloaded into a node: counts what it asks of the C library, in the file $COUNTS/PID.
+// Preloaded into the program: counts what it asks of the C library, in the file $COUNTS/PID.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
@@ -8,12 +8,12 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-enum { ALLOCATIONS, SYNCS, PAGES, UNSYNCED_PAGES_MAX, COUNT };
+enum { ALLOCATIONS, SYNCS, PAGES, UNSYNCED_PAGES_MAX, UNSENT_BYTES_MAX, COUNT };
 enum { FILES = 4096, PAGE = 4096 };
 
 static uint64_t early[COUNT];
 static uint64_t *counts = early;
-static uint64_t unsynced[FILES];
+static uint64_t unsynced[FILES], unsent[FILES];
 
 void *__libc_malloc(size_t);
 
@@ -51,4 +51,18 @@ int fdatasync(int file) {
     count(SYNCS);
     if (file >= 0 && file < FILES) unsynced[file] = 0;
     return plain(file);
+}
+
+ssize_t write(int file, const void *bytes, size_t length) {
+    static ssize_t (*plain)(int, const void *, size_t);
+    if (!plain) plain = dlsym(RTLD_NEXT, "write");
+    if (file >= 0 && file < FILES && (unsent[file] += length) > counts[UNSENT_BYTES_MAX]) counts[UNSENT_BYTES_MAX] = unsent[file];
+    return plain(file, bytes, length);
+}
+
+int sync_file_range(int file, off64_t offset, off64_t length, unsigned flags) {
+    static int (*plain)(int, off64_t, off64_t, unsigned);
+    if (!plain) plain = dlsym(RTLD_NEXT, "sync_file_range");
+    if (file >= 0 && file < FILES) unsent[file] = 0;
+    return plain(file, offset, length, flags);
 }

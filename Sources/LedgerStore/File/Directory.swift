@@ -1,10 +1,5 @@
-#if canImport(Darwin)
-import Darwin
-#elseif canImport(Musl)
-import Musl
-#else
 import Glibc
-#endif
+import Threads
 
 /// What SQLite leaves to its caller.
 enum Directory {
@@ -50,7 +45,7 @@ enum Directory {
     }
 
     /// Removes a file of which nothing is expected, not even that it is there.
-    static func removeIfThere(_ path: String) { unlink(path) }
+    static func removeIfThere(_ path: String) { SharedDisk.remove(path) }
 
     /// The room that the file system of a file has left for this process.
     static func freeBytes(at path: String) throws(StoreError) -> Int {

@@ -1,16 +1,13 @@
 import Glibc
 import Ledger
+import Threads
 
 /// A volume's file while it is written; it is removed unless it is shelved.
 final class VolumeDraft {
     private let shelf: VolumeShelf
     private let descriptor: Int32
     private(set) var byteCount = 0
-    private var unsynced = 0
     private var entries: [VolumeFormat.Entry] = []
-
-    /// So much may wait for the disk: the log's syncs would stand behind it.
-    private static let unsyncedMax = 4 << 20
 
     init(on shelf: VolumeShelf) throws(StoreError) {
         try shelf.prepare()
@@ -34,10 +31,7 @@ final class VolumeDraft {
             done += count
         }
         byteCount += done
-        unsynced += done
-        guard unsynced >= Self.unsyncedMax else { return }
-        unsynced = 0
-        guard fdatasync(descriptor) == 0 else { throw Directory.failure("fsync", shelf.draft) }
+        SharedDisk.beginWriteback(descriptor)
     }
 
     /// Packs and writes a part.

@@ -7,6 +7,7 @@ import LedgerStore
 import Replica
 import Synchronization
 import SystemPackage
+import Threads
 
 /// Takes a backup out of a node.
 struct BackupCreate: AsyncParsableCommand {
@@ -134,6 +135,8 @@ private final class BackupReceiver: Sendable {
             do {
                 switch message.event {
                 case .begun(let description):
+                    // Packing takes a whole processor, often beside a node.
+                    PlatformThread.set(.modest)
                     let label = BackupLabel(description, isUnconfirmed: isUnconfirmed)
                     state.packer = try BackupPacker(label, to: state.output)
                 case .piece(let bytes): try state.packer?.add(Array(bytes))

@@ -2,6 +2,7 @@ import CChecksum
 import CZlib
 import Glibc
 import SystemPackage
+import Threads
 
 /// A backup file that is read: its label first, then the database in it.
 final class BackupFile {
@@ -97,6 +98,7 @@ final class BackupFile {
             byteCount += UInt64(count)
             checksum = room.withUnsafeBytes { estoque_crc32c(checksum, $0.baseAddress, count) }
             try output.writeAll(room[..<count])
+            SharedDisk.beginWriteback(output.rawValue)
         }
         guard piece.isEmpty, try Self.read(input).isEmpty, byteCount == label.byteCount,
             checksum == label.checksum

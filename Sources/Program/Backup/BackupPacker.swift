@@ -1,6 +1,7 @@
 import CChecksum
 import CZlib
 import SystemPackage
+import Threads
 
 /// Writes a backup file: a database behind its label, packed by gzip as it comes.
 final class BackupPacker {
@@ -81,5 +82,6 @@ final class BackupPacker {
                 try output.writeAll(room[..<count])
             } while stream.pointee.avail_out == 0
         }
+        SharedDisk.beginWriteback(output.rawValue)
     }
 }

@@ -1,4 +1,5 @@
 import SystemPackage
+import Threads
 
 /// Writes a CSV file (RFC 4180, lines that end with LF) in constant memory.
 struct CSVWriter {
@@ -55,6 +56,7 @@ struct CSVWriter {
         } catch {
             throw ImportFileError("\(name) can't be written: \(error)")
         }
+        SharedDisk.beginWriteback(file.descriptor.rawValue)
         buffer.removeAll(keepingCapacity: true)
     }
 

@@ -1,5 +1,6 @@
 import Glibc
 import Synchronization
+import Threads
 
 /// The operating system's files.
 package struct PosixFileSystem: FileSystem {
@@ -36,7 +37,8 @@ package struct PosixFileSystem: FileSystem {
     }
 
     package func remove(_ path: String) throws(FileSystemError) {
-        guard unlink(path) == 0 else { throw FileSystemError(.remove, path, errno: errno) }
+        let code = SharedDisk.remove(path)
+        guard code == 0 else { throw FileSystemError(.remove, path, errno: code) }
     }
 
     package func list(_ directory: String) throws(FileSystemError) -> [String] {

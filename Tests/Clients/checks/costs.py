@@ -16,7 +16,7 @@ from checks.sessions import session, tagged
 from estoque.v1 import reads_pb2, types_pb2
 
 COUNTED_CALLS = pathlib.Path(__file__).parent.parent / "counted_calls.c"
-Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_pages_max")
+Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_pages_max unsent_bytes_max")
 
 # For each reservation, at the three nodes together, of a debug build; a release build takes far fewer allocations.
 # A tenth more fails. Whoever makes it less lowers the figure.
@@ -26,8 +26,9 @@ USUAL = {
 }
 
 
-def counts(node):
-    return Counts(*struct.unpack("4Q", (node.directory / "counts" / str(node.process.pid)).read_bytes()))
+def counts(node, process=None):
+    """Of a node, or of a process beside it."""
+    return Counts(*struct.unpack("5Q", (node.directory / "counts" / str((process or node.process).pid)).read_bytes()))
 
 
 @contextlib.contextmanager
@@ -99,6 +100,15 @@ def a_reservation_costs_no_more_than_usual(cluster):
         for node in own.nodes:
             assert counts(node).pages > 256
             assert counts(node).unsynced_pages_max <= 128, counts(node)
+        leader = own.leader()
+        file = leader.directory / "counted.backup"
+        backup = subprocess.Popen(
+            [cluster.binary, "backup", "create", file, "--node", f"127.0.0.1:{leader.rpc_port}"], stdout=subprocess.DEVNULL)
+        try:
+            assert backup.wait(60) == 0
+        finally:
+            backup.kill()
+        assert 0 < counts(leader, backup).unsent_bytes_max < file.stat().st_size * 2 / 3, (counts(leader, backup), file.stat())
 
 
 def threads(process):

@@ -2,6 +2,7 @@ import Foundation
 import LedgerAPI
 import LedgerHTTP
 import NIOCore
+import Threads
 
 /// The imports of staff: each is a directory with the file, what was said about it, and what came of it.
 ///
@@ -143,6 +144,7 @@ actor ImportShelf: ImportDesk {
             guard bytes <= ImportShelf.bytesMax else { throw .tooLong(max: ImportShelf.bytesMax) }
             do {
                 try handle.write(contentsOf: Data(piece.readableBytesView))
+                SharedDisk.beginWriteback(handle.fileDescriptor)
             } catch {
                 throw .failed("the file can't be kept here: \(error.localizedDescription)")
             }
@@ -173,7 +175,9 @@ actor ImportShelf: ImportDesk {
     }
 
     private func forget(_ id: String) {
-        orders[id] = nil
+        if let order = orders.removeValue(forKey: id) {
+            SharedDisk.remove("\(path(id))/\(order.file)")
+        }
         try? FileManager.default.removeItem(atPath: path(id))
     }
 
