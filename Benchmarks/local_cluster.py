@@ -113,12 +113,12 @@ class Cluster:
             [ESTOQUE, "bench", *words, "--node", self.rpc(self.members), "--output", "json"], stdout=subprocess.PIPE)
         return self.processes["bench"]
 
-    def run(self, *words, names=None):
+    def run(self, *words, names=None, seconds=120):
         """Runs a command; gives what it printed."""
         done = subprocess.run(
             [ESTOQUE, *words, "--node", self.rpc(names or self.members),
              "--output", "json"],
-            capture_output=True, text=True, timeout=120)
+            capture_output=True, text=True, timeout=seconds)
         if done.returncode != 0:
             sys.exit(f"estoque {' '.join(words)}: {done.stdout}{done.stderr}")
         return json.loads(done.stdout)
@@ -135,11 +135,12 @@ class Cluster:
             self.run("import", table, str(file))
 
     def sales(self, *words, first=None):
-        """Starts SaleBench, at the leader unless another is named; gives what waits for its figures."""
+        """Starts SaleBench, at the leader unless another is named; gives what ends its input and waits for its figures."""
         first = first or self.leader()
         nodes = self.rpc([first] + [name for name in self.members if name != first])
         process = self.processes["sales"] = subprocess.Popen(
-            [pathlib.Path(ESTOQUE).with_name("SaleBench"), "--node", nodes, *map(str, words)], stdout=subprocess.PIPE)
+            [pathlib.Path(ESTOQUE).with_name("SaleBench"), "--node", nodes, *map(str, words)],
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         return lambda: json.loads(process.communicate(timeout=900)[0])
 
     def processor_seconds(self, name):

@@ -1,4 +1,7 @@
-"""Other servers on loopback that do what a cluster does, as yardsticks: Debian's redis-server, postgresql and nginx."""
+"""Other servers on loopback that do what a cluster does, as yardsticks: Debian's redis-server, postgresql and nginx.
+
+Where `tls` is given it is the folder of a node's certificates, and every connection has TLS.
+"""
 import contextlib
 import csv
 import glob
@@ -54,13 +57,16 @@ class Redis:
         return id"""
 
     @classmethod
-    def measure(cls, callers, seconds, is_hot):
+    def measure(cls, callers, seconds, is_hot, tls):
         [port] = free_ports(1)
+        listening = ("--port", 0, "--tls-port", port, "--tls-auth-clients", "no", "--tls-cert-file", f"{tls}/certificate.pem",
+                     "--tls-key-file", f"{tls}/key.pem") if tls else ("--port", port)
+        trust = ("--tls", "--cacert", f"{tls}/authority.pem") if tls else ()
         with tempfile.TemporaryDirectory() as directory, serving(
-                port, "redis-server", "--bind", "127.0.0.1", "--port", port, "--dir", directory, "--save", "",
+                port, "redis-server", "--bind", "127.0.0.1", *listening, "--dir", directory, "--save", "",
                 "--appendonly", "yes", "--appendfsync", "always"):
-            script = output("redis-cli", "-p", port, "SCRIPT", "LOAD", cls.SCRIPT).strip()
-            return ask_as_redis(port, callers, seconds, "-r", 1 if is_hot else LEVELS, "EVALSHA", script, 1, "level:__rand_int__")
+            script = output("redis-cli", "-p", port, *trust, "SCRIPT", "LOAD", cls.SCRIPT).strip()
+            return ask_as_redis(port, callers, seconds, *trust, "-r", 1 if is_hot else LEVELS, "EVALSHA", script, 1, "level:__rand_int__")
 
 
 class BareReplicas:
@@ -68,7 +74,8 @@ class BareReplicas:
     IS_THERE = bool(shutil.which("redis-benchmark") and shutil.which("clang"))
 
     @staticmethod
-    def measure(callers, seconds, is_hot):
+    def measure(callers, seconds, is_hot, tls):
+        assert not tls, "they have none"
         [port] = free_ports(1)
         with tempfile.TemporaryDirectory() as directory:
             output("clang", "-O2", pathlib.Path(__file__).with_name("bare_replicas.c"), "-o", f"{directory}/replicas")
@@ -89,11 +96,12 @@ class PostgreSQL:
         INSERT INTO reservation SELECT gen_random_uuid(), id, 1, now() + interval '10 minutes' FROM taken;"""
 
     @classmethod
-    def measure(cls, callers, seconds, is_hot):
+    def measure(cls, callers, seconds, is_hot, tls):
         with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
+            options = {"cwd": directory, "env": os.environ | {"PGSSLMODE": "require" if tls else "disable"}}
             # It refuses to run as root.
-            options = {"cwd": directory} | ({"user": "postgres"} if os.geteuid() == 0 else {})
-            if "user" in options:
+            if os.geteuid() == 0:
+                options["user"] = "postgres"
                 shutil.chown(directory, "postgres")
             ports = free_ports(3)
             primary = ("-h", "127.0.0.1", "-p", ports[0], "-U", "bench")
@@ -101,9 +109,12 @@ class PostgreSQL:
             def start(name, port):
                 stack.enter_context(serving(
                     port, cls.BIN + "postgres", "-D", name, "-h", "127.0.0.1", "-p", port, "-k", "", "-N", 300,
-                    "-B", "512MB", "-c", "synchronous_standby_names=ANY 1 (a, b)", "-c", f"cluster_name={name}", **options))
+                    "-B", "512MB", "-c", "synchronous_standby_names=ANY 1 (a, b)", "-c", f"cluster_name={name}",
+                    "-c", f"ssl={bool(tls)}", **options))
 
             output(cls.BIN + "initdb", "-D", "primary", "-U", "bench", "-A", "trust", **options)
+            for ours, theirs in (("certificate.pem", "server.crt"), ("key.pem", "server.key")) if tls else ():
+                shutil.chown(shutil.copy(f"{tls}/{ours}", f"{directory}/primary/{theirs}"), os.stat(directory).st_uid)
             start("primary", ports[0])
             Cluster.wait(lambda: not subprocess.run([cls.BIN + "pg_isready", "-q", *map(str, primary)]).returncode, "the primary")
             for name, port in zip("ab", ports[1:]):
@@ -124,8 +135,9 @@ class Nginx:
 
     @staticmethod
     @contextlib.contextmanager
-    def sending(body):
+    def sending(body, tls):
         [port] = free_ports(1)
+        secure = f"ssl; ssl_protocols TLSv1.3; ssl_certificate {tls}/certificate.pem; ssl_certificate_key {tls}/key.pem" if tls else ""
         with tempfile.TemporaryDirectory() as directory:
             os.chmod(directory, 0o755)
             pathlib.Path(directory, "page.json").write_bytes(body)
@@ -133,6 +145,6 @@ class Nginx:
             pathlib.Path(directory, "nginx.conf").write_text(f"""
                 daemon off; worker_processes 2; pid {directory}/pid; events {{}}
                 http {{ access_log off; open_file_cache max=10; keepalive_requests 100000000; {paths}
-                        server {{ listen 127.0.0.1:{port}; root {directory}; }} }}""")
+                        server {{ listen 127.0.0.1:{port} {secure}; root {directory}; }} }}""")
             with serving(port, "nginx", "-e", "stderr", "-c", f"{directory}/nginx.conf"):
-                yield f"http://127.0.0.1:{port}/page.json"
+                yield f"{'https' if tls else 'http'}://127.0.0.1:{port}/page.json"

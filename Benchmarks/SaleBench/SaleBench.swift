@@ -19,6 +19,8 @@ struct SaleBench: AsyncParsableCommand {
     var seconds = 3
     @Option(help: "So many a second, with the p99 of each second, in place of four callers.")
     var rate: Int?
+    @Flag(help: "With a rate: no longer than the standard input is open.")
+    var untilInputEnds = false
     @Option(help: "So many in all, of five lines each and in batches, in place of four callers.")
     var fill: Int?
 
@@ -43,16 +45,7 @@ struct SaleBench: AsyncParsableCommand {
         if let fill {
             figures = try await sell(fill, client)
         } else if let rate {
-            let writer = PacedWriter(
-                client: client,
-                stock: (0..<skus).map { (sku($0), Self.place) },
-                rate: rate
-            )
-            let result = await writer.run(seconds: seconds)
-            figures = [
-                "p99": [result.milliseconds(0.99)], "failures": [Double(result.failures)],
-                "p99BySecond": result.bySecond.map { $0.milliseconds(0.99) },
-            ]
+            figures = try await sell(atRate: rate, client)
         } else {
             figures = try await call(client)
         }
@@ -70,6 +63,27 @@ struct SaleBench: AsyncParsableCommand {
                 }
             )
         )
+    }
+
+    private func sell(atRate rate: Int, _ client: EstoqueClient) async throws -> [String: [Double]]
+    {
+        // Connecting is no part of a sale.
+        _ = try await client.send(sale(0, lines: 1), id: .mint())
+        let stop = StopFlag()
+        if untilInputEnds {
+            Thread.detachNewThread {
+                while readLine() != nil {}
+                stop.set()
+            }
+        }
+        let stock = (0..<skus).map { (sku($0), Self.place) }
+        let result = await PacedWriter(client: client, stock: stock, rate: rate)
+            .run(seconds: seconds, until: stop)
+        return [
+            "p99": [result.milliseconds(0.99)], "longest": [result.milliseconds(1)],
+            "failures": [Double(result.failures)],
+            "p99BySecond": result.bySecond.map { $0.milliseconds(0.99) },
+        ]
     }
 
     private func call(_ client: EstoqueClient) async throws -> [String: [Double]] {
