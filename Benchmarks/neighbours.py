@@ -98,7 +98,7 @@ class PostgreSQL:
     @classmethod
     def measure(cls, callers, seconds, is_hot, tls):
         with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
-            options = {"cwd": directory, "env": os.environ | {"PGSSLMODE": "require" if tls else "disable"}}
+            options = {"cwd": directory, "env": os.environ | {"HOME": directory, "PGSSLMODE": "require" if tls else "disable"}}
             # It refuses to run as root.
             if os.geteuid() == 0:
                 options["user"] = "postgres"
