@@ -36,7 +36,7 @@ import Testing
         let told = try await runImport(text, as: StockRows.self, into: cluster, limits: limits)
         #expect(told.tally.imported == 300)
         #expect(Self.total(cluster) == 900)
-        #expect(cluster.calls == 7)
+        #expect(cluster.calls == 13)
         #expect(cluster.inFlightMax == 1)
     }
 

@@ -12,7 +12,7 @@ struct ImportPace: Sendable {
         /// Whether the import rests after a call for as long as that took.
         var rests: Bool
 
-        static let gentle = Step(batchesInFlightMax: 1, requestsPerCallMax: 50, rests: true)
+        static let gentle = Step(batchesInFlightMax: 1, requestsPerCallMax: 25, rests: true)
     }
 
     private let limits: ImportLimits
