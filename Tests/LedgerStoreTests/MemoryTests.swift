@@ -4,7 +4,7 @@ import Testing
 
 @testable import LedgerStore
 
-/// The cache of rows and the heap of expiries.
+/// The cache of rows and the holds in memory.
 struct MemoryTests {
     @Test func `a row that is not committed is never evicted`() {
         var cache = RowCache<UInt64, UInt64>(countMax: 4)
@@ -44,26 +44,6 @@ struct MemoryTests {
         #expect(first(cache.write("c", for: 1, generation: 2)) == .some("b"))
     }
 
-    @Test func `expiries come out in order`() {
-        var generator = SplitMix(seed: 3)
-        var heap = ExpiryHeap()
-        var expected: [Expiry] = []
-        for key in 0..<500 {
-            let expiry = Expiry(
-                time: LogTime(microseconds: generator.next() % 50),
-                key: UInt64(key)
-            )
-            heap.insert(expiry)
-            expected.append(expiry)
-        }
-        var popped: [Expiry] = []
-        while let first = heap.first {
-            popped.append(first)
-            heap.removeFirst()
-        }
-        #expect(popped == expected.sorted())
-    }
-
     @Test func `holds that ended long ago do not stay in memory`() {
         var holds = OpenHolds()
         let owner = Owner(kind: .customer, reference: Reference(unchecked: "c"))
@@ -78,11 +58,11 @@ struct MemoryTests {
                 orderReference: nil,
                 version: 1
             )
-            holds.update(reservation, previous: nil, key: key, generation: 1)
+            holds.update(reservation, previous: nil, key: key)
             guard key > 10 else { continue }
             let held = reservation
             reservation.state = .released
-            holds.update(reservation, previous: held, key: key, generation: 1)
+            holds.update(reservation, previous: held, key: key)
         }
         #expect(holds.count(of: owner) == 10)
         #expect(holds.firstExpiry == Expiry(time: LogTime(microseconds: 999_990), key: 10))

@@ -38,6 +38,18 @@ import Testing
         }
     }
 
+    @Test func `a large index has only small tables, and finds everything`() {
+        var index = SlotIndex()
+        func hash(_ slot: Int) -> UInt64 { UInt64(slot).slotHash }
+        for slot in 0..<150_000 {
+            index.insert(slot, hash: hash(slot))
+            if slot.isMultiple(of: 3) { index.remove(slot / 3, hash: hash(slot / 3)) }
+        }
+        #expect(index.tables.allSatisfy { $0.count < 20_000 })
+        let found = (0..<160_000).filter { slot in index.slot(hash(slot)) { $0 == slot } != nil }
+        #expect(found == Array(50_000..<150_000))
+    }
+
     @Test func `equal keys have equal hashes, and others rarely`() {
         var seen: Set<UInt64> = []
         for number in 0..<20_000 {

@@ -22,8 +22,6 @@ struct HoldChunk {
 
     /// Sorted by place.
     private(set) var holds: [Hold] = []
-    /// The last generation in which it changed.
-    private var written: UInt64 = 0
 
     static func chunk(of key: UInt64) -> UInt64 { key >> bits }
     static func place(of key: UInt64) -> UInt8 { UInt8(key & (1 << bits - 1)) }
@@ -33,27 +31,18 @@ struct HoldChunk {
         position(of: place).found.map { holds[$0] }
     }
 
-    /// Puts a hold, in place of the one at its place; true for the generation's first change here.
-    @discardableResult
-    mutating func put(_ hold: Hold, _ generation: UInt64) -> Bool {
+    /// Puts a hold, in place of the one at its place.
+    mutating func put(_ hold: Hold) {
         let position = position(of: hold.place)
         if let found = position.found {
             holds[found] = hold
         } else {
             holds.insert(hold, at: position.insertion)
         }
-        return noteChange(generation)
     }
 
-    /// Removes the hold at a place; true for the generation's first change here.
-    mutating func remove(at place: UInt8, _ generation: UInt64) -> Bool {
+    mutating func remove(at place: UInt8) {
         if let found = position(of: place).found { holds.remove(at: found) }
-        return noteChange(generation)
-    }
-
-    private mutating func noteChange(_ generation: UInt64) -> Bool {
-        defer { written = generation }
-        return written != generation
     }
 
     /// From the back, where new holds are put.

@@ -4,51 +4,66 @@ import Ledger
 ///
 /// Holds refer to them by a small number, which is used again once an owner has no open hold left.
 struct HoldOwners {
+    private struct Entry {
+        var owner: Owner
+        var count: UInt32 = 1
+        /// Of an unused entry: the next one.
+        var nextUnused: UInt32?
+    }
+
+    private static let entriesPerPage = 4_096
+
     private var index = SlotIndex()
-    private var owners: [Owner] = []
-    private var counts: [UInt32] = []
-    private var unused: [UInt32] = []
+    /// Each cart is an owner; one array of them all would move megabytes when it grows.
+    private var pages: [[Entry]] = []
+    private var firstUnused: UInt32?
     /// Whoever asks for an owner's count mostly adds to it next: that saves hashing the text twice.
     private var last: UInt32?
 
-    subscript(number: UInt32) -> Owner { owners[Int(number)] }
+    subscript(number: UInt32) -> Owner { self[entry: number].owner }
+
+    private subscript(entry number: UInt32) -> Entry {
+        get { pages[Int(number) / Self.entriesPerPage][Int(number) % Self.entriesPerPage] }
+        set {
+            pages[Int(number) / Self.entriesPerPage][Int(number) % Self.entriesPerPage] = newValue
+        }
+    }
 
     mutating func count(of owner: Owner) -> Int {
         guard let number = number(of: owner) else { return 0 }
         last = number
-        return Int(counts[Int(number)])
+        return Int(self[entry: number].count)
     }
 
     /// Counts one more hold of the owner, and gives the owner's number.
     mutating func add(_ owner: Owner) -> UInt32 {
-        let known = last.flatMap { owners[Int($0)] == owner ? $0 : nil } ?? number(of: owner)
-        if let number = known, counts[Int(number)] > 0 {
-            counts[Int(number)] += 1
+        if let number = last.flatMap({ self[$0] == owner ? $0 : nil }) ?? number(of: owner) {
+            self[entry: number].count += 1
             return number
         }
-        let number: UInt32
-        if let free = unused.popLast() {
-            number = free
-            owners[Int(free)] = owner
-            counts[Int(free)] = 1
+        let number = firstUnused ?? UInt32(index.count)
+        if firstUnused != nil {
+            firstUnused = self[entry: number].nextUnused
+            self[entry: number] = Entry(owner: owner)
         } else {
-            number = UInt32(owners.count)
-            owners.append(owner)
-            counts.append(1)
+            if index.count.isMultiple(of: Self.entriesPerPage) { pages.append([]) }
+            pages[pages.count - 1].append(Entry(owner: owner))
         }
         index.insert(Int(number), hash: owner.slotHash)
         return number
     }
 
     private func number(of owner: Owner) -> UInt32? {
-        index.slot(owner.slotHash) { owners[$0] == owner }.map(UInt32.init)
+        index.slot(owner.slotHash) { self[UInt32($0)] == owner }.map(UInt32.init)
     }
 
     /// Counts one hold less.
     mutating func remove(_ number: UInt32) {
-        counts[Int(number)] -= 1
-        guard counts[Int(number)] == 0 else { return }
-        index.remove(Int(number), hash: owners[Int(number)].slotHash)
-        unused.append(number)
+        self[entry: number].count -= 1
+        guard self[entry: number].count == 0 else { return }
+        index.remove(Int(number), hash: self[number].slotHash)
+        self[entry: number].nextUnused = firstUnused
+        firstUnused = number
+        last = nil
     }
 }

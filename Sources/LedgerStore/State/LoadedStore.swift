@@ -88,7 +88,6 @@ struct LoadedStore {
             let entries = rows.bytes(1)
             try holds.load(chunk: chunk, entries)
         }
-        holds.finishLoading()
         return holds
     }
 }

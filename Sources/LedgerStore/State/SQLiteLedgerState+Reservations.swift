@@ -96,7 +96,7 @@ extension SQLiteLedgerState {
             key = known
             write(CachedReservation(reservation: reservation, carrier: nil), key)
         }
-        holds.update(reservation, previous: previous, key: key, generation: open.number)
+        holds.update(reservation, previous: previous, key: key)
     }
 
     private mutating func write(_ cached: CachedReservation, _ key: UInt64) {

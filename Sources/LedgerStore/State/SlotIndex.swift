@@ -1,77 +1,50 @@
-/// Where the elements of an array are, found by the hashes of their keys: open addressing, one word
-/// an entry.
+/// Where the elements of an array are, found by the hashes of their keys.
 ///
 /// It is what makes a dictionary slow here that it lacks: the keys stay where the elements are, and the
 /// hash is the caller's, cheaper than Swift's. Nobody walks it, so its order reaches nothing.
 ///
-/// Invariant: an entry stands at its home or behind it, with no gap in between.
+/// It grows by linear hashing, one small table at a time, so that no answer waits for millions of entries to move.
 struct SlotIndex {
-    /// The lower half of the hash above the slot plus one; 0 is empty.
-    private var entries: [UInt64]
+    /// On average; a table that is next to be split has twice as many.
+    private static let entriesPerTable = 8_192
+    /// The lowest bits of a hash choose the place in a table, those above them the table.
+    private static let placeBits: UInt32 = 16
+
+    private(set) var tables = [SlotTable()]
+    /// The least run of ones that covers the number of every table.
+    private var mask = 0
     private(set) var count = 0
-
-    init() { entries = Array(repeating: 0, count: 16) }
-
-    private var mask: Int { entries.count - 1 }
-
-    private static func entry(_ hash: UInt64, _ slot: Int) -> UInt64 {
-        hash << 32 | UInt64(slot + 1)
-    }
-
-    private static func slot(_ entry: UInt64) -> Int { Int(entry & 0xFFFF_FFFF) - 1 }
-
-    private func home(_ entry: UInt64) -> Int { Int(entry >> 32) & mask }
 
     /// The slot under a hash for which `matches` holds.
     @inline(__always)
     func slot(_ hash: UInt64, where matches: (Int) -> Bool) -> Int? {
-        let wanted = Self.entry(hash, -1)
-        var place = home(wanted)
-        while entries[place] != 0 {
-            let entry = entries[place]
-            if (entry ^ wanted) >> 32 == 0, matches(Self.slot(entry)) { return Self.slot(entry) }
-            place = (place + 1) & mask
-        }
-        return nil
+        tables[table(hash)].slot(hash, where: matches)
     }
 
     /// Adds a slot that is not in it.
     mutating func insert(_ slot: Int, hash: UInt64) {
-        precondition(slot < 1 << 32 - 1, "a slot fits into its half of an entry")
-        if 2 * (count + 1) > entries.count { grow() }
-        place(Self.entry(hash, slot))
+        tables[table(hash)].insert(slot, hash: hash)
         count += 1
+        if count > tables.count * Self.entriesPerTable { addTable() }
     }
 
     mutating func remove(_ slot: Int, hash: UInt64) {
-        let entry = Self.entry(hash, slot)
-        var hole = home(entry)
-        while entries[hole] != entry {
-            precondition(entries[hole] != 0, "only what is in it is removed")
-            hole = (hole + 1) & mask
-        }
-        // What stands behind the hole and may stand in it moves up.
-        var place = (hole + 1) & mask
-        while entries[place] != 0 {
-            if (place - home(entries[place])) & mask >= (place - hole) & mask {
-                entries[hole] = entries[place]
-                hole = place
-            }
-            place = (place + 1) & mask
-        }
-        entries[hole] = 0
+        tables[table(hash)].remove(slot, hash: hash)
         count -= 1
     }
 
-    private mutating func place(_ entry: UInt64) {
-        var place = home(entry)
-        while entries[place] != 0 { place = (place + 1) & mask }
-        entries[place] = entry
+    private func table(_ hash: UInt64) -> Int {
+        let number = Int(UInt32(truncatingIfNeeded: hash) >> Self.placeBits) & mask
+        return number < tables.count ? number : number & (mask >> 1)
     }
 
-    private mutating func grow() {
-        let old = entries
-        entries = Array(repeating: 0, count: 2 * old.count)
-        for entry in old where entry != 0 { place(entry) }
+    /// Splits the table that has stood in for the new one.
+    private mutating func addTable() {
+        mask |= tables.count
+        let number = tables.count & (mask >> 1)
+        let old = tables[number]
+        tables[number] = SlotTable()
+        tables.append(SlotTable())
+        old.visit { slot, hash in tables[table(hash)].insert(slot, hash: hash) }
     }
 }

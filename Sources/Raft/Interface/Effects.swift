@@ -24,7 +24,7 @@ public struct Effects: Sendable {
     /// States to be fetched from a leader, answered by `Input.snapshotFetched` or
     /// `snapshotFetchFailed`; the last one counts.
     public var fetches: [SnapshotFetch] = []
-    /// Entries that the core needs for lagging peers and no longer holds in memory.
+    /// Entries that the core needs for lagging peers, from one that it no longer holds in memory.
     public var load: [LoadRequest] = []
     /// Facts for metrics and logs, and for whoever waits on leadership.
     public var events: [Event] = []
