@@ -121,7 +121,7 @@ class Cluster:
             capture_output=True, text=True, timeout=seconds)
         if done.returncode != 0:
             sys.exit(f"estoque {' '.join(words)}: {done.stdout}{done.stderr}")
-        return json.loads(done.stdout)
+        return json.loads(done.stdout or "null")
 
     def stock(self, count):
         """Items for `sales`."""
@@ -142,6 +142,13 @@ class Cluster:
             [pathlib.Path(ESTOQUE).with_name("SaleBench"), "--node", nodes, *map(str, words)],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         return lambda: json.loads(process.communicate(timeout=900)[0])
+
+    def sales_during(self, work, items):
+        """500 a second; every one counts, from the work's beginning to its end."""
+        end = self.sales("--rate", 500, "--skus", items, "--seconds", 600, "--until-input-ends")
+        time.sleep(0.2)
+        work()
+        return end()
 
     def processor_seconds(self, name):
         fields = pathlib.Path(f"/proc/{self.processes[name].pid}/stat").read_text().rsplit(")", 1)[1].split()

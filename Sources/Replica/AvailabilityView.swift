@@ -3,15 +3,15 @@ import Synchronization
 
 /// Items with their levels and offers in memory, for readers on any thread; kept current by apply.
 ///
-/// Invariant: what is in the view is the state at `position`, exactly: the loop that applies
+/// Invariant: what readers get is the state at `position`, exactly: the loop that applies
 /// updates every entry that a batch changed, and the position, under one lock. An item that isn't
 /// there has to be fetched by the loop. Bounded by a count of entries and by bytes: when either is
 /// reached, entries that were not read since the clock's hand last passed go (second chance).
 final class AvailabilityView: Sendable {
     /// What one batch changed, for an entry if there is one.
     enum Change {
-        /// The item itself; nil when it isn't one any more.
-        case item(SKU, ItemView?)
+        /// The item itself; a new one comes before its levels and offers.
+        case item(Item)
         case level(SKU, LocatedLevel)
         case offer(SKU, LocatedOffer)
         /// It may stand in any entry.
@@ -25,8 +25,11 @@ final class AvailabilityView: Sendable {
         var wasRead: Bool
         /// It has been as it is from this position on, or longer.
         var since: Position
+        /// How many of the changes of locations it has taken up.
+        var placeChanges: Int
 
-        init(_ view: ItemView?, since: Position) {
+        init(_ view: ItemView?, since: Position, placeChanges: Int) {
+            self.placeChanges = placeChanges
             self.view = view
             self.since = since
             bytes = Entry.bytes(view)
@@ -52,6 +55,10 @@ final class AvailabilityView: Sendable {
         var ring: [SKU] = []
         var hand = 0
         var bytes = 0
+        /// Locations that have changed: each may stand in every entry, which takes it up when it is read.
+        var places: [LocationID: Place] = [:]
+        var placeChanges = 0
+        var placesSince = Position(0)
     }
 
     private let content = Mutex(Content())
@@ -72,6 +79,10 @@ final class AvailabilityView: Sendable {
             for sku in skus {
                 guard let index = content.entries.index(forKey: sku) else { return nil }
                 content.entries.values[index].wasRead = true
+                if content.entries.values[index].placeChanges != content.placeChanges {
+                    content.entries.values[index].placeChanges = content.placeChanges
+                    content.entries.values[index].view?.takeUp(content.places)
+                }
                 items.append(content.entries.values[index].view)
             }
             return (items, content.position)
@@ -81,7 +92,7 @@ final class AvailabilityView: Sendable {
     /// The view's position, if the items surely are there what they were at an earlier one.
     func position(ifUnchanged skus: [SKU], since earlier: Position) -> Position? {
         content.withLock { content in
-            guard content.position >= earlier else { return nil }
+            guard content.position >= earlier, content.placesSince <= earlier else { return nil }
             for sku in skus {
                 guard let index = content.entries.index(forKey: sku),
                     content.entries.values[index].since <= earlier
@@ -95,7 +106,7 @@ final class AvailabilityView: Sendable {
     /// Puts in what the loop has fetched at the view's own position.
     func insert(_ view: ItemView?, for sku: SKU) {
         content.withLock { content in
-            let entry = Entry(view, since: content.position)
+            let entry = Entry(view, since: content.position, placeChanges: content.placeChanges)
             if let old = content.entries.updateValue(entry, forKey: sku) {
                 content.bytes -= old.bytes
             } else {
@@ -117,18 +128,16 @@ final class AvailabilityView: Sendable {
 
     private func apply(_ change: Change, _ content: inout Content) {
         switch change {
-        case .item(let sku, let view): edit(sku, &content) { $0 = view }
+        case .item(let item):
+            edit(item.sku, &content) {
+                $0 = ItemView(item: item, levels: $0?.levels ?? [], offers: $0?.offers ?? [])
+            }
         case .level(let sku, let level): edit(sku, &content) { $0?.set(level) }
         case .offer(let sku, let offer): edit(sku, &content) { $0?.set(offer) }
         case .location(let location):
-            // Rare, so that a walk over everything is cheaper than an index kept by every insertion,
-            // and far cheaper than to fetch everything anew. Nothing is added, so no bytes are either.
-            var index = content.entries.startIndex
-            while index != content.entries.endIndex {
-                content.entries.values[index].view?.set(location)
-                content.entries.values[index].since = content.position
-                content.entries.formIndex(after: &index)
-            }
+            content.places[location.id] = Place(location)
+            content.placeChanges += 1
+            content.placesSince = content.position
         }
     }
 

@@ -18,8 +18,8 @@ struct ItemFetches {
     }
 
     var waiting = Deque<Fetch>()
-    /// A further slice is due on the loop.
-    var isScheduled = false
+    /// Rows that were read since the loop last rested.
+    var rowsInSlice = 0
     /// Items fetched so far.
     var fetchedCount: UInt64 = 0
 }
@@ -37,7 +37,8 @@ extension ReplicaLoop {
             return done(.failure(.overloaded))
         }
         fetches.waiting.append(ItemFetches.Fetch(skus: skus, deadline: deadline, done: done))
-        if fetches.waiting.count == 1 { fetchSlice() } else { scheduleFetch() }
+        if fetches.waiting.count == 1 { fetchSlice() }
+        goOnAfterRest()
     }
 
     /// Those who wait are told that there is nothing to be read here now.
@@ -47,19 +48,10 @@ extension ReplicaLoop {
         for fetch in waiting { fetch.done(.failure(.notReady)) }
     }
 
-    private func scheduleFetch() {
-        guard !fetches.isScheduled else { return }
-        fetches.isScheduled = true
-        let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        eventLoop.assumeIsolated().execute {
-            bound.value.fetches.isScheduled = false
-            bound.value.fetchSlice()
-        }
-    }
+    private var isSliceFull: Bool { fetches.rowsInSlice >= limits.rowsFetchedPerSliceMax }
 
-    private func fetchSlice() {
-        var rows = limits.rowsFetchedPerSliceMax
-        while rows > 0, var fetch = fetches.waiting.popFirst() {
+    func fetchSlice() {
+        while !isSliceFull, var fetch = fetches.waiting.popFirst() {
             guard !isStopped, !isStateAway else {
                 fetch.done(.failure(.notReady))
                 continue
@@ -69,7 +61,7 @@ extension ReplicaLoop {
                 continue
             }
             do throws(SQLiteLedgerState.Failure) {
-                try advance(&fetch, &rows)
+                try advance(&fetch)
             } catch {
                 stateFailed(error)
                 fetch.done(.failure(.notReady))
@@ -81,20 +73,16 @@ extension ReplicaLoop {
                 finish(fetch)
             }
         }
-        if !fetches.waiting.isEmpty { scheduleFetch() }
     }
 
-    private func advance(
-        _ fetch: inout ItemFetches.Fetch,
-        _ rows: inout Int
-    ) throws(SQLiteLedgerState.Failure) {
-        while fetch.next < fetch.skus.count, rows > 0 {
+    private func advance(_ fetch: inout ItemFetches.Fetch) throws(SQLiteLedgerState.Failure) {
+        while fetch.next < fetch.skus.count, !isSliceFull {
             let sku = fetch.skus[fetch.next]
             fetch.next += 1
             guard !shared.view.contains(sku) else { continue }
             let view = try itemView(sku)
             fetches.fetchedCount += 1
-            rows -= 1 + (view.map { $0.levels.count + $0.offers.count } ?? 0)
+            fetches.rowsInSlice += 1 + (view.map { $0.levels.count + $0.offers.count } ?? 0)
             shared.view.insert(view, for: sku)
         }
     }

@@ -75,11 +75,14 @@ extension ItemView {
         }
     }
 
-    /// Takes up what a location has become, if the item has a level there.
-    mutating func set(_ location: Location) {
-        let index = levels.place(of: location.id) { $0.place.location }
-        guard index < levels.count, levels[index].place.location == location.id else { return }
-        levels[index].place = Place(location)
+    /// Takes up what locations have become, unless it knows something newer.
+    mutating func takeUp(_ places: [LocationID: Place]) {
+        for index in levels.indices {
+            guard let place = places[levels[index].place.location],
+                place.version > levels[index].place.version
+            else { continue }
+            levels[index].place = place
+        }
     }
 }
 

@@ -75,7 +75,7 @@ package struct NodeLimits: Sendable {
     /// Locations that are known to exist without asking the loop.
     package var knownLocationsMax = 16_384
     /// Rows that the loop reads in one go for readers whose items the view lacks, but for one item's.
-    package var rowsFetchedPerSliceMax = 1_024
+    package var rowsFetchedPerSliceMax = 256
     /// Reads that wait for such items.
     package var itemFetchesMax = 4_096
     /// `session` reads wait so long at most for apply.

@@ -19,13 +19,18 @@ extension ReplicaCore {
         defer { state.endReads() }
         let before = applied
         var work = ApplyWork()
-        while !work.fills(settings), let range = toApply.first, !range.entries.isEmpty,
+        let lastRow = state.header.journalSequence + settings.applyRowsMax
+        turn: while !work.fills(settings), let range = toApply.first, !range.entries.isEmpty,
             halted == nil
         {
             toApply.removeFirst()
             guard !split(range) else { continue }
             for entry in range.entries { work.add(entry) }
-            for entry in range.entries where entry.index > applied {
+            for (place, entry) in range.entries.enumerated() where entry.index > applied {
+                guard state.header.journalSequence < lastRow else {
+                    putBack(range.entries[place...])
+                    break turn
+                }
                 apply(entry)
                 guard halted == nil, damage == nil else { return }
             }
@@ -66,12 +71,14 @@ extension ReplicaCore {
         }
         guard !cuts.isEmpty else { return false }
         for (start, end) in zip([0] + cuts, cuts + [range.entries.count]).reversed() {
-            let (first, last) = (range.entries[start].index, range.entries[end - 1].index)
-            toApply.prepend(
-                CommittedRange(first: first, last: last, entries: Array(range.entries[start..<end]))
-            )
+            putBack(range.entries[start..<end])
         }
         return true
+    }
+
+    private mutating func putBack(_ entries: ArraySlice<Entry>) {
+        guard let first = entries.first?.index, let last = entries.last?.index else { return }
+        toApply.prepend(CommittedRange(first: first, last: last, entries: Array(entries)))
     }
 
     private mutating func apply(_ entry: Entry) {

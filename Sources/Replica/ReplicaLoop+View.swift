@@ -53,9 +53,12 @@ extension ReplicaLoop {
 
     /// What changed of the items in the view, as it is now.
     ///
-    /// Their order is of no account: each says the newest of its row, and items come last.
+    /// Each says the newest of its row. Items come first, so that a new one gets its levels.
     private func viewChanges() throws(SQLiteLedgerState.Failure) -> [AvailabilityView.Change] {
         var changes: [AvailabilityView.Change] = []
+        for key in Set(core.changes.items) {
+            if let item = try core.state.item(key) { changes.append(.item(item)) }
+        }
         for key in Set(core.changes.locations) {
             // Of a new one no item has a level, or the level is below.
             guard let location = try core.state.location(key), location.version > 1 else {
@@ -73,10 +76,6 @@ extension ReplicaLoop {
             guard let sku = try skuInView(key.item), let offer = try core.state.offer(key)
             else { continue }
             changes.append(.offer(sku, LocatedOffer(offer)))
-        }
-        for key in Set(core.changes.items) {
-            guard let sku = try skuInView(key) else { continue }
-            changes.append(.item(sku, try itemView(sku)))
         }
         return changes
     }

@@ -51,7 +51,7 @@ final class ReplicaLoop {
     var isOutside = false
 
     var isTurnScheduled = false
-    private var isApplyingOn = false
+    private var isResting = false
     var isFlushScheduled = false
     var isStopped = false
     var isApplyPaused = false
@@ -187,19 +187,26 @@ final class ReplicaLoop {
         for request in effects.load { load(request) }
         if let range = effects.loadToApply { loadToApply(range) }
         sealIfDue()
-        if withCore({ $0.hasMoreToApply }) { applyOn() }
+        goOnAfterRest()
     }
 
     /// Asks the core where it lies: as a property of this class it is copied whole for each question.
     func withCore<Value>(_ question: (inout Core) -> Value) -> Value { question(&core) }
 
-    /// The next turn comes after a look at the sockets, which an event loop doesn't take while a task is due.
-    private func applyOn() {
-        guard !isApplyingOn else { return }
-        isApplyingOn = true
+    private var hasMoreToApply: Bool { !isStopped && withCore { $0.hasMoreToApply } }
+
+    /// Long work goes on after a look at the sockets, which an event loop doesn't take while a task is due.
+    ///
+    /// One timer serves all such work: of two, one would always be due.
+    func goOnAfterRest() {
+        guard !isResting, !fetches.waiting.isEmpty || hasMoreToApply else { return }
+        isResting = true
         eventLoop.assumeIsolated().scheduleTask(in: .microseconds(50)) { [self] in
-            isApplyingOn = false
-            turn()
+            fetches.rowsInSlice = 0
+            fetchSlice()
+            if hasMoreToApply { turn() }
+            isResting = false
+            goOnAfterRest()
         }
     }
 

@@ -1,6 +1,7 @@
 import Ledger
 import NIOCore
 import Raft
+import TestSupport
 import Testing
 
 @testable import Replica
@@ -100,6 +101,33 @@ import Testing
             #expect(answered >= 1)
             #expect(answered + refused == 40)
             #expect(try await node.read(skus).value.count == 200)
+        }
+    }
+
+    @Test func `a node hears its peers while it fetches`() async throws {
+        try await NodeCluster.run(3) { settings in
+            settings.limits.rowsFetchedPerSliceMax = 1
+        } _: { cluster in
+            let id = try await cluster.leader()
+            let node = try await cluster.node(id)
+            let skus = (0..<90_000).map { SKU(unchecked: "none-\($0)") }
+            node.onLoop { $0.readItems(skus, deadline: .now() + .minutes(1)) { _ in } }
+            try await cluster.commit(.item("tea"), at: id)
+            #expect(1..<skus.count ~= node.shared.view.count)
+        }
+    }
+
+    @Test func `an item that was asked for in vain appears with its stock`() async throws {
+        try await NodeCluster.run(1) { cluster in
+            let node = try await cluster.node(try await cluster.leader())
+            let skus = [SKU(unchecked: "tea")]
+            #expect(try await node.read(skus).value == [nil])
+            let requests = [Command.item("tea"), .place("s1"), receive(["tea"])].enumerated()
+                .map { Request("together-\($0)", $1) }
+            node.submit(requests, deadline: .now() + .minutes(1)) { _, _ in }
+            try await eventually("it is in stock") {
+                node.itemsInView(skus)?.value[0]?.levels.map(\.level.onHand) == [1]
+            }
         }
     }
 

@@ -16,7 +16,12 @@ import Testing
         )
     }
 
-    private func location(_ id: String, name: String = "Store", online: Bool = true) -> Location {
+    private func location(
+        _ id: String,
+        name: String = "Store",
+        online: Bool = true,
+        version: UInt64 = 1
+    ) -> Location {
         Location(
             id: LocationID(unchecked: id),
             name: name,
@@ -24,7 +29,7 @@ import Testing
             priority: 0,
             sellsOnline: online,
             state: .active,
-            version: 1
+            version: version
         )
     }
 
@@ -48,7 +53,7 @@ import Testing
         }
         for number in 0...1 { insert(number) }
         let changes: [AvailabilityView.Change] = [
-            .level(name(1), level("l", onHand: 2)), .offer(name(1), offer), .item(name(1), nil),
+            .level(name(1), level("l", onHand: 2)), .offer(name(1), offer), .item(item("s1")),
         ]
         for (position, change) in zip(UInt64(1)..., changes) {
             view.advance(to: Position(position), by: [change])
@@ -149,7 +154,7 @@ import Testing
             by: [
                 .level("a", level("l1", onHand: 5)), .level("a", level("l2", onHand: 6)),
                 .level("b", level("l1", onHand: 1)), .offer("a", LocatedOffer(offer)),
-                .location(location("l2", name: "Renamed", online: false)),
+                .location(location("l2", name: "Renamed", online: false, version: 2)),
                 .location(location("l9", name: "Elsewhere")),
             ]
         )
@@ -163,8 +168,27 @@ import Testing
         #expect(found.price(at: "l1") == Money(amount: 7, currency: "EUR"))
         #expect(found.price(at: "l2") == Money(amount: 100, currency: "EUR"))
         #expect(view.read(["b"]) == nil)
-        view.advance(to: Position(10), by: [.item("a", nil)])
-        #expect(try #require(view.read(["a"])).items == [nil])
+        view.advance(to: Position(10), by: [.item(item("a", price: 5))])
+        let cheaper = ItemView(
+            item: item("a", price: 5),
+            levels: found.levels,
+            offers: found.offers
+        )
+        #expect(try #require(view.read(["a"])).items == [cheaper])
+    }
+
+    /// An empty view is told of no changes.
+    @Test func `a location never goes back to what the view once heard of it`() {
+        let view = AvailabilityView(countMax: 10, bytesMax: .max)
+        view.advance(to: Position(1), by: [.location(location("l", name: "Old", version: 2))])
+        let place = Place(location("l", name: "New", version: 3))
+        let levels = [LocatedLevel(place: place, level: StockLevel()), level("m", onHand: 1)]
+        view.insert(ItemView(item: item("a"), levels: levels), for: "a")
+        for version in 2...UInt64(3) {
+            let other = location("m", name: "Name \(version)", version: version)
+            view.advance(to: Position(version), by: [.location(other)])
+            #expect(view.read(["a"])?.items[0]?.levels.map(\.place) == [place, Place(other)])
+        }
     }
 
     @Test func `an answer is of one position, or there is none`() {

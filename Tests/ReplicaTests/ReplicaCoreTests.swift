@@ -96,6 +96,27 @@ import Testing
         #expect(tokens.allSatisfy { cluster.verdicts[$0] != nil })
     }
 
+    @Test func `holds that expire count for the length of a turn`() throws {
+        var cluster = try TestCluster(1) { $0.applyRowsMax = 5 }
+        let leader = try cluster.electLeader()
+        let commands =
+            [Command.item("tea"), .place("s1"), .receive(10, "tea", at: "s1")]
+            + (0..<5).map { .reserve("r\($0)", 1, "tea", at: "s1", ttl: 1_000) }
+        for (number, command) in commands.enumerated() {
+            _ = cluster.execute(command, id: "setup-\(number)", at: leader)
+        }
+        cluster.wall += 2_000_000
+        let tokens = (0..<4).map { cluster.submit(.item("cup-\($0)"), id: "q\($0)", at: leader) }
+        cluster.flush(leader)
+        let written = cluster.inbox
+        cluster.inbox = []
+        for (id, input) in written { cluster.step(id, input) }
+        for answered in [1, 4] {
+            cluster.flush(leader)
+            #expect(tokens.count { cluster.verdicts[$0] != nil } == answered)
+        }
+    }
+
     @Test func `the log gets new entries before earlier ones are applied, and gets them once`()
         throws
     {

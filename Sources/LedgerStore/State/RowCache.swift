@@ -122,7 +122,8 @@ struct RowCache<Key: SlotKey, Value> {
     private mutating func place(_ slot: Slot) {
         guard slots.count >= countMax, let victim = evictable() else {
             // Growing would move megabytes while answers wait; room that is never touched costs nothing.
-            if slots.count == Self.smallMax { slots.reserveCapacity(countMax) }
+            // Pinned rows may take it past its bound.
+            if slots.count == Self.smallMax { slots.reserveCapacity(2 * countMax) }
             index.insert(slots.count, hash: slot.key.slotHash)
             slots.append(slot)
             return

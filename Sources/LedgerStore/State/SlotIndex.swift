@@ -43,8 +43,8 @@ struct SlotIndex {
         mask |= tables.count
         let number = tables.count & (mask >> 1)
         let old = tables[number]
-        tables[number] = SlotTable()
-        tables.append(SlotTable())
+        tables[number] = SlotTable(room: 2 * Self.entriesPerTable)
+        tables.append(SlotTable(room: 2 * Self.entriesPerTable))
         old.visit { slot, hash in tables[table(hash)].insert(slot, hash: hash) }
     }
 }

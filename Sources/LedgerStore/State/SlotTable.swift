@@ -6,7 +6,8 @@ struct SlotTable {
     private var entries: [UInt64]
     private(set) var count = 0
 
-    init() { entries = Array(repeating: 0, count: 16) }
+    /// `room` is a power of two.
+    init(room: Int = 8) { entries = Array(repeating: 0, count: 2 * room) }
 
     private var mask: Int { entries.count - 1 }
 
