@@ -126,6 +126,17 @@ import Testing
         #expect(misses <= 10)
     }
 
+    @Test(arguments: [100, 3_000])
+    func `a full view keeps the page that is being fetched`(room: Int) {
+        let view = AvailabilityView(countMax: room, bytesMax: .max)
+        let lost = stride(from: 0, to: 12_000, by: 30).count { first in
+            let page = (first..<first + 30).map(name)
+            for sku in page { view.insert(nil, for: sku) }
+            return view.read(page) == nil
+        }
+        #expect(lost == 0)
+    }
+
     @Test func `a repeated entry is counted once`() {
         let view = AvailabilityView(countMax: 3, bytesMax: .max)
         for _ in 0..<50 { view.insert(nil, for: "a") }

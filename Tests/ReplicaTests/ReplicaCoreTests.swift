@@ -106,6 +106,7 @@ import Testing
             _ = cluster.execute(command, id: "setup-\(number)", at: leader)
         }
         cluster.wall += 2_000_000
+        cluster.now = cluster.now.advanced(byNanoseconds: 2_000_000_000)
         let tokens = (0..<4).map { cluster.submit(.item("cup-\($0)"), id: "q\($0)", at: leader) }
         cluster.flush(leader)
         let written = cluster.inbox

@@ -4,7 +4,7 @@
 /// hash is the caller's, cheaper than Swift's. Nobody walks it, so its order reaches nothing.
 ///
 /// It grows by linear hashing, one small table at a time, so that no answer waits for millions of entries to move.
-struct SlotIndex {
+package struct SlotIndex {
     /// On average; a table that is next to be split has twice as many.
     private static let entriesPerTable = 8_192
     /// The lowest bits of a hash choose the place in a table, those above them the table.
@@ -15,20 +15,22 @@ struct SlotIndex {
     private var mask = 0
     private(set) var count = 0
 
+    package init() {}
+
     /// The slot under a hash for which `matches` holds.
     @inline(__always)
-    func slot(_ hash: UInt64, where matches: (Int) -> Bool) -> Int? {
+    package func slot(_ hash: UInt64, where matches: (Int) -> Bool) -> Int? {
         tables[table(hash)].slot(hash, where: matches)
     }
 
     /// Adds a slot that is not in it.
-    mutating func insert(_ slot: Int, hash: UInt64) {
+    package mutating func insert(_ slot: Int, hash: UInt64) {
         tables[table(hash)].insert(slot, hash: hash)
         count += 1
         if count > tables.count * Self.entriesPerTable { addTable() }
     }
 
-    mutating func remove(_ slot: Int, hash: UInt64) {
+    package mutating func remove(_ slot: Int, hash: UInt64) {
         tables[table(hash)].remove(slot, hash: hash)
         count -= 1
     }

@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 
 /// A key of an element that a ``SlotIndex`` finds.
 protocol SlotKey: Equatable {
@@ -45,7 +45,7 @@ enum SlotHash {
 }
 
 extension SKU: SlotKey {
-    var slotHash: UInt64 { SlotHash.of(text) }
+    package var slotHash: UInt64 { SlotHash.of(text) }
 }
 
 extension LocationID: SlotKey {
