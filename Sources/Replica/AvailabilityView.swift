@@ -104,6 +104,9 @@ final class AvailabilityView: Sendable {
     /// Whether the SKU is in the view, known to exist or not.
     func contains(_ sku: SKU) -> Bool { content.withLock { $0.entries.contains(sku) } }
 
+    /// The same, and it counts as read: what is fetched next doesn't take its place.
+    func keep(_ sku: SKU) -> Bool { content.withLock { $0.entries.read(sku) { _ in } != nil } }
+
     var count: Int { content.withLock { $0.entries.count } }
 
     /// About what all entries take in memory.

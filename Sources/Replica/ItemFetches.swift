@@ -79,7 +79,7 @@ extension ReplicaLoop {
         while fetch.next < fetch.skus.count, !isSliceFull {
             let sku = fetch.skus[fetch.next]
             fetch.next += 1
-            guard !shared.view.contains(sku) else { continue }
+            guard !shared.view.keep(sku) else { continue }
             let view = try itemView(sku)
             fetches.fetchedCount += 1
             fetches.rowsInSlice += 1 + (view.map { $0.levels.count + $0.offers.count } ?? 0)

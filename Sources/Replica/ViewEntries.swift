@@ -3,7 +3,7 @@ import LedgerStore
 
 /// What the readers' view keeps, bounded by a count and by bytes.
 ///
-/// When either is reached, what was not read for the longest goes. No step takes longer for a larger view.
+/// When either is reached, what was not read for the longest goes.
 struct ViewEntries {
     /// What is known of a SKU; `view` is nil when it names no item.
     struct Entry {

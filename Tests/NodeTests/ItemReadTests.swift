@@ -81,6 +81,18 @@ import Testing
         }
     }
 
+    @Test func `the cold items of a page don't drive out its warm ones`() async throws {
+        try await NodeCluster.run(1) { settings in
+            settings.limits.viewItemsMax = 4
+        } _: { cluster in
+            let node = try await cluster.node(try await cluster.leader())
+            _ = try await node.read(["old", "warm", "other", "last"])
+            let page = ["cold", "warm", "colder"].map { SKU(unchecked: $0) }
+            _ = try await node.read(page)
+            #expect(node.itemsInView(page) != nil)
+        }
+    }
+
     @Test func `more readers than may wait for cold items are told so`() async throws {
         try await NodeCluster.run(1) { settings in
             settings.limits.rowsFetchedPerSliceMax = 1
