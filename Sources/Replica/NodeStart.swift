@@ -183,7 +183,9 @@ extension ReplicaLoop {
     /// Binds the peers' port, dials the others, and begins to tick.
     fileprivate func listen(_ settings: NodeSettings) -> EventLoopFuture<Void> {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        return network.start(delegate: self).map { _ in
+        return network.start(delegate: self).flatMap { [eventLoop] _ in
+            bound.value.rest.open(on: eventLoop)
+        }.map {
             let loop = bound.value
             loop.dialPeers()
             loop.start()

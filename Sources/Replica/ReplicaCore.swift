@@ -6,7 +6,7 @@ package import Raft
 /// rounds, freshness, and the ledger, applied in memory.
 ///
 /// No clock, disk, thread or socket: inputs in, effects out, time as data. The driver steps every
-/// input of a turn and then calls ``replicate(now:wallMicroseconds:proposalMin:into:)`` and ``conclude(now:into:)``
+/// input of a turn and then calls ``replicate(now:wallMicroseconds:proposalMin:into:)`` and ``conclude(now:applying:into:)``
 /// once, so that whatever came together becomes one log write and one message a peer.
 ///
 /// Invariants:
@@ -244,11 +244,11 @@ package struct ReplicaCore<State: ReplicaState> {
         if hasMoreToApply { handOutConsensus(into: &effects) }
     }
 
-    /// The second half: applies what is committed, and says all that is left to do.
-    package mutating func conclude(now: NodeInstant, into effects: inout ReplicaEffects) {
+    /// The second half: applies what is committed, unless the driver puts that off, and says all that is left to do.
+    package mutating func conclude(now: NodeInstant, applying: Bool = true, into effects: inout ReplicaEffects) {
         if halted == nil {
             // Applying can make consensus say more (what became applied), and an expiry due.
-            applyCommitted()
+            if applying { applyCommitted() }
             noteLogTime(now: now)
             proposeTickIfDue(wallMicroseconds: stamp, now: now)
             flushRaft()

@@ -201,6 +201,7 @@ extension ReplicaLoop {
     private func failEverything() {
         isStopped = true
         ticker?.cancel()
+        rest.close()
         for submission in submissions.removeAll() {
             submission.done(submission.index, .result(.unknown))
         }

@@ -51,7 +51,9 @@ final class ReplicaLoop {
     var isOutside = false
 
     var isTurnScheduled = false
-    private var isResting = false
+    let rest = LoopRest()
+    /// A turn has left some of its applying for after the rest.
+    private var isApplyResting = false
     var isFlushScheduled = false
     var isStopped = false
     var isApplyPaused = false
@@ -171,7 +173,8 @@ final class ReplicaLoop {
             into: &effects
         )
         sendAndWrite()
-        core.conclude(now: now, into: &effects)
+        core.conclude(now: now, applying: !isApplyResting, into: &effects)
+        isApplyResting = withCore { $0.hasMoreToApply }
         if let halt = effects.halt {
             stopAfter(halt)
             return
@@ -193,19 +196,16 @@ final class ReplicaLoop {
     /// Asks the core where it lies: as a property of this class it is copied whole for each question.
     func withCore<Value>(_ question: (inout Core) -> Value) -> Value { question(&core) }
 
-    private var hasMoreToApply: Bool { !isStopped && withCore { $0.hasMoreToApply } }
-
-    /// Long work goes on after a look at the sockets, which an event loop doesn't take while a task is due.
-    ///
-    /// One timer serves all such work: of two, one would always be due.
+    /// Long work goes on after a look at the sockets.
     func goOnAfterRest() {
-        guard !isResting, !fetches.waiting.isEmpty || hasMoreToApply else { return }
-        isResting = true
-        eventLoop.assumeIsolated().scheduleTask(in: .microseconds(50)) { [self] in
+        guard !isStopped, isApplyResting || !fetches.waiting.isEmpty else { return }
+        rest.take { [self] in
             fetches.rowsInSlice = 0
             fetchSlice()
-            if hasMoreToApply { turn() }
-            isResting = false
+            if isApplyResting {
+                isApplyResting = false
+                scheduleTurn()
+            }
             goOnAfterRest()
         }
     }

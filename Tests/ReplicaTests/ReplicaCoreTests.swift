@@ -139,6 +139,22 @@ import Testing
         #expect(effects.verdicts.map(\.token) == [first])
     }
 
+    @Test func `applying that is put off waits for a later turn`() throws {
+        var cluster = try TestCluster(1)
+        let leader = try cluster.electLeader()
+        let token = cluster.submit(.item("tea"), id: "q1", at: leader)
+        cluster.flush(leader)
+        for (id, input) in cluster.inbox { cluster.step(id, input) }
+        var node = try #require(cluster.nodes[leader])
+        for applying in [false, true] {
+            var effects = ReplicaEffects()
+            node.replicate(now: cluster.now, wallMicroseconds: cluster.wall, into: &effects)
+            node.conclude(now: cluster.now, applying: applying, into: &effects)
+            #expect(effects.verdicts.map(\.token) == (applying ? [token] : []))
+            #expect(node.hasMoreToApply != applying)
+        }
+    }
+
     @Test func `a request at a follower is forwarded once and answered there`() throws {
         var cluster = try stocked()
         let follower = try #require(cluster.followers.first)
