@@ -14,20 +14,28 @@ import Testing
 
     @Test func `is gentle at first, and while somebody else has written lately`() {
         var pace = pace()
-        #expect(pace.step(now: begun) == .gentle)
+        #expect(pace.step == .gentle)
         pace.end(pace.begin(), at: [Position(11), Position(12)], now: later)
-        #expect(pace.step(now: later) != .gentle)
+        #expect(pace.step != .gentle)
         pace.end(pace.begin(), at: [Position(14)], now: later)
-        #expect(pace.step(now: later + .milliseconds(1_999)) == .gentle)
-        #expect(pace.step(now: later + .seconds(2)) != .gentle)
+        pace.end(pace.begin(), at: [Position(15)], now: later + .milliseconds(1_999))
+        #expect(pace.step == .gentle)
+        pace.end(pace.begin(), at: [Position(16)], now: later + .seconds(2))
+        #expect(pace.step != .gentle)
+    }
+
+    @Test func `stays gentle for as long as no answer shows that it is alone`() {
+        var pace = pace()
+        pace.end(pace.begin(), at: [], now: later + .seconds(60))
+        #expect(pace.step == .gentle)
     }
 
     @Test func `takes what an earlier run has written for nobody's`() {
         var pace = pace()
         pace.end(pace.begin(), at: [Position(3), Position(11)], now: later)
-        #expect(pace.step(now: later) != .gentle)
+        #expect(pace.step != .gentle)
         pace.end(pace.begin(), at: [Position(4), Position(13)], now: later)
-        #expect(pace.step(now: later) == .gentle)
+        #expect(pace.step == .gentle)
     }
 
     @Test(arguments: 1...50, [false, true])
@@ -52,6 +60,6 @@ import Testing
                 pace.end(ended.floor, at: ended.positions, now: later)
             }
         }
-        #expect((pace.step(now: later) == .gentle) == hasStranger)
+        #expect((pace.step == .gentle) == hasStranger)
     }
 }

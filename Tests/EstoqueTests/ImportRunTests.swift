@@ -40,6 +40,18 @@ import Testing
         #expect(cluster.inFlightMax == 1)
     }
 
+    @Test func `a gentle import asks for few items at a time`() async throws {
+        let cluster = FakeCluster()
+        var limits = ImportLimits.small(entriesPerBatch: 150)
+        limits.courtesy = .seconds(3_600)
+        for title in ["Tea", "Coffee"] {
+            let text = "sku,title\n" + (0..<300).map { "good-\($0),\(title)\n" }.joined()
+            let told = try await runImport(text, as: ItemRows.self, into: cluster, limits: limits)
+            #expect(told.tally.imported == 300)
+        }
+        #expect(1...4 ~= cluster.itemReadsMax)
+    }
+
     @Test func `the same file again doubles nothing`() async throws {
         let cluster = FakeCluster().stocked()
         let text = Self.receipts(50)

@@ -124,14 +124,19 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     }
 
     /// What is left to be done of a batch; `exactly` is that of `PresentState`.
-    func compared(_ batch: ImportBatch, exactly: Bool) async throws -> ImportBatch {
-        try await comparison(of: batch, exactly: exactly).rest
+    func compared(
+        _ batch: ImportBatch,
+        exactly: Bool,
+        _ step: ImportPace.Step
+    ) async throws -> ImportBatch {
+        try await comparison(of: batch, exactly: exactly, itemsAtOnce: step.itemsAtOnce).rest
     }
 
     /// The same, with what had to be read for it.
     func comparison(
         of batch: ImportBatch,
-        exactly: Bool
+        exactly: Bool,
+        itemsAtOnce: Int = ImportLimits.readsAtOnce
     ) async throws -> (rest: ImportBatch, read: PresentState?) {
         let checksEach = state.withLock(\.checksEach)
         try await learn(of: batch.entries, checksEach: checksEach)
@@ -143,7 +148,8 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             of: batch.entries.compactMap(\.command),
             reader,
             from: position,
-            exactly: exactly
+            exactly: exactly,
+            itemsAtOnce: itemsAtOnce
         )
         return state.withLock { state in
             var batch = batch

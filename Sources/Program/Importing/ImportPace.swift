@@ -9,14 +9,23 @@ struct ImportPace: Sendable {
         var batchesInFlightMax: Int
         /// Whatever else is written meanwhile waits for all commands of a call.
         var requestsPerCallMax: Int
+        /// Items that are asked for at a time: each comes with its stock everywhere.
+        var itemsAtOnce: Int
         /// Whether the import rests after a call for as long as that took.
         var rests: Bool
 
-        static let gentle = Step(batchesInFlightMax: 1, requestsPerCallMax: 25, rests: true)
+        static let gentle = Step(
+            batchesInFlightMax: 1,
+            requestsPerCallMax: 25,
+            itemsAtOnce: 4,
+            rests: true
+        )
     }
 
     private let limits: ImportLimits
     private var gentleUntil: ContinuousClock.Instant
+    /// Only answers tell of others, so the time since the last one says nothing.
+    private var answeredAt: ContinuousClock.Instant
     /// The highest position that an answer has named.
     private var seen: Position
     /// Through this position it is known whose each one is.
@@ -30,15 +39,17 @@ struct ImportPace: Sendable {
         self.limits = limits
         seen = start
         judged = start
+        answeredAt = now
         // Long enough to meet the others of a busy ledger.
         gentleUntil = now + limits.courtesy / 20
     }
 
-    func step(now: ContinuousClock.Instant) -> Step {
-        guard now >= gentleUntil else { return .gentle }
+    var step: Step {
+        guard answeredAt >= gentleUntil else { return .gentle }
         return Step(
             batchesInFlightMax: limits.batchesInFlightMax,
             requestsPerCallMax: .max,
+            itemsAtOnce: ImportLimits.readsAtOnce,
             rests: false
         )
     }
@@ -52,6 +63,7 @@ struct ImportPace: Sendable {
     /// A call has ended, with answers at these positions.
     mutating func end(_ floor: Position, at positions: [Position], now: ContinuousClock.Instant) {
         if let index = floors.firstIndex(of: floor) { floors.remove(at: index) }
+        if !positions.isEmpty { answeredAt = now }
         own += positions.filter { $0 > judged }
         seen = max(seen, positions.max() ?? seen)
         let through = floors.min() ?? seen

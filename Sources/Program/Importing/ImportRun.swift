@@ -35,7 +35,7 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
 
         init(_ pace: ImportPace) { self.pace = Mutex(pace) }
 
-        var step: ImportPace.Step { pace.withLock { $0.step(now: .now) } }
+        var step: ImportPace.Step { pace.withLock { $0.step } }
     }
 
     /// Runs until the source ends or the cluster stays silent.
@@ -102,14 +102,16 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             let problem: EstoqueError?
             do {
                 guard var open = delivery else {
-                    let rest = try await comparison.compared(batch, exactly: false)
+                    let rest = try await comparison.compared(batch, exactly: false, pace.step)
                     delivery = BatchDelivery(rest, start: start, limits: limits)
                     continue
                 }
                 defer { delivery = open }
                 if !open.outdated.isEmpty {
                     let again = ImportBatch(entries: open.outdated.map { batch.entries[$0] })
-                    open.take(try await comparison.compared(again, exactly: true).entries)
+                    open.take(
+                        try await comparison.compared(again, exactly: true, pace.step).entries
+                    )
                 }
                 let requests = open.requests(actor: actor, atMost: pace.step.requestsPerCallMax)
                 guard !requests.isEmpty else {

@@ -23,7 +23,8 @@ struct PresentState: Sendable {
         of commands: [Command],
         _ reader: some LedgerReader,
         from position: Position,
-        exactly: Bool
+        exactly: Bool,
+        itemsAtOnce: Int = ImportLimits.readsAtOnce
     ) async throws {
         var edited: Set<SKU> = []
         /// Those that can hardly be new: a row says no title, or that they are no longer sold.
@@ -54,7 +55,9 @@ struct PresentState: Sendable {
             edited = try await reader.soldItems(among: edited.sorted(), from: position)
         }
         skus = edited.union(old).union(counted)
-        items = try await reader.read(skus) { try await $0.item($1, from: position) }
+        items = try await reader.read(skus, atOnce: itemsAtOnce) {
+            try await $0.item($1, from: position)
+        }
         locations = try await reader.read(places) { try await $0.location($1, from: position) }
         offers = try await reader.read(keys) {
             try await $0.offer($1.sku, at: $1.location, from: position)

@@ -23,6 +23,8 @@ final class FakeCluster: BatchSender, LedgerReader {
         var calls = 0
         var inFlight = 0
         var inFlightMax = 0
+        var itemReads = 0
+        var itemReadsMax = 0
         var isMended = false
         /// How much later than its position says it is.
         var delay: UInt64 = 0
@@ -56,6 +58,7 @@ final class FakeCluster: BatchSender, LedgerReader {
     var journalCount: Int { state.withLock { $0.ledger.journal.count } }
     var calls: Int { state.withLock { $0.calls } }
     var inFlightMax: Int { state.withLock { $0.inFlightMax } }
+    var itemReadsMax: Int { state.withLock { $0.itemReadsMax } }
 
     func onHand(_ sku: String, _ location: String) -> Quantity? {
         state.withLock { state in
@@ -146,6 +149,12 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     func item(_ sku: SKU, from position: Position) async throws(EstoqueError) -> StockedItem? {
         state.withLock { state in
+            state.itemReads += 1
+            state.itemReadsMax = max(state.itemReadsMax, state.itemReads)
+        }
+        await Task.yield()
+        return state.withLock { state in
+            state.itemReads -= 1
             guard let key = state.ledger.itemKey(sku), let item = state.ledger.item(key) else {
                 return nil
             }
