@@ -30,6 +30,14 @@ import Testing
         #expect(pace.step == .gentle)
     }
 
+    @Test func `goes by the ledger's position where it has nothing to send`() {
+        var pace = pace()
+        pace.see(Position(10), now: later)
+        #expect(pace.step != .gentle)
+        pace.see(Position(11), now: later)
+        #expect(pace.step == .gentle)
+    }
+
     @Test func `takes what an earlier run has written for nobody's`() {
         var pace = pace()
         pace.end(pace.begin(), at: [Position(3), Position(11)], now: later)

@@ -2,7 +2,7 @@ import Ledger
 
 /// How fast an import goes: with all that the nodes can do while nobody else writes, and gently while somebody does.
 ///
-/// It asks nobody: positions between those of its own answers are other people's.
+/// Positions between those of its own answers are other people's.
 struct ImportPace: Sendable {
     /// What may be asked of the nodes at once.
     struct Step: Equatable, Sendable {
@@ -63,9 +63,14 @@ struct ImportPace: Sendable {
     /// A call has ended, with answers at these positions.
     mutating func end(_ floor: Position, at positions: [Position], now: ContinuousClock.Instant) {
         if let index = floors.firstIndex(of: floor) { floors.remove(at: index) }
-        if !positions.isEmpty { answeredAt = now }
         own += positions.filter { $0 > judged }
-        seen = max(seen, positions.max() ?? seen)
+        if let last = positions.max() { see(last, now: now) }
+    }
+
+    /// An answer says that the ledger has come so far.
+    mutating func see(_ position: Position, now: ContinuousClock.Instant) {
+        answeredAt = now
+        seen = max(seen, position)
         let through = floors.min() ?? seen
         let ownCount = own.count { $0 <= through }
         if through.rawValue - judged.rawValue > ownCount { gentleUntil = now + limits.courtesy }

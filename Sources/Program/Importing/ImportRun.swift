@@ -103,6 +103,11 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             do {
                 guard var open = delivery else {
                     let rest = try await comparison.compared(batch, exactly: false, pace.step)
+                    if batch.hasCommands, !rest.hasCommands {
+                        // No call will show whether others write.
+                        let position = try await sender.position()
+                        pace.pace.withLock { $0.see(position, now: .now) }
+                    }
                     delivery = BatchDelivery(rest, start: start, limits: limits)
                     continue
                 }
@@ -175,6 +180,8 @@ extension EntryOutcome {
 }
 
 extension ImportBatch {
+    fileprivate var hasCommands: Bool { entries.contains { $0.command != nil } }
+
     /// What is told of lines that were read, and maybe sent, when nobody answers any more.
     fileprivate func abandoned(_ delivery: BatchDelivery?, _ reason: String) -> [EntryOutcome] {
         delivery?.abandoned(reason)
