@@ -245,7 +245,11 @@ package struct ReplicaCore<State: ReplicaState> {
     }
 
     /// The second half: applies what is committed, unless the driver puts that off, and says all that is left to do.
-    package mutating func conclude(now: NodeInstant, applying: Bool = true, into effects: inout ReplicaEffects) {
+    package mutating func conclude(
+        now: NodeInstant,
+        applying: Bool = true,
+        into effects: inout ReplicaEffects
+    ) {
         if halted == nil {
             // Applying can make consensus say more (what became applied), and an expiry due.
             if applying { applyCommitted() }
