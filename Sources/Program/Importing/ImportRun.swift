@@ -103,12 +103,13 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             do {
                 guard var open = delivery else {
                     let rest = try await comparison.compared(batch, exactly: false, pace.step)
+                    // Before anything can fail: comparing uses up the earlier lines that it finds.
+                    delivery = BatchDelivery(rest, start: start, limits: limits)
                     if batch.hasCommands, !rest.hasCommands {
                         // No call will show whether others write.
                         let position = try await sender.position()
                         pace.pace.withLock { $0.see(position, now: .now) }
                     }
-                    delivery = BatchDelivery(rest, start: start, limits: limits)
                     continue
                 }
                 defer { delivery = open }
