@@ -55,6 +55,8 @@ final class AvailabilityView: Sendable {
     }
 
     /// The items in the order asked for with the position they show, or nil if one is missing.
+    ///
+    /// Those that are there count as read even then, so that the missing ones don't take their place.
     func read(_ skus: [SKU]) -> (items: [ItemView?], position: Position)? {
         content.withLock { content in
             let (places, placeChanges) = (content.places, content.placeChanges)
@@ -66,10 +68,9 @@ final class AvailabilityView: Sendable {
                     entry.placeChanges = placeChanges
                     return entry.view
                 }
-                guard let found else { return nil }
-                items.append(found)
+                if let found { items.append(found) }
             }
-            return (items, content.position)
+            return items.count == skus.count ? (items, content.position) : nil
         }
     }
 

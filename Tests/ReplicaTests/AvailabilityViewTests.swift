@@ -137,6 +137,15 @@ import Testing
         #expect(lost == 0)
     }
 
+    @Test func `the oldest entry stays when a page wants it behind a missing one`() {
+        let view = AvailabilityView(countMax: 3, bytesMax: .max)
+        for number in 0..<3 { view.insert(nil, for: name(number)) }
+        let page = [name(3), name(0)]
+        #expect(view.read(page) == nil)
+        view.insert(nil, for: name(3))
+        #expect(view.read(page)?.items.count == 2)
+    }
+
     @Test func `a repeated entry is counted once`() {
         let view = AvailabilityView(countMax: 3, bytesMax: .max)
         for _ in 0..<50 { view.insert(nil, for: "a") }

@@ -33,6 +33,7 @@ import Testing
                 }
                 rest.take { slice(counts + [listener.byteCount]) }
                 channel.writeAndFlush(ByteBuffer(bytes: [1]), promise: nil)
+                // A timer would be due by the end of this task, and go before the sockets.
                 loop.execute { usleep(1_000) }
             }
             // The first rest begins before the pipe is there, as it may at a node's start.
