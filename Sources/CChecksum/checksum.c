@@ -39,12 +39,12 @@ uint32_t estoque_crc32c(uint32_t seed, const void *bytes, size_t length) {
     return ~crc32c_bitwise(~seed, bytes, length);
 }
 
-#elif defined(__aarch64__) && defined(__ARM_FEATURE_CRC32)
+#elif defined(__aarch64__)
 #include <arm_acle.h>
+#include <sys/auxv.h>
 
-uint32_t estoque_crc32c(uint32_t seed, const void *data, size_t length) {
-    const unsigned char *bytes = data;
-    uint32_t crc = ~seed;
+__attribute__((target("crc")))
+static uint32_t crc32c_hardware(uint32_t crc, const unsigned char *bytes, size_t length) {
     while (length >= 8) {
         uint64_t word;
         memcpy(&word, bytes, 8);
@@ -55,7 +55,15 @@ uint32_t estoque_crc32c(uint32_t seed, const void *data, size_t length) {
     while (length-- > 0) {
         crc = __crc32cb(crc, *bytes++);
     }
-    return ~crc;
+    return crc;
+}
+
+// The compiler builds for the first ARMv8, where the instruction is optional, so the kernel is asked.
+uint32_t estoque_crc32c(uint32_t seed, const void *bytes, size_t length) {
+    if (getauxval(AT_HWCAP) & HWCAP_CRC32) {
+        return ~crc32c_hardware(~seed, bytes, length);
+    }
+    return ~crc32c_bitwise(~seed, bytes, length);
 }
 
 #else
