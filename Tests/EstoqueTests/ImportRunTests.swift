@@ -52,6 +52,31 @@ import Testing
         #expect(1...4 ~= cluster.itemReadsMax)
     }
 
+    @Test func `a gentle dry run asks for few items at a time`() async throws {
+        let cluster = FakeCluster().stocked()
+        var limits = ImportLimits.small(entriesPerBatch: 150)
+        limits.courtesy = .seconds(3_600)
+        let items = "sku,title\n" + (0..<300).map { "good-\($0),Tea\n" }.joined()
+        _ = try await dryRun(items, as: ItemRows.self, at: cluster, limits: limits)
+        _ = try await runImport(items, as: ItemRows.self, into: cluster, limits: limits)
+        let stock = Self.receipts + (0..<300).map { "good-\($0),s1,1,d\n" }.joined()
+        let tried = try await dryRun(stock, as: StockRows.self, at: cluster, limits: limits)
+        #expect(tried.told.tally.imported == 300)
+        #expect(1...4 ~= cluster.itemReadsMax)
+    }
+
+    @Test func `old lines stay old though a question for the position fails`() async throws {
+        let cluster = FakeCluster().stocked()
+        let text = Self.receipts(50)
+        // Under other names, so that they are known only by how often they came.
+        _ = try await runImport(text, as: StockRows.self, into: cluster, importID: "monday")
+        cluster.failPosition(after: 3)
+        let again = try await runImport(text, as: StockRows.self, into: cluster)
+        #expect(cluster.hasFailedPosition)
+        #expect(again.tally.alreadyThere == 50)
+        #expect(Self.total(cluster) == 150)
+    }
+
     @Test func `the same file again doubles nothing`() async throws {
         let cluster = FakeCluster().stocked()
         let text = Self.receipts(50)

@@ -12,12 +12,18 @@ struct DryRun<Reader: LedgerReader> {
     /// Why whoever imports may do nothing there, by what commands touch; nil where they may.
     private var denials: [Set<CommandReach>?: Rejection?] = [:]
     private let comparison: ImportComparison<Reader>
+    private var pace: ImportPace
     private(set) var effects = DryRunEffects()
 
-    init(_ reader: Reader, _ delivery: DeliveryName) async throws(EstoqueError) {
+    init(
+        _ reader: Reader,
+        _ delivery: DeliveryName,
+        limits: ImportLimits
+    ) async throws(EstoqueError) {
         self.reader = reader
         position = try await reader.position()
         comparison = ImportComparison(reader, at: position, delivery)
+        pace = ImportPace(after: position, limits: limits, now: .now)
     }
 
     /// Takes all lines of a source; says what would become of each.
@@ -33,13 +39,14 @@ struct DryRun<Reader: LedgerReader> {
             if isFirst, let notice = try await comparison.begin(batch) { onNotice(notice) }
             isFirst = false
             try onBatch(batch, try await take(batch))
+            pace.see(try await reader.position(), now: .now)
         }
     }
 
     private mutating func take(_ batch: ImportBatch) async throws -> [EntryOutcome] {
-        let (rest, read) = try await comparison.comparison(of: batch, exactly: true)
+        let (rest, read) = try await comparison.comparison(of: batch, exactly: true, pace.step)
         let commands = rest.entries.compactMap(\.command)
-        try await rehearsal.learn(of: commands, beside: read, reader, from: position)
+        try await rehearsal.learn(of: commands, beside: read, reader, from: position, pace.step)
         try await learnDenials(of: rest)
         let refusals = try await refusalsByLedger(in: rest)
         let outcomes = zip(batch.entries, rest.entries).enumerated().map {
@@ -96,7 +103,6 @@ struct DryRun<Reader: LedgerReader> {
         }
         for reach in samples.keys { denials.updateValue(found[reach], forKey: reach) }
     }
-
 }
 
 extension Rejection {

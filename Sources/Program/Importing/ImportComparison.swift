@@ -129,14 +129,14 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         exactly: Bool,
         _ step: ImportPace.Step
     ) async throws -> ImportBatch {
-        try await comparison(of: batch, exactly: exactly, itemsAtOnce: step.itemsAtOnce).rest
+        try await comparison(of: batch, exactly: exactly, step).rest
     }
 
     /// The same, with what had to be read for it.
     func comparison(
         of batch: ImportBatch,
         exactly: Bool,
-        itemsAtOnce: Int = ImportLimits.readsAtOnce
+        _ step: ImportPace.Step
     ) async throws -> (rest: ImportBatch, read: PresentState?) {
         let checksEach = state.withLock(\.checksEach)
         try await learn(of: batch.entries, checksEach: checksEach)
@@ -149,7 +149,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             reader,
             from: position,
             exactly: exactly,
-            itemsAtOnce: itemsAtOnce
+            itemsAtOnce: step.itemsAtOnce
         )
         return state.withLock { state in
             var batch = batch

@@ -96,7 +96,8 @@ struct Rehearsal {
         of commands: [Command],
         beside read: PresentState?,
         _ reader: some LedgerReader,
-        from position: Position
+        from position: Position,
+        _ step: ImportPace.Step
     ) async throws {
         let levels = commands.flatMap(Self.levels)
         var (skus, ids) = (Set(levels.map(\.sku)), Set(levels.map(\.location)))
@@ -113,7 +114,8 @@ struct Rehearsal {
                 "a dry run keeps at most \(Self.knownMax) items in mind; split the file"
             )
         }
-        let items = try await reader.read(skus.subtracting(read?.skus ?? [])) {
+        let unread = skus.subtracting(read?.skus ?? [])
+        let items = try await reader.read(unread, atOnce: step.itemsAtOnce) {
             try await $0.item($1, from: position)
         }.merging(read?.items ?? [:]) { first, _ in first }
         for sku in skus {

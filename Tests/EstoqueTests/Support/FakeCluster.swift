@@ -26,6 +26,7 @@ final class FakeCluster: BatchSender, LedgerReader {
         var itemReads = 0
         var itemReadsMax = 0
         var isMended = false
+        var positionsUntilFailure = Int.max
         /// How much later than its position says it is.
         var delay: UInt64 = 0
         var journalOffset: UInt64 = 0
@@ -48,6 +49,11 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     /// From now on every call is answered.
     func mend() { state.withLock { $0.isMended = true } }
+
+    /// One question for the position fails, after so many more that are answered.
+    func failPosition(after count: Int) { state.withLock { $0.positionsUntilFailure = count } }
+
+    var hasFailedPosition: Bool { state.withLock { $0.positionsUntilFailure < 0 } }
 
     /// Answers are forgotten after one.
     func passDays(_ days: UInt64) {
@@ -99,7 +105,11 @@ final class FakeCluster: BatchSender, LedgerReader {
     // MARK: - BatchSender
 
     func position() async throws(EstoqueError) -> Position {
-        state.withLock { $0.ledger.header.position }
+        try state.withLock { state throws(EstoqueError) in
+            defer { state.positionsUntilFailure -= 1 }
+            guard state.positionsUntilFailure != 0 else { throw Self.unreachable }
+            return state.ledger.header.position
+        }
     }
 
     func batch(

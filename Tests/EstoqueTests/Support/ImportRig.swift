@@ -165,16 +165,17 @@ func dryRun<Rows: RowMapping>(
     _ text: String,
     as rows: Rows.Type,
     at cluster: FakeCluster,
-    importID: String? = nil
+    importID: String? = nil,
+    limits: ImportLimits = .small(entriesPerBatch: 2)
 ) async throws -> (effects: DryRunEffects, told: Told) {
     let file = try await SurveyedFile<Rows>(
         Array(text.utf8),
         at: cluster,
         ImportWishes(),
         importID: importID,
-        .small(entriesPerBatch: 2)
+        limits
     )
-    var dryRun = try await DryRun(cluster, DeliveryName(importID: importID))
+    var dryRun = try await DryRun(cluster, DeliveryName(importID: importID), limits: limits)
     var told = Told()
     try await dryRun.run(file.entries) { batch, outcomes in told.take(batch, outcomes) }
     told.read = file.entries.recordsRead

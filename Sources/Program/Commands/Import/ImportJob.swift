@@ -122,7 +122,7 @@ struct ImportJob {
         _ entries: some EntrySource,
         at client: EstoqueClient
     ) async throws {
-        var dryRun = try await DryRun(client, options.delivery)
+        var dryRun = try await DryRun(client, options.delivery, limits: options.limits)
         if let commands {
             var tally = ImportTally()
             try await dryRun.run(commands) { _, outcomes in
