@@ -93,6 +93,21 @@ extension ReplicaLoop {
         }
     }
 
+    /// Puts off further applying for as long as ``ApplyBrake`` says.
+    func brake(after entries: Int) {
+        let wait = ApplyBrake.microseconds(
+            after: entries,
+            unstored: unstoredEntries,
+            of: limits.unstoredEntriesMax
+        )
+        guard wait > 0 else { return }
+        isApplyBraked = true
+        eventLoop.assumeIsolated().scheduleTask(in: .microseconds(Int64(wait))) { [self] in
+            isApplyBraked = false
+            scheduleTurn()
+        }
+    }
+
     /// The database may lag only so far behind the answers.
     func considerPause() {
         let mustPause = unstoredEntries >= limits.unstoredEntriesMax

@@ -56,6 +56,7 @@ final class ReplicaLoop {
     private var isApplyResting = false
     var isFlushScheduled = false
     var isStopped = false
+    var isApplyBraked = false
     var isApplyPaused = false
     /// The log's disk is full: no more is written for now; what is in flight waits, reads go on.
     var isLogFull = false
@@ -173,8 +174,10 @@ final class ReplicaLoop {
             into: &effects
         )
         sendAndWrite()
-        core.conclude(now: now, applying: !isApplyResting, into: &effects)
-        isApplyResting = withCore { $0.hasMoreToApply }
+        let unstored = unstoredEntries
+        core.conclude(now: now, applying: !isApplyResting && !isApplyBraked, into: &effects)
+        brake(after: unstoredEntries - unstored)
+        isApplyResting = !isApplyBraked && withCore { $0.hasMoreToApply }
         if let halt = effects.halt {
             stopAfter(halt)
             return
