@@ -31,6 +31,13 @@ struct StoreWatch {
         waitingSince = now
     }
 
+    /// The writer waits for checkpoints, so one that got further shows a database at work.
+    ///
+    /// It ends no trouble: what was committed earlier can be copied while another process holds the file.
+    mutating func checkpointed(at now: NodeInstant) {
+        if trouble == nil, waitingSince != nil { waitingSince = now }
+    }
+
     /// Judges by how much is applied and not in the database, of how much may be.
     mutating func look(unstored: Int, of unstoredMax: Int, at now: NodeInstant) {
         if unstored == 0 {

@@ -19,6 +19,19 @@ struct StoreWatchTests {
         #expect(watch.trouble == .stalled)
     }
 
+    @Test func `a checkpoint puts trouble off, and ends none`() {
+        var watch = StoreWatch(patienceMilliseconds: 1_000)
+        watch.look(unstored: 60, of: 100, at: at(0))
+        watch.checkpointed(at: at(600))
+        watch.look(unstored: 60, of: 100, at: at(1_500))
+        #expect(watch.trouble == nil)
+        watch.look(unstored: 60, of: 100, at: at(1_600))
+        #expect(watch.trouble == .stalled)
+        watch.checkpointed(at: at(1_700))
+        watch.look(unstored: 60, of: 100, at: at(1_700))
+        #expect(watch.trouble == .stalled)
+    }
+
     @Test func `who holds the database is asked for now and then, and named`() {
         var watch = StoreWatch(patienceMilliseconds: 1_000)
         watch.look(unstored: 60, of: 100, at: at(0))
