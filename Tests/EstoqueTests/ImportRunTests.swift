@@ -49,7 +49,7 @@ import Testing
             let told = try await runImport(text, as: ItemRows.self, into: cluster, limits: limits)
             #expect(told.tally.imported == 300)
         }
-        #expect(1...4 ~= cluster.itemReadsMax)
+        #expect(1...4 ~= cluster.readsMax)
     }
 
     @Test func `a gentle dry run asks for few items at a time`() async throws {
@@ -62,7 +62,42 @@ import Testing
         let stock = Self.receipts + (0..<300).map { "good-\($0),s1,1,d\n" }.joined()
         let tried = try await dryRun(stock, as: StockRows.self, at: cluster, limits: limits)
         #expect(tried.told.tally.imported == 300)
-        #expect(1...4 ~= cluster.itemReadsMax)
+        #expect(1...4 ~= cluster.readsMax)
+    }
+
+    @Test func `whatever is imported gently, few questions are under way`() async throws {
+        var limits = ImportLimits.small(entriesPerBatch: 150)
+        limits.courtesy = .seconds(3_600)
+        let cluster = FakeCluster().stocked()
+        // Each document is asked for by itself then.
+        cluster.journalOffset = 1_000_000
+        func bring<Rows: RowMapping>(
+            _ rows: Rows.Type,
+            _ header: String,
+            _ line: (Int) -> String
+        ) async throws {
+            let text = ([header] + (0..<300).map(line)).joined(separator: "\n") + "\n"
+            let tried = try await dryRun(text, as: rows, at: cluster, limits: limits).told
+            let told = try await runImport(text, as: rows, into: cluster, limits: limits)
+            #expect([tried.tally.imported, told.tally.imported] == [300, 300], "\(header)")
+            #expect(1...4 ~= cluster.readsMax, "\(header)")
+        }
+        try await bring(LocationRows.self, "id,name") { "shop-\($0),Shop" }
+        try await bring(OfferRows.self, "sku,location,price,currency") { "a,shop-\($0),1.50,EUR" }
+        try await bring(StockRows.self, "sku,location,receive,document") { "a,s1,1,d\($0)" }
+        try await bring(ReservationRows.self, "reservation,owner,sku,location,quantity") {
+            "h\($0),customer:c\($0),a,s1,1"
+        }
+    }
+
+    @Test func `a dry run in a hurry doesn't ask whether others write`() async throws {
+        let cluster = FakeCluster().stocked()
+        var limits = ImportLimits.small(entriesPerBatch: 2)
+        limits.courtesy = .zero
+        cluster.failPosition(after: 3)
+        let text = Self.receipts(50)
+        let tried = try await dryRun(text, as: StockRows.self, at: cluster, limits: limits)
+        #expect(tried.told.tally.imported == 50)
     }
 
     @Test func `old lines stay old though a question for the position fails`() async throws {

@@ -41,7 +41,8 @@ struct StockCount: AsyncParsableCommand {
                 of: [count],
                 client,
                 from: try await client.position(),
-                exactly: false
+                exactly: false,
+                .gentle
             )
             do throws(Rejection) {
                 _ = try present.rest(of: count)

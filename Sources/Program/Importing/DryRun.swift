@@ -36,15 +36,17 @@ struct DryRun<Reader: LedgerReader> {
     ) async throws {
         var isFirst = true
         while let batch = try await source.next() {
-            if isFirst, let notice = try await comparison.begin(batch) { onNotice(notice) }
+            if isFirst, let notice = try await comparison.begin(batch, pace.step) {
+                onNotice(notice)
+            }
             isFirst = false
             try onBatch(batch, try await take(batch))
-            pace.see(try await reader.position(), now: .now)
+            if pace.heedsOthers { pace.see(try await reader.position(), now: .now) }
         }
     }
 
     private mutating func take(_ batch: ImportBatch) async throws -> [EntryOutcome] {
-        let (rest, read) = try await comparison.comparison(of: batch, exactly: true, pace.step)
+        let (rest, read) = try await comparison.compare(batch, exactly: true, pace.step)
         let commands = rest.entries.compactMap(\.command)
         try await rehearsal.learn(of: commands, beside: read, reader, from: position, pace.step)
         try await learnDenials(of: rest)
@@ -69,7 +71,7 @@ struct DryRun<Reader: LedgerReader> {
                 }
             }
         }
-        return await comparison.explained(batch, outcomes)
+        return await comparison.explained(batch, outcomes, pace.step)
     }
 
     /// Only the ledger knows what stock is left of what ends, and which item has a barcode.
@@ -78,7 +80,7 @@ struct DryRun<Reader: LedgerReader> {
             guard batch.entries[index].dependsOnOtherRows else { return false }
             return batch.entries[index].command.flatMap(denial(of:)) == nil
         }
-        return try await reader.read(Set(indices)) { reader, index in
+        return try await reader.read(Set(indices), pace.step) { reader, index in
             guard case .command(let command, _) = batch.entries[index].content else { return nil }
             return try await reader.refusal(of: command)
         }.filter { (_, refusal: Refusal) in
@@ -96,8 +98,8 @@ struct DryRun<Reader: LedgerReader> {
         for command in batch.entries.compactMap(\.command) where denials[command.reach] == nil {
             samples[command.reach] = command
         }
-        let found: [Set<CommandReach>?: Rejection] = try await reader.read(Set(samples.keys)) {
-            [samples] reader, reach in
+        let found = try await reader.read(Set(samples.keys), pace.step) {
+            [samples] reader, reach -> Rejection? in
             guard let command = samples[reach] else { return nil }
             return try await reader.denial(of: command)
         }

@@ -49,8 +49,6 @@ struct ImportLimits: Sendable {
     var batchesInFlightMax = 4
     /// For so long after somebody else has written, the import goes gently.
     var courtesy = Duration.seconds(2)
-    /// Questions that are under way for one batch.
-    static let readsAtOnce = 64
     /// How long to go on without any answer.
     var patience = Duration.seconds(30)
     /// Attempts at a line that earlier runs were refused.

@@ -60,15 +60,15 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     ///
     /// - Returns: What is to be said of it, where this very file or delivery has.
     /// - Throws: `ImportFileError` if others like them have, and nobody has said which delivery this is.
-    func begin(_ batch: ImportBatch) async throws -> String? {
+    func begin(_ batch: ImportBatch, _ step: ImportPace.Step) async throws -> String? {
         try await checkZeros(batch)
         // Before several batches ask for the same at once.
-        try await learn(of: batch.entries, checksEach: false)
+        try await learn(of: batch.entries, checksEach: false, step)
         let lines = batch.entries.filter { $0.pastKey?.isLevel == true }
         guard !lines.isEmpty else { return nil }
-        let step = (lines.count + Self.samplesMax - 1) / Self.samplesMax
-        let sample = stride(from: 0, to: lines.count, by: step).map { lines[$0] }
-        try await learn(of: sample, checksEach: true)
+        let gap = (lines.count + Self.samplesMax - 1) / Self.samplesMax
+        let sample = stride(from: 0, to: lines.count, by: gap).map { lines[$0] }
+        try await learn(of: sample, checksEach: true, step)
         let own = known(sample, byAnyone: false)
         let alike = own.isEmpty && delivery.importID == nil ? known(sample, byAnyone: true) : []
         guard let example = own.first ?? alike.first else { return nil }
@@ -123,23 +123,14 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
     }
 
-    /// What is left to be done of a batch; `exactly` is that of `PresentState`.
-    func compared(
+    /// What is left to be done of a batch, and what had to be read for it; `exactly` is that of `PresentState`.
+    func compare(
         _ batch: ImportBatch,
-        exactly: Bool,
-        _ step: ImportPace.Step
-    ) async throws -> ImportBatch {
-        try await comparison(of: batch, exactly: exactly, step).rest
-    }
-
-    /// The same, with what had to be read for it.
-    func comparison(
-        of batch: ImportBatch,
         exactly: Bool,
         _ step: ImportPace.Step
     ) async throws -> (rest: ImportBatch, read: PresentState?) {
         let checksEach = state.withLock(\.checksEach)
-        try await learn(of: batch.entries, checksEach: checksEach)
+        try await learn(of: batch.entries, checksEach: checksEach, step)
         // Of movements only that matters, and mostly nothing has come in before.
         if state.withLock(\.past.isEmpty), batch.entries.allSatisfy(\.isMovement) {
             return (batch, nil)
@@ -149,7 +140,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             reader,
             from: position,
             exactly: exactly,
-            itemsAtOnce: step.itemsAtOnce
+            step
         )
         return state.withLock { state in
             var batch = batch
@@ -175,7 +166,11 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     }
 
     /// Says of items that aren't there what they may be called.
-    func explained(_ batch: ImportBatch, _ outcomes: [EntryOutcome]) async -> [EntryOutcome] {
+    func explained(
+        _ batch: ImportBatch,
+        _ outcomes: [EntryOutcome],
+        _ step: ImportPace.Step
+    ) async -> [EntryOutcome] {
         var names: [Int: SKU] = [:]
         for (index, outcome) in outcomes.enumerated() {
             guard case .refused(let rejection) = outcome,
@@ -191,7 +186,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
                 .map(SKU.init(unchecked:)) + sku.withZeros
         }
         // It is only a hint, so nothing is lost when nobody answers.
-        let found = try? await reader.read(Set(others.values.joined())) { [position] in
+        let found = try? await reader.read(Set(others.values.joined()), step) { [position] in
             try await $0.item($1, from: position)
         }
         var outcomes = outcomes
@@ -215,7 +210,11 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         return state.past[key]?.isDone(line, &identity, byAnyone: byAnyone) ?? false
     }
 
-    private func learn(of entries: [ImportEntry], checksEach: Bool) async throws {
+    private func learn(
+        of entries: [ImportEntry],
+        checksEach: Bool,
+        _ step: ImportPace.Step
+    ) async throws {
         var keys: Set<PastKey> = []
         // Neighbours mostly have one document.
         var last: PastKey?
@@ -231,7 +230,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         guard !keys.isEmpty, let end = try await end(), delivery.since <= end.time else { return }
         let (times, position) = (delivery.since...end.time, position)
         guard end.sequence > Self.rowsReadMax else { return try await learnAll(in: times) }
-        let found = try await reader.read(keys) { reader, key in
+        let found = try await reader.read(keys, step) { reader, key in
             let requests = try await reader.requests(key.subject, in: times, from: position)
                 .filter { $0.position <= position && key.takes($0) }
             return requests.isEmpty ? nil : PastLines(requests)

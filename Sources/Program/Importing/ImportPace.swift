@@ -9,15 +9,15 @@ struct ImportPace: Sendable {
         var batchesInFlightMax: Int
         /// Whatever else is written meanwhile waits for all commands of a call.
         var requestsPerCallMax: Int
-        /// Items that are asked for at a time: each comes with its stock everywhere.
-        var itemsAtOnce: Int
+        /// Questions that are under way for one batch.
+        var readsAtOnce: Int
         /// Whether the import rests after a call for as long as that took.
         var rests: Bool
 
         static let gentle = Step(
             batchesInFlightMax: 1,
             requestsPerCallMax: 25,
-            itemsAtOnce: 4,
+            readsAtOnce: 4,
             rests: true
         )
     }
@@ -49,10 +49,13 @@ struct ImportPace: Sendable {
         return Step(
             batchesInFlightMax: limits.batchesInFlightMax,
             requestsPerCallMax: .max,
-            itemsAtOnce: ImportLimits.readsAtOnce,
+            readsAtOnce: 64,
             rests: false
         )
     }
+
+    /// Whether it matters that others write.
+    var heedsOthers: Bool { limits.courtesy > .zero }
 
     /// A call begins; `end` wants the result back.
     mutating func begin() -> Position {

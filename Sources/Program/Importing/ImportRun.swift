@@ -50,8 +50,8 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         let start = try await sender.position()
         let comparison = ImportComparison(sender, at: start, delivery)
         let first = try await source.next()
-        if let first, let notice = try await comparison.begin(first) { onNotice(notice) }
         let pace = SharedPace(ImportPace(after: start, limits: limits, now: .now))
+        if let first, let notice = try await comparison.begin(first, pace.step) { onNotice(notice) }
         try await withThrowingTaskGroup(of: Finished.self) { group in
             var sent = 0
             var told = 0
@@ -102,7 +102,7 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             let problem: EstoqueError?
             do {
                 guard var open = delivery else {
-                    let rest = try await comparison.compared(batch, exactly: false, pace.step)
+                    let rest = try await comparison.compare(batch, exactly: false, pace.step).rest
                     // Before anything can fail: comparing uses up the earlier lines that it finds.
                     delivery = BatchDelivery(rest, start: start, limits: limits)
                     if batch.hasCommands, !rest.hasCommands {
@@ -116,12 +116,12 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                 if !open.outdated.isEmpty {
                     let again = ImportBatch(entries: open.outdated.map { batch.entries[$0] })
                     open.take(
-                        try await comparison.compared(again, exactly: true, pace.step).entries
+                        try await comparison.compare(again, exactly: true, pace.step).rest.entries
                     )
                 }
                 let requests = open.requests(actor: actor, atMost: pace.step.requestsPerCallMax)
                 guard !requests.isEmpty else {
-                    return await comparison.explained(batch, open.outcomes)
+                    return await comparison.explained(batch, open.outcomes, pace.step)
                 }
                 problem = open.take(try await send(requests, pace))
             } catch let error as EstoqueError {

@@ -50,13 +50,15 @@ extension LedgerReader {
     /// Asks for several things at once, but never for too many; those that aren't there are left out.
     func read<Key: Hashable & Sendable, Value: Sendable>(
         _ keys: Set<Key>,
-        atOnce: Int = ImportLimits.readsAtOnce,
+        _ step: ImportPace.Step,
         _ ask: @escaping @Sendable (Self, Key) async throws -> Value?
     ) async throws -> [Key: Value] {
         try await withThrowingTaskGroup(of: (Key, Value?).self) { group in
             var found: [Key: Value] = [:]
             for (index, key) in keys.enumerated() {
-                if index >= atOnce, let (key, value) = try await group.next() { found[key] = value }
+                if index >= step.readsAtOnce, let (key, value) = try await group.next() {
+                    found[key] = value
+                }
                 group.addTask { (key, try await ask(self, key)) }
             }
             for try await (key, value) in group { found[key] = value }

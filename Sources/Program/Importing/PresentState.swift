@@ -24,7 +24,7 @@ struct PresentState: Sendable {
         _ reader: some LedgerReader,
         from position: Position,
         exactly: Bool,
-        itemsAtOnce: Int = ImportLimits.readsAtOnce
+        _ step: ImportPace.Step
     ) async throws {
         var edited: Set<SKU> = []
         /// Those that can hardly be new: a row says no title, or that they are no longer sold.
@@ -55,15 +55,17 @@ struct PresentState: Sendable {
             edited = try await reader.soldItems(among: edited.sorted(), from: position)
         }
         skus = edited.union(old).union(counted)
-        items = try await reader.read(skus, atOnce: itemsAtOnce) {
+        items = try await reader.read(skus, step) {
             try await $0.item($1, from: position)
         }
-        locations = try await reader.read(places) { try await $0.location($1, from: position) }
-        offers = try await reader.read(keys) {
+        locations = try await reader.read(places, step) {
+            try await $0.location($1, from: position)
+        }
+        offers = try await reader.read(keys, step) {
             try await $0.offer($1.sku, at: $1.location, from: position)
         }
         guard exactly else { return }
-        reservations = try await reader.read(holds) {
+        reservations = try await reader.read(holds, step) {
             try await $0.reservation($1, from: position)
         }
     }

@@ -115,7 +115,7 @@ struct Rehearsal {
             )
         }
         let unread = skus.subtracting(read?.skus ?? [])
-        let items = try await reader.read(unread, atOnce: step.itemsAtOnce) {
+        let items = try await reader.read(unread, step) {
             try await $0.item($1, from: position)
         }.merging(read?.items ?? [:]) { first, _ in first }
         for sku in skus {
@@ -125,12 +125,14 @@ struct Rehearsal {
             rows.header.lastItemKey += 1
             rows.setItem(item, key: ItemKey(rows.header.lastItemKey))
         }
-        let locations = try await reader.read(ids) { try await $0.location($1, from: position) }
+        let locations = try await reader.read(ids, step) {
+            try await $0.location($1, from: position)
+        }
         for location in locations.values {
             rows.header.lastLocationKey += 1
             rows.setLocation(location, key: LocationKey(rows.header.lastLocationKey))
         }
-        let found = try await reader.read(offers) {
+        let found = try await reader.read(offers, step) {
             try await $0.offer($1.sku, at: $1.location, from: position)
         }
         for (name, offer) in found {

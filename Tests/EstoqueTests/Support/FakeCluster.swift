@@ -23,8 +23,8 @@ final class FakeCluster: BatchSender, LedgerReader {
         var calls = 0
         var inFlight = 0
         var inFlightMax = 0
-        var itemReads = 0
-        var itemReadsMax = 0
+        var reads = 0
+        var readsMax = 0
         var isMended = false
         var positionsUntilFailure = Int.max
         /// How much later than its position says it is.
@@ -64,7 +64,7 @@ final class FakeCluster: BatchSender, LedgerReader {
     var journalCount: Int { state.withLock { $0.ledger.journal.count } }
     var calls: Int { state.withLock { $0.calls } }
     var inFlightMax: Int { state.withLock { $0.inFlightMax } }
-    var itemReadsMax: Int { state.withLock { $0.itemReadsMax } }
+    var readsMax: Int { state.withLock { $0.readsMax } }
 
     func onHand(_ sku: String, _ location: String) -> Quantity? {
         state.withLock { state in
@@ -157,14 +157,21 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     // MARK: - LedgerReader
 
-    func item(_ sku: SKU, from position: Position) async throws(EstoqueError) -> StockedItem? {
+    /// Lets others ask meanwhile, and counts them.
+    private func read<Value: Sendable>(_ answer: (inout State) -> Value) async -> Value {
         state.withLock { state in
-            state.itemReads += 1
-            state.itemReadsMax = max(state.itemReadsMax, state.itemReads)
+            state.reads += 1
+            state.readsMax = max(state.readsMax, state.reads)
         }
         await Task.yield()
         return state.withLock { state in
-            state.itemReads -= 1
+            state.reads -= 1
+            return answer(&state)
+        }
+    }
+
+    func item(_ sku: SKU, from position: Position) async throws(EstoqueError) -> StockedItem? {
+        await read { state in
             guard let key = state.ledger.itemKey(sku), let item = state.ledger.item(key) else {
                 return nil
             }
@@ -186,7 +193,7 @@ final class FakeCluster: BatchSender, LedgerReader {
         at location: LocationID,
         from position: Position
     ) async throws(EstoqueError) -> Offer? {
-        state.withLock { state in
+        await read { state in
             guard let item = state.ledger.itemKey(sku),
                 let place = state.ledger.locationKey(location)
             else { return nil }
@@ -198,7 +205,7 @@ final class FakeCluster: BatchSender, LedgerReader {
         _ id: LocationID,
         from position: Position
     ) async throws(EstoqueError) -> Location? {
-        state.withLock { state in
+        await read { state in
             state.ledger.locationKey(id).flatMap(state.ledger.location)
         }
     }
@@ -214,7 +221,7 @@ final class FakeCluster: BatchSender, LedgerReader {
         _ id: ReservationID,
         from position: Position
     ) async throws(EstoqueError) -> Reservation? {
-        state.withLock { $0.ledger.reservation(id) }
+        await read { $0.ledger.reservation(id) }
     }
 
     func locations(from position: Position) async throws(EstoqueError) -> [Location] {
@@ -246,7 +253,7 @@ final class FakeCluster: BatchSender, LedgerReader {
         in times: ClosedRange<LogTime>,
         from position: Position
     ) async throws(EstoqueError) -> [PastRequest] {
-        state.withLock { state in
+        await read { state in
             let ledger = state.ledger
             return ledger.journal.compactMap { row -> PastRequest? in
                 guard times.contains(row.logTime),
