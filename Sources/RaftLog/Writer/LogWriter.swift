@@ -38,7 +38,8 @@ package final class LogWriter: Sendable {
         let queue = Monitor(CommandQueue())
         self.supply = supply
         self.queue = queue
-        preparer = PlatformThread(name: "log-prepare", priority: .background) {
+        // The writer waits for a segment that isn't ready.
+        preparer = PlatformThread(name: "log-prepare", priority: .following) {
             supply.prepareUntilClosed()
         }
         thread = PlatformThread(name: "log-writer", priority: .prompt) {

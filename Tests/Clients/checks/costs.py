@@ -121,10 +121,10 @@ def threads(process):
 
 
 @check
-def the_writers_of_the_database_have_a_priority_that_does_not_starve(cluster):
+def the_threads_that_writes_may_wait_for_have_a_priority_that_does_not_starve(cluster):
     """Linux gives a thread at 5 a third of what it gives one at 0, and one at 19 a seventieth: that starves."""
     process = cluster.nodes[0].process.pid
-    for name in ("store-writer", "store-checkpoin"):
+    for name in ("log-prepare", "store-writer", "store-checkpoin"):
         priority = os.getpriority(os.PRIO_PROCESS, threads(process)[name])
         assert priority <= os.getpriority(os.PRIO_PROCESS, process) + 5, (name, priority)
 
