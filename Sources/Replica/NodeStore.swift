@@ -43,6 +43,8 @@ final class NodeStore: Sendable {
 
     var damage: StoreError? { file.damage }
     var shelf: VolumeShelf { file.shelf }
+    /// Changes all the time while a transaction or a checkpoint gets on.
+    var pulse: Int { file.writes + state.withLock { $0.threads?.progress.slices ?? 0 } }
 
     /// Without a header the file is damaged: it begins as if it had been closed for its exchange.
     init(

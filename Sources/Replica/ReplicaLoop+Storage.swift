@@ -49,7 +49,6 @@ extension ReplicaLoop {
     /// Everything up to `position` survives a loss of power without the log.
     func checkpointed(through position: Position, epoch: UInt64) {
         guard !isStopped, epoch == storeEpoch else { return }
-        storeWatch.checkpointed(at: SystemClock.monotonic())
         checkpointedPosition = max(checkpointedPosition, position)
         compactLog()
     }

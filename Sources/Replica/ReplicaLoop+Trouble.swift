@@ -34,6 +34,7 @@ extension ReplicaLoop {
     func watchStore() {
         let now = SystemClock.monotonic()
         let before = storeWatch.trouble
+        storeWatch.note(pulse: store.pulse, at: now)
         storeWatch.look(unstored: unstoredEntries, of: limits.unstoredEntriesMax, at: now)
         if storeWatch.trouble != before { noteStoreTrouble() }
         let isBlocked = isLogFull || storeWatch.trouble != nil

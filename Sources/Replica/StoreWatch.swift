@@ -10,6 +10,9 @@ struct StoreWatch {
         case stalled
     }
 
+    /// A database at work gets so many times the patience: it may be trying the same again and again.
+    private static let patienceAtWork: UInt64 = 10
+
     /// What keeps the database from taking anything, once that is so.
     private(set) var trouble: Trouble?
     /// Who holds the database, in words.
@@ -17,6 +20,8 @@ struct StoreWatch {
     private var isFull = false
     /// Since when something waits and nothing was taken.
     private var waitingSince: NodeInstant?
+    private var pulse = 0
+    private var workedAt = NodeInstant(nanoseconds: 0)
     private var nextQuestion = NodeInstant(nanoseconds: 0)
     private let patienceNanoseconds: UInt64
 
@@ -31,11 +36,12 @@ struct StoreWatch {
         waitingSince = now
     }
 
-    /// The writer waits for checkpoints, so one that got further shows a database at work.
+    /// A pulse that has changed shows a database at work, however long its transaction or checkpoint takes.
     ///
     /// It ends no trouble: what was committed earlier can be copied while another process holds the file.
-    mutating func checkpointed(at now: NodeInstant) {
-        if trouble == nil, waitingSince != nil { waitingSince = now }
+    mutating func note(pulse: Int, at now: NodeInstant) {
+        if trouble == nil, pulse != self.pulse { workedAt = now }
+        self.pulse = pulse
     }
 
     /// Judges by how much is applied and not in the database, of how much may be.
@@ -45,8 +51,10 @@ struct StoreWatch {
         } else if waitingSince == nil {
             waitingSince = now
         }
+        let isAtWork = now.nanoseconds(since: workedAt) < patienceNanoseconds
+        let patience = (isAtWork ? Self.patienceAtWork : 1) * patienceNanoseconds
         // With room to spare nobody need care how long a transaction takes.
-        let isStuck = unstored >= unstoredMax / 2 && waited(at: now) >= patienceNanoseconds
+        let isStuck = unstored >= unstoredMax / 2 && waited(at: now) >= patience
         trouble = isFull ? .full : !isStuck ? nil : holders == nil ? .stalled : .held
         if trouble == nil { holders = nil }
     }

@@ -57,6 +57,30 @@ struct ThreadTests {
         }
     }
 
+    @Test func `a transaction and a checkpoint show many signs of work, and a read none`() throws {
+        let directory = try TemporaryDirectory()
+        var limits = StoreLimits()
+        limits.sliceMicroseconds = 0
+        let path = directory.store().path
+        let file = StoreFile(path: path, cluster: "test", limits: limits, pageGuard: PageGuard())
+        try file.beginChecking()
+        var twin = try Twin(file)
+        var history = RandomHistory(seed: 8)
+        for entry in history.opening() { try twin.apply(entry) }
+        for _ in 0..<200 { try twin.apply(history.next()) }
+        let running = try Running(file)
+        var before = file.writes
+        running.writer.enqueue(twin.state.seal(term: 1, membership: []))
+        running.writer.stop()
+        #expect(running.progress.slices > 5)
+        #expect(file.writes > before + 5)
+        before = file.writes
+        _ = try file.openReader().header()
+        #expect(file.writes == before)
+        _ = try Checkpoint(file).copy(holding: .writer)
+        #expect(file.writes > before + 5)
+    }
+
     @Test func `generations are committed in order, and the log stays bounded`() throws {
         let directory = try TemporaryDirectory()
         var limits = StoreLimits()

@@ -19,17 +19,27 @@ struct StoreWatchTests {
         #expect(watch.trouble == .stalled)
     }
 
-    @Test func `a checkpoint puts trouble off, and ends none`() {
+    @Test func `work puts trouble off, and ends none`() {
         var watch = StoreWatch(patienceMilliseconds: 1_000)
         watch.look(unstored: 60, of: 100, at: at(0))
-        watch.checkpointed(at: at(600))
+        watch.note(pulse: 1, at: at(600))
+        watch.note(pulse: 1, at: at(1_500))
         watch.look(unstored: 60, of: 100, at: at(1_500))
         #expect(watch.trouble == nil)
         watch.look(unstored: 60, of: 100, at: at(1_600))
         #expect(watch.trouble == .stalled)
-        watch.checkpointed(at: at(1_700))
+        watch.note(pulse: 2, at: at(1_700))
         watch.look(unstored: 60, of: 100, at: at(1_700))
         #expect(watch.trouble == .stalled)
+    }
+
+    @Test func `a database at work has ten times as long for a transaction`() {
+        var watch = StoreWatch(patienceMilliseconds: 1_000)
+        for time in stride(from: UInt64(0), to: 15_000, by: 100) {
+            watch.note(pulse: Int(time), at: at(time))
+            watch.look(unstored: 60, of: 100, at: at(time))
+            #expect(watch.trouble == (time < 10_000 ? nil : .stalled), "\(time)")
+        }
     }
 
     @Test func `who holds the database is asked for now and then, and named`() {

@@ -1,5 +1,6 @@
 import CSQLite
 import Glibc
+import Synchronization
 
 /// An open file of SQLite's with four of its methods replaced.
 struct GuardedFile {
@@ -68,8 +69,10 @@ struct GuardedFile {
 
     private mutating func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
         let code = writeWithSum(bytes, at: offset)
+        guard code == SQLITE_OK else { return code }
+        sums.writes.wrappingAdd(1, ordering: .relaxed)
         unsyncedBytes += bytes.count
-        guard code == SQLITE_OK, unsyncedBytes >= Self.unsyncedBytesMax else { return code }
+        guard unsyncedBytes >= Self.unsyncedBytesMax else { return code }
         unsyncedBytes = 0
         // No more than the kernel may do at any time: for the sums the checkpoint goes on.
         return plain.pointee.xSync(file, SQLITE_SYNC_NORMAL | SQLITE_SYNC_DATAONLY)

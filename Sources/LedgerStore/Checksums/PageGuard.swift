@@ -59,4 +59,7 @@ extension StoreFile {
 
     /// The first page that was found damaged, by whatever connection.
     package var damage: StoreError? { pageGuard?.sums?.damage.current }
+
+    /// Writes that the file and its write-ahead log have taken since ``beginChecking()``.
+    package var writes: Int { pageGuard?.sums?.writes.load(ordering: .relaxed) ?? 0 }
 }

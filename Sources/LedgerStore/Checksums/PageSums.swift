@@ -11,6 +11,8 @@ final class PageSums: Sendable {
     let pageBytes: Int
     /// The first that anybody has found.
     let damage = Monitor<StoreError?>(nil)
+    /// Into either file.
+    let writes = Atomic(0)
 
     private let path: String
     private let sums: SumsFile

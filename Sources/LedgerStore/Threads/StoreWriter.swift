@@ -118,6 +118,7 @@ package final class StoreWriter: Sendable {
 
         /// Leaves the processor to others, for as long as no more work waits.
         private func rest() {
+            progress.noteSlice()
             queue.wait(timeout: .microseconds(limits.restMicroseconds)) {
                 $0.waiting.isEmpty && !$0.isStopping ? nil : ()
             }
