@@ -100,14 +100,20 @@ import Testing
         #expect(tried.told.tally.imported == 50)
     }
 
-    @Test func `old lines stay old though a question for the position fails`() async throws {
+    /// In a hurry there is no such question.
+    @Test(arguments: [Duration.zero, .seconds(2)])
+    func `old lines stay old though a question for the position fails`(
+        courtesy: Duration
+    ) async throws {
+        var limits = ImportLimits.small()
+        limits.courtesy = courtesy
         let cluster = FakeCluster().stocked()
         let text = Self.receipts(50)
         // Under other names, so that they are known only by how often they came.
         _ = try await runImport(text, as: StockRows.self, into: cluster, importID: "monday")
         cluster.failPosition(after: 3)
-        let again = try await runImport(text, as: StockRows.self, into: cluster)
-        #expect(cluster.hasFailedPosition)
+        let again = try await runImport(text, as: StockRows.self, into: cluster, limits: limits)
+        #expect(cluster.hasFailedPosition == (courtesy > .zero))
         #expect(again.tally.alreadyThere == 50)
         #expect(Self.total(cluster) == 150)
     }

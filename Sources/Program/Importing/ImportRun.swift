@@ -105,7 +105,7 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                     let rest = try await comparison.compare(batch, exactly: false, pace.step).rest
                     // Before anything can fail: comparing uses up the earlier lines that it finds.
                     delivery = BatchDelivery(rest, start: start, limits: limits)
-                    if batch.hasCommands, !rest.hasCommands {
+                    if batch.hasCommands, !rest.hasCommands, pace.pace.withLock(\.heedsOthers) {
                         // No call will show whether others write.
                         let position = try await sender.position()
                         pace.pace.withLock { $0.see(position, now: .now) }
