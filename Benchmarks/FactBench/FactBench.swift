@@ -32,6 +32,10 @@ struct FactBench: AsyncParsableCommand {
     var rate = 500
     @Option(help: "Seconds of peace to compare with.")
     var seconds = 10
+    @Option(help: "Orders that were promised all of each item at each store: every fact oversells.")
+    var orders = 0
+    @Option(help: "Sales that are made elsewhere before the stores come back.")
+    var salesBefore = 0
 
     private static let stockEach: Quantity = 1_000_000
     /// No sale that is timed waits in this program while a store's facts are encoded.
@@ -40,7 +44,8 @@ struct FactBench: AsyncParsableCommand {
     func validate() throws {
         guard (1...1_000).contains(stores), (stores...100_000_000).contains(facts),
             (1...100_000).contains(skus), (1...50_000).contains(rate), (1...600).contains(seconds),
-            (1...LedgerLimits.factsMax).contains(atOnce), (1...1_000_000).contains(perSecond ?? 1)
+            (1...LedgerLimits.factsMax).contains(atOnce), (1...1_000_000).contains(perSecond ?? 1),
+            (0...1_000).contains(orders), (0...1_000_000).contains(salesBefore)
         else { throw ValidationError("a number is out of bounds") }
     }
 
@@ -48,6 +53,7 @@ struct FactBench: AsyncParsableCommand {
         let addresses = node.split(separator: ",").compactMap { NodeAddress(String($0)) }
         let client = EstoqueClient(nodes: addresses, actor: Ledger.Actor(unchecked: "fact-bench"))
         try await setUp(client)
+        try await send(promises + (0..<salesBefore).map(saleElsewhere), client)
         let chains = try await (0..<stores).concurrently { try await chain($0, client) }
         let owns = try await chains.indices.concurrently { try await connect($0, to: addresses) }
         let stock = (0..<skus).map { (sku: Self.sku($0), location: Self.other) }
@@ -80,6 +86,7 @@ struct FactBench: AsyncParsableCommand {
             ("writesPerSecondMeanwhile", during.perSecond),
             ("writeP50MillisecondsMeanwhile", during.milliseconds(0.5)),
             ("writeP99MillisecondsMeanwhile", during.milliseconds(0.99)),
+            ("longestWriteMillisecondsMeanwhile", during.milliseconds(1)),
             ("ratioOfP99", during.milliseconds(0.99) / max(0.001, peace.milliseconds(0.99))),
             ("writeFailures", Double(peace.failures + during.failures)),
             ("levelsThatDiffer", Double(differences)),
@@ -134,6 +141,36 @@ struct FactBench: AsyncParsableCommand {
                 commands.append(.receive(Receive(lines: lines)))
             }
         }
+        try await send(commands, client)
+    }
+
+    private var promises: [Command] {
+        let owner = Owner(kind: .customer, reference: Reference(unchecked: "bench"))
+        return (0..<stores * skus * orders).flatMap { number -> [Command] in
+            let id = ReservationID(unchecked: "order-\(number)")
+            let line = StockLine(
+                sku: Self.sku(number % skus),
+                location: Self.store(number / skus % stores),
+                quantity: Self.stockEach / Quantity(orders)
+            )
+            let hold = Reserve(
+                reservation: id,
+                owner: owner,
+                lines: [line],
+                ttl: LedgerLimits.ttlMax
+            )
+            return [.reserve(hold), .confirm(Confirm(reservation: id))]
+        }
+    }
+
+    private func saleElsewhere(_ number: Int) -> Command {
+        .sell(
+            Sell(lines: [StockLine(sku: Self.sku(number % skus), location: Self.other, quantity: 1)]
+            )
+        )
+    }
+
+    private func send(_ commands: [Command], _ client: EstoqueClient) async throws {
         for start in stride(from: 0, to: commands.count, by: 200) {
             let part = commands[start..<min(start + 200, commands.count)]
             let requests = part.map { Request(id: .mint(), actor: client.actor, command: $0) }

@@ -69,6 +69,12 @@ public protocol LedgerRows {
         reserved: Quantity,
         limit: Int
     ) throws(Failure) -> [Reservation]
+    /// The first `limit` of ``allPromises(at:)`` that are in a state.
+    mutating func promises(
+        at level: LevelKey,
+        in state: Reservation.State,
+        limit: Int
+    ) throws(Failure) -> [Reservation]
 
     /// Appends to the journal; a row caused by a request also remembers its answer.
     mutating func append(_ row: consuming JournalRow)

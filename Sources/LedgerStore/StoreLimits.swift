@@ -45,6 +45,8 @@ package struct StoreLimits: Equatable, Sendable {
 
     /// Rows of the journal whose traces wait before they are sorted into a segment of its index.
     package var traceSegmentRows = 131_072
+    /// Traces that wait at most, where rows have many lines: they are sorted in memory, and a reader's first question reads them.
+    package var traceSegmentTraces = 1_048_576
 
     /// A volume ends with its day, or with the entry that has so many rows together.
     package var volumeRows: UInt64 = 262_144

@@ -47,7 +47,7 @@ struct OpenHoldsTests {
             try #require(
                 holds.firstExpiry == held.map { Expiry(time: $1.expireTime, key: $0) }.min()
             )
-            try #require(holds.contains(any) == (open[any] != nil))
+            try #require(holds.state(of: any) == open[any]?.state)
             let asked = Self.owner(generator.next() % 60)
             let count = holds.count(of: asked)
             try #require(count == open.values.count { $0.owner == asked })

@@ -108,6 +108,13 @@ extension Twin {
                     let expected = memory.promises(at: key, reserved: reserved, limit: limit)
                     try #require(found == expected)
                 }
+                for wanted in [Reservation.State.held, .confirmed] {
+                    for limit in [0, 2, 4_096] {
+                        let found = try state.promises(at: key, in: wanted, limit: limit)
+                        let expected = memory.promises(at: key, in: wanted, limit: limit)
+                        try #require(found == expected)
+                    }
+                }
             }
         }
     }

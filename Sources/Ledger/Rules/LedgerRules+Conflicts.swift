@@ -63,8 +63,9 @@ extension LedgerRules {
             // What an earlier level's cures give back here counts.
             for reservation in chosen { missing -= try open(reservation, at: key, &state) }
             guard missing > 0, level.reserved > 0 else { continue }
-            let promises = try promises(at: key, reserved: level.reserved, &state)
-            for promise in promises where promise.state == .held {
+            // Each gives a unit at least, unless it is chosen already.
+            let limit = min(Int(missing), LedgerLimits.curedHoldsMax) + chosen.count
+            for promise in try promises(at: key, in: .held, limit: limit, &state) {
                 guard missing > 0, chosen.count < LedgerLimits.curedHoldsMax else { break }
                 guard !chosen.contains(where: { $0.id == promise.id }) else { continue }
                 chosen.append(promise)
@@ -119,12 +120,11 @@ extension LedgerRules {
     ) throws(State.Failure) {
         let place = StoreRecordKey.oversold(key)
         guard case .conflict(var conflict)? = try state.storeRecord(place) else { return }
-        let reserved = try state.level(key).reserved
-        guard reserved > 0 else { return }
-        let promises = try promises(at: key, reserved: reserved, &state)
-        let held = promises.filter { $0.state == .held }
-        let confirmed = promises.filter { $0.state == .confirmed }
-        conflict.promises = (held + confirmed).prefix(LedgerLimits.promisesNamedMax).map(\.id)
+        guard try state.level(key).reserved > 0 else { return }
+        let limit = LedgerLimits.promisesNamedMax
+        let held = try promises(at: key, in: .held, limit: limit, &state)
+        let confirmed = try promises(at: key, in: .confirmed, limit: limit - held.count, &state)
+        conflict.promises = (held + confirmed).map(\.id)
         state.setStoreRecord(.conflict(conflict), key: place)
     }
 

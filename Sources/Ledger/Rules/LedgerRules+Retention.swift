@@ -59,11 +59,12 @@ extension LedgerRules {
     /// The promises of a level that were made since the horizon: of older ones nodes may have the rows or not.
     static func promises<State: LedgerRows>(
         at level: LevelKey,
-        reserved: Quantity,
+        in wanted: Reservation.State,
+        limit: Int,
         _ state: inout State
     ) throws(State.Failure) -> [Reservation] {
         let horizon = try state.retention().horizon
-        return try state.promises(at: level, reserved: reserved, limit: LedgerLimits.promiseRowsMax)
+        return try state.promises(at: level, in: wanted, limit: limit)
             .filter { $0.takenAt >= horizon }
     }
 }

@@ -36,6 +36,23 @@ public struct PromiseSearch {
     }
 }
 
+extension LedgerRows {
+    /// What a search finds for all that is reserved of a level.
+    public mutating func allPromises(at key: LevelKey) throws(Failure) -> [Reservation] {
+        let reserved = try level(key).reserved
+        return try promises(at: key, reserved: reserved, limit: LedgerLimits.promiseRowsMax)
+    }
+
+    /// With a whole search each time.
+    public mutating func promises(
+        at level: LevelKey,
+        in state: Reservation.State,
+        limit: Int
+    ) throws(Failure) -> [Reservation] {
+        Array(try allPromises(at: level).filter { $0.state == state }.prefix(limit))
+    }
+}
+
 extension JournalRow {
     /// Whether a reservation was taken in it that moved the level.
     public func takes(at level: LevelKey) -> Bool {

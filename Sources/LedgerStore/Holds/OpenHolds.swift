@@ -12,8 +12,10 @@ struct OpenHolds {
     /// The next hold to expire.
     var firstExpiry: Expiry? { tree.first.time == HoldChunk.never ? nil : tree.first }
 
-    /// Whether the reservation that a row of the journal has created is open.
-    func contains(_ key: UInt64) -> Bool { tree.hold(key) != nil }
+    /// Of the reservation that a row of the journal has created; nil unless it is open.
+    func state(of key: UInt64) -> Reservation.State? {
+        tree.hold(key).map { $0.expireTime == HoldChunk.never ? .confirmed : .held }
+    }
 
     mutating func count(of owner: Owner) -> Int { owners.count(of: owner) }
 

@@ -131,8 +131,12 @@ extension SQLiteLedgerState {
 
     package mutating func nextExpired(at time: LogTime) throws(StoreError) -> Reservation? {
         guard let first = holds.firstExpiry, first.time <= time else { return nil }
-        guard let reservation = try load(first.key, as: nil) else {
-            throw StoreError(.corrupt, "no reservation under the open hold \(first.key)")
+        return try openHold(first.key)
+    }
+
+    mutating func openHold(_ key: UInt64) throws(StoreError) -> Reservation {
+        guard let reservation = try load(key, as: nil) else {
+            throw StoreError(.corrupt, "no reservation under the open hold \(key)")
         }
         return reservation
     }

@@ -76,6 +76,8 @@ package struct SQLiteLedgerState: LedgerState {
     var open: OpenGeneration
     /// The journal's index; made at its first use, which is rare.
     var traceIndex: TraceIndex?
+    /// The keys of the promises that were found at a level, the newest first; some may have ended since.
+    var searchedLevels: [LevelKey: [UInt64]] = [:]
     /// In order, the oldest first.
     var sealed: [SealedGeneration] = []
     var backlogSize = GenerationSize()
@@ -147,6 +149,7 @@ package struct SQLiteLedgerState: LedgerState {
     package mutating func append(_ row: consuming JournalRow) {
         open.journal.append(row)
         trace(row)
+        forgetSearches(outdatedBy: row)
         if case .request(let id, _, _, _) = row.cause {
             note(hasher.hash(id), row.sequence)
         }

@@ -2,19 +2,13 @@
 ///
 /// To be used within a read transaction: what waits and the segments belong together.
 final class TraceIndex {
-    private let pending: Statement
-    private let pendingBackwards: Statement
+    private let pending: PendingTraces
     private let segments: Statement
     private let segmentsBackwards: Statement
     private let leaf: Statement
 
     init(_ connection: Connection) throws(StoreError) {
-        pending = try connection.prepare(
-            "SELECT first, entries FROM trace_pending ORDER BY first"
-        )
-        pendingBackwards = try connection.prepare(
-            "SELECT first, entries FROM trace_pending WHERE first <= ?1 ORDER BY first DESC"
-        )
+        pending = try PendingTraces(connection)
         segments = try connection.prepare(
             """
             SELECT first, last, number FROM trace_segment
@@ -59,23 +53,9 @@ final class TraceIndex {
         _ found: inout [UInt64]
     ) throws(StoreError) {
         guard found.count < limit else { return }
-        let rows = newestFirst ? pendingBackwards : pending
-        if newestFirst { rows.bind(1, min(bounds.upperBound, UInt64(Int64.max))) }
-        defer { rows.reset() }
-        while found.count < limit, try rows.step() {
-            let first = rows.unsigned(0)
-            if !newestFirst, first > bounds.upperBound { return }
-            var block: [UInt64] = []
-            try rows.withBytes(1) { bytes throws(StoreError) in
-                try TraceBlock.forEach(bytes, first: first) { term, sequence in
-                    guard range.contains(term) || range.contains(locationOf: term),
-                        bounds.contains(sequence)
-                    else { return }
-                    block.append(sequence)
-                }
-            }
+        try pending.find(range, in: bounds, newestFirst: newestFirst) { block in
             Self.take(&block, newestFirst, limit, &found)
-            if newestFirst, first <= bounds.lowerBound { return }
+            return found.count < limit
         }
     }
 
@@ -134,13 +114,5 @@ final class TraceIndex {
             guard found.count < limit else { return }
             found.append(sequence)
         }
-    }
-}
-
-extension TraceRange {
-    /// Traces that wait name levels only: those of a location are found among them.
-    @inline(__always)
-    fileprivate func contains(locationOf term: TraceTerm) -> Bool {
-        term.location.map { contains(TraceTerm($0)) } ?? false
     }
 }

@@ -46,6 +46,9 @@ struct TraceTerm: Hashable, Comparable, Sendable {
         return location == 0 ? nil : LocationKey(location)
     }
 
+    /// The item of a level.
+    var item: ItemKey { ItemKey(UInt32(rawValue >> 32)) }
+
     static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 

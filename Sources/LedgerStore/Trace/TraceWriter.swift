@@ -14,10 +14,12 @@ final class TraceWriter {
     private let insertSegment: Statement
     private let insertLeaf: Statement
     private let segmentRows: UInt64
+    private let segmentBytes: Int
     private let leafBytes: Int
     /// The last segment, and the last journal row that is in one.
     private var segment: UInt64
     private var covered: UInt64
+    private var waitingBytes: Int
 
     init(_ connection: Connection, _ limits: StoreLimits) throws(StoreError) {
         appendPending = try connection.prepare("INSERT INTO trace_pending VALUES (?1, ?2)")
@@ -28,6 +30,10 @@ final class TraceWriter {
         insertSegment = try connection.prepare("INSERT INTO trace_segment VALUES (?1, ?2, ?3)")
         insertLeaf = try connection.prepare("INSERT INTO trace VALUES (?1, ?2)")
         segmentRows = UInt64(max(limits.traceSegmentRows, 1))
+        segmentBytes = limits.traceSegmentTraces * TraceBlock.entryBytes
+        waitingBytes = Int(
+            try connection.integer("SELECT coalesce(sum(length(entries)), 0) FROM trace_pending")
+        )
         leafBytes = max(limits.pageBytes - 96, 64)
         let last = try connection.prepare(
             "SELECT number, last FROM trace_segment ORDER BY first DESC LIMIT 1"
@@ -38,9 +44,9 @@ final class TraceWriter {
     }
 
     /// What a transaction that was not kept must restore.
-    var mark: (segment: UInt64, covered: UInt64) {
-        get { (segment, covered) }
-        set { (segment, covered) = newValue }
+    var mark: (segment: UInt64, covered: UInt64, waitingBytes: Int) {
+        get { (segment, covered, waitingBytes) }
+        set { (segment, covered, waitingBytes) = newValue }
     }
 
     /// Notes what a generation's journal rows concern.
@@ -50,6 +56,7 @@ final class TraceWriter {
         let first = journal.firstSequence
         precondition(journal.rows.count < 1 << 32, "a generation has less than 2³² rows")
         let packed = TraceBlock.pack(generation.identities, generation.traces, first: first)
+        waitingBytes += packed.count
         appendPending.bind(1, first)
         try packed.span.bytes.withUnsafeBytes { bytes throws(StoreError) in
             appendPending.bind(2, borrowing: bytes)
@@ -59,7 +66,7 @@ final class TraceWriter {
 
     /// Makes a segment of what waits, if it is enough; `last` is the journal's last row.
     func settle(through last: UInt64) throws(StoreError) {
-        guard last - covered >= segmentRows else { return }
+        guard last - covered >= segmentRows || waitingBytes > segmentBytes else { return }
         var entries = try waiting()
         TraceSort.sort(&entries)
         segment += 1
@@ -80,14 +87,14 @@ final class TraceWriter {
             try insertLeaf.run()
         }
         try dropPending.run()
-        covered = last
+        (covered, waitingBytes) = (last, 0)
     }
 
     /// All that waits; a level's traces are its location's too.
     private func waiting() throws(StoreError) -> [TraceEntry] {
         var entries: [TraceEntry] = []
         // Room that stays unused is never touched, and costs nothing; growing copies megabytes.
-        entries.reserveCapacity(Int(segmentRows) * 8)
+        entries.reserveCapacity(waitingBytes / TraceBlock.entryBytes * 2)
         defer { readPending.reset() }
         while try readPending.step() {
             let first = readPending.unsigned(0)

@@ -1,0 +1,153 @@
+package import Ledger
+
+/// The promises that hold units of a level.
+extension SQLiteLedgerState {
+    /// Rows of the index that are read at once, at most.
+    private static let promiseStrideMax = 512
+    private static let searchedLevelsMax = 4_096
+
+    /// Each fact of an oversold level asks, so the level is searched once: until a reservation is taken there, its
+    /// promises can only become fewer.
+    package mutating func promises(
+        at level: LevelKey,
+        in state: Reservation.State,
+        limit: Int
+    ) throws(StoreError) -> [Reservation] {
+        var found: [Reservation] = []
+        for key in try promiseKeys(at: level) where holds.state(of: key) == state {
+            guard found.count < limit else { break }
+            let promise = try openHold(key)
+            for line in promise.lines where line.open > 0 {
+                guard try levelKey(of: line) == level else { continue }
+                found.append(promise)
+                break
+            }
+        }
+        return found
+    }
+
+    /// To be told of every row that is appended.
+    @inline(__always)
+    mutating func forgetSearches(outdatedBy row: borrowing JournalRow) {
+        guard !searchedLevels.isEmpty else { return }
+        // An expired hold is taken again when it is confirmed.
+        for movement in row.movements where row.kind == .reserve || movement.reserved > 0 {
+            searchedLevels[movement.key] = nil
+        }
+    }
+
+    private mutating func promiseKeys(at level: LevelKey) throws(StoreError) -> [UInt64] {
+        if let keys = searchedLevels[level] { return keys }
+        let keys = try allPromises(at: level).map { promise in
+            guard let key = keysInUse[promise.id] else { preconditionFailure("it was just read") }
+            return key
+        }
+        if searchedLevels.count == Self.searchedLevelsMax { searchedLevels = [:] }
+        searchedLevels[level] = keys
+        return keys
+    }
+
+    /// Found by the journal's index: in memory first, and then in SQLite's.
+    ///
+    /// A reservation that is open is known by the row that created it. Of other rows only their number
+    /// counts, and that only once there are so many of them that the search may end by it, so that
+    /// seldom any row but those that are found is looked at.
+    package mutating func promises(
+        at level: LevelKey,
+        reserved: Quantity,
+        limit: Int
+    ) throws(StoreError) -> [Reservation] {
+        var walk = PromiseWalk(
+            search: PromiseSearch(level: level, reserved: reserved, limit: limit)
+        )
+        let term = TraceTerm(level)
+        // The rows in memory are all behind those that SQLite is asked for.
+        var end = header.journalSequence + 1
+        for (journal, traces) in [(open.journal, open.traces)]
+            + sealed.reversed().map({ ($0.generation.journal, $0.generation.traces) })
+        {
+            for trace in traces.reversed() where trace.term == term {
+                if try isDone(at: trace.sequence, &walk) { return walk.search.found }
+            }
+            if !journal.rows.isEmpty { end = journal.firstSequence }
+        }
+        // Few at first: the rows behind the last promise may be years of segments away.
+        var stride = 1
+        while end > 1 {
+            let stored = try storedTraces(term, before: end, limit: stride)
+            for sequence in stored {
+                if try isDone(at: sequence, &walk) { return walk.search.found }
+            }
+            guard stored.count == stride, let last = stored.last else { break }
+            (end, stride) = (last, min(4 * stride, Self.promiseStrideMax))
+        }
+        return walk.search.found
+    }
+
+    private mutating func storedTraces(
+        _ term: TraceTerm,
+        before end: UInt64,
+        limit: Int
+    ) throws(StoreError) -> [UInt64] {
+        let index: TraceIndex
+        if let traceIndex { index = traceIndex } else { index = try TraceIndex(reader.connection) }
+        traceIndex = index
+        return try reader.connection.snapshot { () throws(StoreError) in
+            try index.find(
+                TraceRange(term),
+                in: 1...end - 1,
+                newestFirst: true,
+                limit: limit
+            )
+        }
+    }
+
+    /// Goes on with the next row that moved the level; true when there is nothing more to look for.
+    private mutating func isDone(
+        at sequence: UInt64,
+        _ walk: inout PromiseWalk
+    ) throws(StoreError) -> Bool {
+        guard sequence != walk.last else { return false }
+        walk.last = sequence
+        walk.rows += 1
+        if holds.state(of: sequence) != nil {
+            let reservation = try openHold(sequence)
+            func key(_ line: ReservationLine) throws(StoreError) -> LevelKey? {
+                try levelKey(of: line)
+            }
+            if try walk.search.isDone(after: reservation, key: key) { return true }
+        } else {
+            walk.others.append(sequence)
+        }
+        guard walk.rows >= LedgerLimits.promiseRowsMax else { return false }
+        defer { walk.others.removeAll(keepingCapacity: true) }
+        for other in walk.others where try journalKind(other) == .reserve {
+            if walk.search.isDone(after: nil, key: { (_) -> LevelKey? in nil }) { return true }
+        }
+        return false
+    }
+
+    private mutating func levelKey(of line: ReservationLine) throws(StoreError) -> LevelKey? {
+        guard let item = try itemKey(line.sku), let location = try locationKey(line.location)
+        else { return nil }
+        return LevelKey(location: location, item: item)
+    }
+
+    private func journalKind(_ sequence: UInt64) throws(StoreError) -> JournalRow.Kind? {
+        guard let arena = arena(of: sequence) else { return try reader.journalKind(sequence) }
+        return arena.rows[Int(sequence - arena.firstSequence)].kind
+    }
+}
+
+/// How far a search has come that skips what need not be looked at.
+private struct PromiseWalk {
+    var search: PromiseSearch
+    /// The row that was looked at last: one may be in the index twice.
+    var last: UInt64 = 0
+    /// Rows that moved the level.
+    var rows = 0
+    /// Those of them that hold no promise any more, and that were not looked at.
+    var others: [UInt64] = []
+
+    init(search: PromiseSearch) { self.search = search }
+}

@@ -1,0 +1,178 @@
+import CSQLite
+import TestSupport
+import Testing
+
+@testable import Ledger
+@testable import LedgerStore
+
+/// What it costs to look into the journal's index, in pages that SQLite is asked for.
+struct TraceCostTests {
+    private struct Shop {
+        var twin: Twin
+        let skus: [SKU]
+        let place: LocationID
+
+        init(_ directory: TemporaryDirectory, _ limits: StoreLimits = StoreLimits()) throws {
+            twin = try Twin(directory.store(limits: limits))
+            var history = RandomHistory(seed: 5)
+            for entry in history.opening() { try twin.apply(entry) }
+            (skus, place) = (history.skus, history.locations[0])
+        }
+
+        func key(_ item: Int) throws -> LevelKey {
+            LevelKey(
+                location: try #require(twin.memory.locationKey(place)),
+                item: try #require(twin.memory.itemKey(skus[item]))
+            )
+        }
+
+        mutating func receive(_ item: Int, times: Int) throws {
+            for number in 1...times {
+                try run(.receive(Receive(lines: lines(item))))
+                if number.isMultiple(of: 100) || number == times { try twin.settle() }
+            }
+        }
+
+        mutating func hold(_ item: Int) throws -> ReservationID {
+            let id = ReservationID(unchecked: "hold-\(twin.log.count)")
+            let owner = Owner(kind: .customer, reference: Reference(unchecked: "somebody"))
+            try run(
+                .reserve(
+                    Reserve(
+                        reservation: id,
+                        owner: owner,
+                        lines: lines(item),
+                        ttl: LedgerLimits.ttlMax
+                    )
+                )
+            )
+            return id
+        }
+
+        mutating func promises(_ item: Int, in state: Reservation.State) throws -> [ReservationID] {
+            let key = try key(item)
+            return try twin.state.promises(at: key, in: state, limit: 9).map(\.id)
+        }
+
+        mutating func run(_ command: Command) throws {
+            let id = RequestID(unchecked: "request-\(twin.log.count)")
+            let request = Request(id: id, actor: Actor(unchecked: "clerk"), command: command)
+            try twin.apply(.request(request, stamp: LogTime(microseconds: 0)))
+        }
+
+        private func lines(_ item: Int) -> [StockLine] {
+            [StockLine(sku: skus[item], location: place, quantity: 1)]
+        }
+    }
+
+    @Test func `later questions read little of what waits`() throws {
+        let directory = try TemporaryDirectory()
+        var shop = try Shop(directory)
+        try shop.receive(2, times: 8_000)
+        let reader = try shop.twin.file.openReader()
+        func pages(_ subject: HistoryQuery.Subject) throws -> Int {
+            _ = try reader.history(HistoryQuery(subject))
+            return reader.rows.connection.takePageCount()
+        }
+        #expect(try pages(.document(Reference(unchecked: "first"))) > 80)
+        #expect(try pages(.document(Reference(unchecked: "second"))) < 40)
+        #expect(try pages(.request(RequestID(unchecked: "request-4000"))) < 40)
+    }
+
+    @Test func `a reader that stays finds each row, while stretches grow and become segments`()
+        throws
+    {
+        let directory = try TemporaryDirectory()
+        var limits = StoreLimits()
+        limits.traceSegmentRows = 600
+        var shop = try Shop(directory, limits)
+        let reader = try shop.twin.file.openReader()
+        for round in 0..<40 {
+            try shop.receive(round / 3 % 4, times: 1 + round * 37 % 90)
+            let journal = shop.twin.memory.journal
+            for key in try (0..<4).map(shop.key) {
+                let bounds =
+                    UInt64(1 + round % 3 * journal.count / 3)...UInt64(journal.count - round % 2)
+                let expected = journal.filter { $0.movements.contains { $0.key == key } }
+                    .map(\.sequence).filter { bounds.contains($0) }
+                let found = try reader.snapshot { (reader) throws(StoreError) in
+                    try reader.sequences(
+                        TraceRange(TraceTerm(key)),
+                        in: bounds,
+                        newestFirst: false,
+                        limit: .max
+                    )
+                }
+                try #require(found == expected)
+            }
+        }
+    }
+
+    @Test func `traces that wait are bounded by their own number, over restarts too`() throws {
+        let directory = try TemporaryDirectory()
+        var limits = StoreLimits()
+        limits.traceSegmentTraces = 300
+        var shop = try Shop(directory, limits)
+        let reader = try shop.twin.file.openReader()
+        let connection = reader.rows.connection
+        for _ in 0..<10 {
+            try shop.receive(2, times: 50)
+            try shop.twin.crash()
+            let bytes = try connection.integer("SELECT total(length(entries)) FROM trace_pending")
+            #expect(bytes <= 300 * TraceBlock.entryBytes)
+        }
+        #expect(2...3 ~= (try connection.integer("SELECT count(*) FROM trace_segment")))
+        #expect(try reader.verify().violations.isEmpty)
+    }
+
+    @Test func `a level is searched for promises once, and again after a new one`() throws {
+        let directory = try TemporaryDirectory()
+        var shop = try Shop(directory)
+        let holds = try (0..<3).map { _ in try shop.hold(2) }
+        try shop.receive(2, times: 300)
+        #expect(try shop.promises(2, in: .held) == holds.reversed())
+        try shop.run(.confirm(Confirm(reservation: holds[0])))
+        try shop.run(.release(Release(reservation: holds[1])))
+        #expect(shop.twin.state.reader.connection.takePageCount() > 0)
+        #expect(try shop.promises(2, in: .held) == [holds[2]])
+        #expect(try shop.promises(2, in: .confirmed) == [holds[0]])
+        #expect(shop.twin.state.reader.connection.takePageCount() == 0)
+        let newest = try shop.hold(2)
+        #expect(try shop.promises(2, in: .held) == [newest, holds[2]])
+    }
+
+    @Test func `an expired hold that is confirmed after a search is found by the next`() throws {
+        let directory = try TemporaryDirectory()
+        var shop = try Shop(directory)
+        let hold = try shop.hold(2)
+        let later = shop.twin.memory.header.logTime.advanced(by: LedgerLimits.lifetimeMax)
+        try shop.twin.apply(LedgerEntry(stamp: later, content: .tick))
+        #expect(try shop.promises(2, in: .held) == [])
+        try shop.run(.confirm(Confirm(reservation: hold)))
+        #expect(try shop.promises(2, in: .confirmed) == [hold])
+    }
+
+    @Test func `a search doesn't go through the segments before the last promise`() throws {
+        let directory = try TemporaryDirectory()
+        var limits = StoreLimits()
+        limits.traceSegmentRows = 1
+        var shop = try Shop(directory, limits)
+        for _ in 0..<100 { try shop.receive(1, times: 1) }
+        let hold = try shop.hold(2)
+        try shop.twin.settle()
+        _ = shop.twin.state.reader.connection.takePageCount()
+        #expect(try shop.promises(2, in: .held) == [hold])
+        #expect(shop.twin.state.reader.connection.takePageCount() < 50)
+    }
+}
+
+extension Connection {
+    /// Since the last time.
+    fileprivate func takePageCount() -> Int {
+        [SQLITE_DBSTATUS_CACHE_HIT, SQLITE_DBSTATUS_CACHE_MISS].reduce(0) { sum, counter in
+            var (count, most): (Int32, Int32) = (0, 0)
+            sqlite3_db_status(handle, counter, &count, &most, 1)
+            return sum + Int(count)
+        }
+    }
+}
