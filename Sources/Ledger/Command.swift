@@ -6,6 +6,10 @@ public struct Request: Equatable, Sendable {
     public var command: Command
     /// Added by the node that takes it; no part of what the client has asked.
     package var copies: [DocumentCopy] = []
+    /// Set by that node too: a hold that replaces another has movements for the lines that stay as they were.
+    ///
+    /// Promises are found by their movements. Entries without it must go on being applied as earlier programs do.
+    package var movesKeptLines = false
     public init(id: RequestID, actor: Actor, command: Command) {
         self.id = id
         self.actor = actor

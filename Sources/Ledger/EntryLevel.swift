@@ -15,6 +15,8 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     case shops = 5
     /// What is over retires.
     case retention = 6
+    /// Movements for the lines that a hold keeps of the one that it replaces.
+    case keptLines = 7
 
     /// The greatest that this program understands.
     public static let newest = allCases[allCases.count - 1]
@@ -24,10 +26,22 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
 
 extension Request {
     /// What a node must understand to read it.
-    public var level: EntryLevel { copies.isEmpty ? command.level : .retention }
+    public var level: EntryLevel {
+        if movesKeptLines { return .keptLines }
+        return copies.isEmpty ? command.level : .retention
+    }
 }
 
 extension Command {
+    /// Whether ``Request/movesKeptLines`` makes a difference to it.
+    package var replacesHold: Bool {
+        switch self {
+        case .reserve(let command): command.replaces != nil
+        case .batch(let batch): batch.commands.contains(where: \.replacesHold)
+        default: false
+        }
+    }
+
     fileprivate var level: EntryLevel {
         var ofNames: EntryLevel { namesArticlesFreely ? .articleNames : .first }
         return switch self {

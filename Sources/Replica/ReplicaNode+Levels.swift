@@ -1,6 +1,7 @@
 import Ledger
 import NIOCore
 import Raft
+import Synchronization
 
 /// Requests that programs before this one couldn't read.
 extension ReplicaNode {
@@ -32,6 +33,32 @@ extension ReplicaNode {
                 refuse(.noLeader)
             }
         }
+    }
+
+    /// Marks the requests that replace holds where the level allows it, and else asks for that level for later ones.
+    ///
+    /// Clients of the first release send such requests, so they neither wait for it nor end the way back to that release.
+    func movingKeptLines(_ requests: [Request], at level: UInt8, deadline: NIODeadline) -> [Request]
+    {
+        guard level > EntryLevel.first.rawValue, requests.contains(where: \.command.replacesHold)
+        else { return requests }
+        guard level >= EntryLevel.keptLines.rawValue else {
+            wish(.keptLines, deadline: deadline)
+            return requests
+        }
+        return requests.map { request in
+            var request = request
+            request.movesKeptLines = request.command.replacesHold
+            return request
+        }
+    }
+
+    /// Once a second at most: it is refused for as long as a member is behind, and takes an admin's place in the queue.
+    private func wish(_ level: EntryLevel, deadline: NIODeadline) {
+        let second = NIODeadline.now().uptimeNanoseconds / 1_000_000_000
+        guard shared.levelWishedAt.exchange(second, ordering: .relaxed) != second else { return }
+        let raise = AdminRequest.change(.raise(level: level.rawValue), expecting: nil)
+        administer(raise, deadline: deadline) { _ in }
     }
 
     private func answer(_ refusal: AdminRefusal, _ level: UInt8) -> Answer {

@@ -46,6 +46,7 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         let level = shared.entryLevel.load(ordering: .relaxed)
+        let requests = movingKeptLines(requests, at: level, deadline: deadline)
         if level < EntryLevel.newest.rawValue,
             let needed = requests.lazy.map(\.level.rawValue).max(), needed > level
         {

@@ -25,6 +25,8 @@ final class SharedNodeState: Sendable {
     let rooms = Rooms()
     /// What entries may hold, as far as is committed here.
     let entryLevel = Atomic<UInt8>(0)
+    /// The second of uptime in which a level was last asked for that no request waits for.
+    let levelWishedAt = Atomic<UInt64>(0)
     private let published: Mutex<Published>
     private let locations = Mutex<Set<LocationID>>([])
     private let locationsMax: Int

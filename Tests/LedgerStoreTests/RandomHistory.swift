@@ -85,7 +85,8 @@ struct RandomHistory {
     private mutating func entry(_ command: Command) -> LedgerEntry {
         let id = RequestID(unchecked: uuid())
         requestIDs.append(id)
-        let request = Request(id: id, actor: Actor(unchecked: "till-1"), command: command)
+        var request = Request(id: id, actor: Actor(unchecked: "till-1"), command: command)
+        request.movesKeptLines = requestIDs.count.isMultiple(of: 2)
         past.append(request)
         return .request(request, stamp: LogTime(microseconds: time))
     }

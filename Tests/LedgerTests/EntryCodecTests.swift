@@ -36,6 +36,23 @@ import Testing
         #expect(bytes(.request(sale, stamp: stamp)) == expected)
     }
 
+    @Test func `moving kept lines changes an entry's kind, and nothing else`() throws {
+        var scene = Scene.stocked()
+        scene.run(.reserve(.first, .line(1)))
+        let stamp = LogTime(microseconds: 1)
+        let copy = DocumentCopy(.reservation(try scene.reservation(.first)), asOf: stamp)
+        for (kind, copies) in [(5, []), (6, [copy])] as [(UInt8, [DocumentCopy])] {
+            var request = sale
+            request.copies = copies
+            var expected = bytes(.request(request, stamp: stamp))
+            expected[1] = kind
+            request.movesKeptLines = true
+            #expect(request.level == .keptLines)
+            #expect(bytes(.request(request, stamp: stamp)) == expected)
+            #expect(try decode(expected) == .request(request, stamp: stamp))
+        }
+    }
+
     @Test func `digests of payloads stay the same for ever`() {
         #expect(sale.command.payloadDigest() == 13_728_976_621_288_306_756)
         #expect(Command.confirm(.first).payloadDigest() == 15_898_024_979_108_599_953)

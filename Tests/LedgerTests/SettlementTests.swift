@@ -100,6 +100,55 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
+    /// Without the mark an entry must do what it does at an earlier program, which misses the cart.
+    @Test(arguments: [true, false], [true, false])
+    func `a changed cart is a promise of the lines that it kept`(
+        isMarked: Bool,
+        isOrdered: Bool
+    ) throws {
+        var scene = Scene.withStore()
+        var chain = Chain()
+        let pears = StockLine(sku: .pear, location: .south, quantity: 1)
+        scene.run(.receive(pears), .reserve(.first, .line(8)))
+        let change = Command.reserve(.second, .line(8), pears, replaces: .first)
+        var request = Request(
+            id: RequestID(unchecked: "change"),
+            actor: Actor(unchecked: "web"),
+            command: isOrdered ? .batch(Batch(commands: [change, .confirm(.second)])) : change
+        )
+        request.movesKeptLines = isMarked
+        #expect(!scene.send(request).outcome.isRefusal)
+        scene.run(chain.submit(.sale(5, as: "a")))
+        let named = scene.conflict(.oversold(try scene.key()))?.promises
+        let state = try scene.reservation(.second).state
+        switch (isMarked, isOrdered) {
+        case (true, true): #expect(state == .confirmed && named == [.second])
+        case (true, false): #expect(state == .released && named == nil)
+        case (false, _): #expect(state != .released && named == [])
+        }
+        #expect(LedgerAudit.check(scene.state) == [])
+    }
+
+    @Test func `a hold that one level's cure has taken leaves room for the next level's`() throws {
+        var scene = Scene.withStore()
+        var chain = Chain()
+        func pears(_ quantity: Quantity) -> StockLine {
+            StockLine(sku: .pear, location: .north, quantity: quantity)
+        }
+        scene.run(
+            .receive(pears(2)),
+            .reserve(.first, pears(1)),
+            .reserve(.second, .line(1), pears(1))
+        )
+        let all = Sell(
+            lines: [.line(10), pears(scene.level(.pear).onHand)],
+            sale: SaleID(unchecked: "a")
+        )
+        scene.run(chain.submit(.told(.sell(all))))
+        #expect(try scene.reservation(.first).state == .released)
+        #expect(try scene.reservation(.second).state == .released)
+    }
+
     @Test func `holds stay where the store's settings say so`() throws {
         var scene = Scene.withStore(settings: StoreSettings(releasesHolds: false))
         var chain = Chain()

@@ -36,7 +36,8 @@ public struct LedgerEntry: Equatable, Sendable {
 ///
 /// ```
 /// 0      version
-/// 1      kind: 1 request, 2 tick, 3 boundary, 4 request with copies of documents
+/// 1      kind: 1 request, 2 tick, 3 boundary, 4 request with copies of documents;
+///        5 and 6: as 1 and 4, and it moves kept lines
 /// 2…3    group, always 0
 /// 4…11   stamp: microseconds, little-endian
 /// 12…    request: id, actor, (copies,) command;  boundary: token;  tick: nothing
@@ -50,9 +51,16 @@ extension LedgerEntry {
         static let tick: UInt8 = 2
         static let boundary: UInt8 = 3
         static let requestWithCopies: UInt8 = 4
+        static let moving: UInt8 = 5
+        static let movingWithCopies: UInt8 = 6
         static let group: UInt16 = 0
         static let stampOffset = 4
         static let headBytes = 12
+
+        static func kind(of asked: Request) -> UInt8 {
+            if asked.movesKeptLines { return asked.copies.isEmpty ? moving : movingWithCopies }
+            return asked.copies.isEmpty ? request : requestWithCopies
+        }
     }
 
     public func encode(into bytes: inout [UInt8]) {
@@ -77,8 +85,8 @@ extension LedgerEntry {
     ) {
         // Only what is used is captured: the closure would copy the whole request.
         bytes.append(addingCapacity: Layout.headBytes + 2 * FieldBytes.identifier) {
-            [id = request.id, actor = request.actor, isPlain = request.copies.isEmpty] in
-            $0.append(isPlain ? Layout.request : Layout.requestWithCopies, stamp)
+            [id = request.id, actor = request.actor, kind = Layout.kind(of: request)] in
+            $0.append(kind, stamp)
             $0.append(identifier: id)
             $0.append(identifier: actor)
         }
@@ -102,22 +110,24 @@ extension LedgerEntry {
         let version = try cursor.byte(bytes)
         guard version == Layout.version else { throw .unknownVersion(version) }
         let kind = try cursor.byte(bytes)
-        guard Layout.request...Layout.requestWithCopies ~= kind else { throw .unknownKind(kind) }
+        guard Layout.request...Layout.movingWithCopies ~= kind else { throw .unknownKind(kind) }
         let group = try cursor.fixed16(bytes)
         guard group == Layout.group else { throw .unknownGroup(group) }
         let stamp = LogTime(microseconds: try cursor.fixed64(bytes))
         let content: Content
         switch kind {
-        case Layout.request, Layout.requestWithCopies:
+        case Layout.request, Layout.requestWithCopies, Layout.moving, Layout.movingWithCopies:
             let id: RequestID = try cursor.identifier(bytes)
             let actor: Actor = try cursor.identifier(bytes)
-            let copies = kind == Layout.request ? [] : try cursor.copies(bytes)
+            let hasCopies = kind == Layout.requestWithCopies || kind == Layout.movingWithCopies
+            let copies = hasCopies ? try cursor.copies(bytes) : []
             let start = cursor.offset
             let command = try Command.read(&cursor, bytes)
             var hash = MixHash()
             hash.add(bytes, from: start)
             var request = Request(id: id, actor: actor, command: command)
             request.copies = copies
+            request.movesKeptLines = kind >= Layout.moving
             content = .request(request, digest: hash.value)
         case Layout.tick:
             content = .tick

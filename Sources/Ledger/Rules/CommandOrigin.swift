@@ -8,21 +8,21 @@ struct CommandOrigin {
 
     let id: RequestID
     let actor: Actor
-    let place: Place
+    let movesKeptLines: Bool
+    private(set) var place: Place
 
     init(_ request: Request, _ place: Place) {
-        self.init(id: request.id, actor: request.actor, place: place)
-    }
-
-    private init(id: RequestID, actor: Actor, place: Place) {
-        self.id = id
-        self.actor = actor
+        id = request.id
+        actor = request.actor
+        movesKeptLines = request.movesKeptLines
         self.place = place
     }
 
     /// That of one of the batch's commands.
     func part(_ index: Int) -> CommandOrigin {
-        CommandOrigin(id: id, actor: actor, place: .part(index: index))
+        var part = self
+        part.place = .part(index: index)
+        return part
     }
 
     /// The name of a sale that was given no other.

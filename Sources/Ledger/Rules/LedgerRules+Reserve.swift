@@ -3,6 +3,7 @@ extension LedgerRules {
     /// All lines or none; the replaced hold is given back in the same step, before the check.
     static func reserve<State: LedgerRows>(
         _ command: Reserve,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ sheet: inout LevelSheet,
         _ changes: inout LedgerChanges
@@ -51,6 +52,7 @@ extension LedgerRules {
         }
         if let replaced {
             state.setReservation(replaced.releasedWhole(), previous: replaced)
+            if origin.movesKeptLines { sheet.countAllAsChanged() }
         }
         let reservation = held(command, lines, now: state.header.logTime)
         state.setReservation(reservation, previous: nil)

@@ -183,7 +183,7 @@ public enum LedgerRules {
         case .receive(let command): try receive(command, &state, &sheet)
         case .adjust(let command): try adjust(command, &state, &sheet)
         case .sell(let command): try sell(command, origin, &state, &sheet)
-        case .reserve(let command): try reserve(command, &state, &sheet, &changes)
+        case .reserve(let command): try reserve(command, origin, &state, &sheet, &changes)
         case .extend(let command): try extend(command, &state, &changes)
         case .confirm(let command): try confirm(command, &state, &sheet, &changes)
         case .fulfill(let command): try fulfill(command, &state, &sheet, &changes)

@@ -18,7 +18,7 @@ struct LevelSheet {
 
     private(set) var movements: [Movement] = []
     private var table = SlotTable<LevelKey>()
-    /// Whether a level's settings changed: then every level in the sheet counts as changed.
+    /// Whether every level in the sheet counts as changed, though none of its buckets has.
     private var isEdit = false
 
     init(cause: FactMark? = nil) { self.cause = cause }
@@ -62,7 +62,14 @@ struct LevelSheet {
         precondition(movements.count == 1, "settings change alone")
         if let safetyStock { movements[slot].after.safetyStock = safetyStock }
         if let backorderLimit { movements[slot].after.backorderLimit = backorderLimit }
-        movements[slot].after.version += 1
+        countAllAsChanged()
+    }
+
+    /// A command's last step: levels whose buckets are as they were get a version and a movement too.
+    mutating func countAllAsChanged() {
+        for slot in movements.indices where !movements[slot].changes {
+            movements[slot].after.version += 1
+        }
         isEdit = true
     }
 
@@ -100,7 +107,7 @@ extension Movement {
     }
 
     /// Whether any bucket moved.
-    fileprivate var changes: Bool {
+    var changes: Bool {
         onHand | reserved | allotted | unavailable | incoming != 0
     }
 

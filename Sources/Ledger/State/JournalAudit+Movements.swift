@@ -45,6 +45,8 @@ extension Movement {
 
     /// A fact moves rights beside what its command moves.
     func isAllowed(in row: JournalRow) -> Bool {
+        let replacesHold = row.kind == .reserve && row.document != nil
+        if replacesHold, !changes { return true }
         guard case .fact = row.cause else { return isAllowed(in: row.kind) }
         var alone = self
         alone.allotted = 0

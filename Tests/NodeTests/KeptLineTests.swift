@@ -1,0 +1,58 @@
+import Ledger
+import LedgerStore
+import Synchronization
+import Testing
+
+@testable import Replica
+
+/// When nodes begin to write movements for the lines that a changed cart keeps.
+struct KeptLineTests {
+    private static func cart(_ number: Int) -> Command {
+        let line = StockLine(
+            sku: SKU(unchecked: "tea"),
+            location: LocationID(unchecked: "s1"),
+            quantity: 1
+        )
+        return .reserve(
+            Reserve(
+                reservation: ReservationID(unchecked: "cart-\(number)"),
+                owner: Owner(kind: .customer, reference: Reference(unchecked: "somebody")),
+                lines: [line],
+                ttl: LedgerLimits.ttlMax,
+                replaces: number == 0 ? nil : ReservationID(unchecked: "cart-\(number - 1)")
+            )
+        )
+    }
+
+    @Test func `changed carts raise the level only of a ledger that has left the first`()
+        async throws
+    {
+        try await NodeCluster.run(3) { cluster in
+            let leader = try await cluster.leader()
+            let id = try #require(cluster.ids.first { $0 != leader })
+            let node = try await cluster.node(id)
+            func level() -> UInt8 { node.shared.entryLevel.load(ordering: .relaxed) }
+            func movements(of command: Command) async throws -> Int? {
+                #expect(!(try await cluster.commit(command, at: id)).outcome.isRefusal)
+                try await cluster.catchUp(id)
+                return try await cluster.allChanges(id, limit: 100).last?.movements.count
+            }
+            for command in [.item("tea"), .place("s1"), .receive(3, "tea", at: "s1"), Self.cart(0)]
+            {
+                try await cluster.commit(command, at: id)
+            }
+            for number in 1...3 { #expect(try await movements(of: Self.cart(number)) == 0) }
+            #expect(level() == EntryLevel.first.rawValue)
+
+            #expect(try await movements(of: .item("green tea")) == 0)
+            var number = 4
+            while try await movements(of: Self.cart(number)) == 0 {
+                number += 1
+                try #require(number < 100)
+                try await Task.sleep(for: .milliseconds(100))
+            }
+            #expect(level() == EntryLevel.keptLines.rawValue)
+            try await cluster.expectEqualDigests()
+        }
+    }
+}
