@@ -5,6 +5,7 @@ Where `tls` is given it is the folder of a node's certificates, and every connec
 import contextlib
 import csv
 import glob
+import math
 import os
 import pathlib
 import re
@@ -38,12 +39,14 @@ def serving(port, *words, **options):
 
 
 def ask_as_redis(port, callers, seconds, *words):
-    def run(count):
+    def run(count, connecting=0):
         [row] = csv.DictReader(output("redis-benchmark", "-p", port, "-c", callers, "-n", count, "--csv", *words).splitlines())
-        return float(row["rps"]), float(row["p50_latency_ms"]), float(row["p99_latency_ms"])
+        return count / (count / float(row["rps"]) - connecting), float(row["p50_latency_ms"]), float(row["p99_latency_ms"])
 
+    # Its clock runs during the handshakes of TLS.
+    connecting = callers / run(callers)[0] if "--tls" in words and callers > 1 else 0
     # It takes a count, not a time.
-    return run(round(seconds * run(2_000 + 200 * callers)[0]))
+    return run(round(seconds * run(2_000 + 200 * callers, connecting)[0]), connecting)
 
 
 class Redis:
@@ -122,11 +125,22 @@ class PostgreSQL:
                 start(name, port)
             output(cls.BIN + "psql", *primary, "-c", cls.SCHEMA, "postgres", **options)
             pathlib.Path(directory, "reserve.sql").write_text(f"\\set level random(1, {1 if is_hot else LEVELS})\n{cls.RESERVE}")
-            report = output(cls.BIN + "pgbench", *primary, "-n", "-M", "prepared", "-f", "reserve.sql", "-c", callers,
-                            "-T", seconds, "--log", "postgres", **options)
-            times = sorted(int(line.split()[2]) / 1_000
-                           for log in pathlib.Path(directory).glob("pgbench_log.*") for line in log.read_text().splitlines())
-            return float(re.search(r"tps = ([0-9.]+)", report)[1]), times[len(times) // 2], times[len(times) * 99 // 100]
+            bench = (cls.BIN + "pgbench", *primary, "-n", "-M", "prepared", "-f", "reserve.sql", "-c", callers)
+            # Its time runs while it connects, for seconds with TLS; then it warms up for one at least, as Estoque's load does.
+            connecting = float(re.search(r"connection time = ([0-9.]+)", output(*bench, "-t", 1, "postgres", **options))[1]) / 1_000
+            output(*bench, "-T", math.ceil(2 * connecting) + 1 + seconds, "--log", "postgres", **options)
+            [log] = pathlib.Path(directory).glob("pgbench_log.*")
+            return cls.figures(log, seconds)
+
+    @staticmethod
+    def figures(log, seconds):
+        """Of the transactions that began in the last seconds of pgbench's log."""
+        rows = [list(map(int, line.split())) for line in log.read_text().splitlines()]
+        begun = [(second + (micros - took) / 1e6, took / 1_000) for _, _, took, _, second, micros in rows]
+        start = max(begun)[0] - seconds
+        assert min(begun)[0] < start, "connecting took too long"
+        times = sorted(took for at, took in begun if at > start)
+        return len(times) / seconds, times[len(times) // 2], times[len(times) * 99 // 100]
 
 
 class Nginx:
