@@ -123,16 +123,17 @@ class Cluster:
             sys.exit(f"estoque {' '.join(words)}: {done.stdout}{done.stderr}")
         return json.loads(done.stdout or "null")
 
+    def bring(self, table, columns, rows, *flags):
+        """Imports lines of CSV."""
+        file = pathlib.Path(self.directory) / f"{table}.csv"
+        file.write_text("\n".join([columns, *rows]))
+        self.run("import", table, str(file), *flags, seconds=900)
+
     def stock(self, count):
         """Items for `sales`."""
-        files = {
-            "items": "sku,title,price,currency\n" + "".join(f"item-{n},Thing {n},2.50,EUR\n" for n in range(count)),
-            "stock": "sku,location,receive\n" + "".join(f"item-{n},online,100000000\n" for n in range(count))}
         self.run("location", "upsert", "online", "--name", "Online")
-        for table, text in files.items():
-            file = pathlib.Path(self.directory) / f"{table}.csv"
-            file.write_text(text)
-            self.run("import", table, str(file))
+        self.bring("items", "sku,title,price,currency", (f"item-{n},Thing {n},2.50,EUR" for n in range(count)))
+        self.bring("stock", "sku,location,receive", (f"item-{n},online,100000000" for n in range(count)))
 
     def sales(self, *words, first=None):
         """Starts SaleBench, at the leader unless another is named; gives what ends its input and waits for its figures."""

@@ -24,6 +24,8 @@ public protocol LedgerRows {
 
     /// A level that was never written is all zeros, version 0.
     mutating func level(_ key: LevelKey) throws(Failure) -> StockLevel
+    /// The level, unless nothing of it may be promised online, not even as a backorder.
+    mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel?
     mutating func setLevel(_ level: StockLevel, key: LevelKey)
     /// Whether any level of the item (or of the location) has a bucket that is not zero, but for
     /// those in `ignored`.
@@ -80,7 +82,7 @@ public protocol LedgerRows {
     mutating func append(_ row: consuming JournalRow)
 }
 
-/// Every line of every command asks for these two; a state that need not copy the row says so itself.
+/// What follows from the rows; a state that knows it without reading them says so itself.
 extension LedgerRows {
     /// Where the item stands in its life; nil when there is none.
     public mutating func itemState(_ key: ItemKey) throws(Failure) -> Item.State? {
@@ -90,6 +92,11 @@ extension LedgerRows {
     /// Where the location stands in its life; nil when there is none.
     public mutating func locationState(_ key: LocationKey) throws(Failure) -> Location.State? {
         try location(key)?.state
+    }
+
+    /// By reading the level.
+    public mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel? {
+        try level(key).ifPlaceable
     }
 
     /// Whether any level of the item has a bucket that is not zero.

@@ -34,6 +34,14 @@ public struct StockLevel: Equatable, Sendable {
     public var available: Quantity { onHand - reserved - allotted - unavailable }
     /// What the digital channel may sell.
     public var availableOnline: Quantity { available - safetyStock }
+
+    /// Nil where no line can be placed.
+    package var ifPlaceable: StockLevel? { room(backorders: true) > 0 ? self : nil }
+
+    /// Units that the ledger may place here.
+    func room(backorders: Bool) -> Quantity {
+        max(0, availableOnline + (backorders ? backorderLimit : 0))
+    }
 }
 
 /// Who holds a reservation.

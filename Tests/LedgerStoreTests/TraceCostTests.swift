@@ -1,4 +1,3 @@
-import CSQLite
 import TestSupport
 import Testing
 
@@ -163,16 +162,5 @@ struct TraceCostTests {
         _ = shop.twin.state.reader.connection.takePageCount()
         #expect(try shop.promises(2, in: .held) == [hold])
         #expect(shop.twin.state.reader.connection.takePageCount() < 50)
-    }
-}
-
-extension Connection {
-    /// Since the last time.
-    fileprivate func takePageCount() -> Int {
-        [SQLITE_DBSTATUS_CACHE_HIT, SQLITE_DBSTATUS_CACHE_MISS].reduce(0) { sum, counter in
-            var (count, most): (Int32, Int32) = (0, 0)
-            sqlite3_db_status(handle, counter, &count, &most, 1)
-            return sum + Int(count)
-        }
     }
 }

@@ -155,6 +155,7 @@ struct Twin {
             let key = LevelKey(location: LocationKey(location), item: item)
             let isFound = offers.contains { $0.key == key }
             try #require(isFound == (memory.offer(key) != nil))
+            try #require(try state.levelToPlace(key) == memory.level(key).ifPlaceable)
             try #require(try state.level(key) == memory.level(key))
             try #require(try state.offer(key) == memory.offer(key))
             if memory.level(key) != StockLevel() { try #require(seen.contains(key)) }

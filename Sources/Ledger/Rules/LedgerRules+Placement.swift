@@ -20,7 +20,7 @@ enum ReserveResolution {
 /// The ledger chooses locations: ACTIVE ones that sell online, by (priority, id).
 ///
 /// What is really there is tried everywhere first, then what may be promised beyond it. Safety stock
-/// is kept back.
+/// is kept back. A level is read when its turn comes: a chain has hundreds for each item.
 extension LedgerRules {
     /// Finds the lines of a Reserve, named ones first.
     static func resolve<State: LedgerRows>(
@@ -63,95 +63,92 @@ extension LedgerRules {
             LedgerLimits.placementLevelsMax / lines.count
         )
         let locations = try state.onlineLocations(limit: limit)
-        var offers: [PlacementOffers] = []
-        for line in lines {
-            var levels: [StockLevel] = []
-            levels.reserveCapacity(locations.count)
-            for location in locations {
-                let key = LevelKey(location: location.key, item: line.item)
-                levels.append(try sheet.peek(key, &state))
-            }
-            offers.append(PlacementOffers(line: line, levels: levels))
-        }
-        return switch placement {
-        case .whole: placeWhole(offers, at: locations)
-        case .split: placeSplit(offers, at: locations)
+        switch placement {
+        case .whole: return try placeWhole(lines, at: locations, &state, &sheet)
+        case .split: return try placeSplit(lines, at: locations, &state, &sheet)
         }
     }
 
     /// The first location that has all lines, without backorders if there is one.
-    private static func placeWhole(
-        _ offers: [PlacementOffers],
-        at locations: [OnlineLocation]
-    ) -> LineResolution {
+    private static func placeWhole<State: LedgerRows>(
+        _ lines: [UnplacedLine],
+        at locations: [OnlineLocation],
+        _ state: inout State,
+        _ sheet: inout LevelSheet
+    ) throws(State.Failure) -> LineResolution {
         for backorders in [false, true] {
-            for (index, location) in locations.enumerated()
-            where offers.allSatisfy({ $0.has($0.line.quantity, at: index, backorders: backorders) })
-            {
-                return .merged(offers.map { $0.line.taken($0.line.quantity, at: location) })
+            search: for location in locations {
+                for line in lines {
+                    let room = try sheet.room(line.key(location), backorders: backorders, &state)
+                    guard room >= line.quantity else { continue search }
+                }
+                return .merged(lines.map { $0.taken($0.quantity, at: location) })
             }
         }
-        return .refused(.insufficientStock(offers.map(\.shortage)))
+        return try refuse(lines, at: locations, &state, &sheet)
     }
 
     /// Line by line, units across locations, without backorders as far as that goes.
-    private static func placeSplit(
-        _ offers: [PlacementOffers],
-        at locations: [OnlineLocation]
-    ) -> LineResolution {
+    private static func placeSplit<State: LedgerRows>(
+        _ lines: [UnplacedLine],
+        at locations: [OnlineLocation],
+        _ state: inout State,
+        _ sheet: inout LevelSheet
+    ) throws(State.Failure) -> LineResolution {
         var placed: [MergedLine] = []
-        var shortages: [Shortage] = []
-        for offer in offers {
-            var rest = offer.line.quantity
+        var short: [UnplacedLine] = []
+        for line in lines {
+            var rest = line.quantity
             var taken = [Quantity](repeating: 0, count: locations.count)
             for backorders in [false, true] {
-                for index in locations.indices where rest > 0 {
-                    let room = offer.room(at: index, backorders: backorders) - taken[index]
-                    let part = min(rest, max(0, room))
+                for index in locations.indices {
+                    guard rest > 0 else { break }
+                    let key = line.key(locations[index])
+                    let room = try sheet.room(key, backorders: backorders, &state)
+                    let part = min(rest, room - taken[index])
                     taken[index] += part
                     rest -= part
                 }
             }
-            if rest > 0 { shortages.append(offer.shortage) }
+            if rest > 0 { short.append(line) }
             for (index, quantity) in taken.enumerated() where quantity > 0 {
-                placed.append(offer.line.taken(quantity, at: locations[index]))
+                placed.append(line.taken(quantity, at: locations[index]))
             }
         }
-        return shortages.isEmpty ? .merged(placed) : .refused(.insufficientStock(shortages))
-    }
-}
-
-/// What the locations have of one item, in the order in which they are tried.
-private struct PlacementOffers {
-    let line: UnplacedLine
-    let levels: [StockLevel]
-
-    /// How many units may be taken at a location; at times less than none.
-    func room(at index: Int, backorders: Bool) -> Quantity {
-        levels[index].availableOnline + (backorders ? levels[index].backorderLimit : 0)
+        return short.isEmpty ? .merged(placed) : try refuse(short, at: locations, &state, &sheet)
     }
 
-    func has(_ quantity: Quantity, at index: Int, backorders: Bool) -> Bool {
-        room(at: index, backorders: backorders) >= quantity
-    }
-
-    /// What was asked for, and what all locations together have.
-    var shortage: Shortage {
-        Shortage(
-            sku: line.sku,
-            location: nil,
-            requested: line.quantity,
-            available: levels.reduce(0) { $0 + max(0, $1.availableOnline) }
-        )
+    /// Says what was asked for, and what all locations together have.
+    private static func refuse<State: LedgerRows>(
+        _ lines: [UnplacedLine],
+        at locations: [OnlineLocation],
+        _ state: inout State,
+        _ sheet: inout LevelSheet
+    ) throws(State.Failure) -> LineResolution {
+        var shortages: [Shortage] = []
+        for line in lines {
+            var sum: Quantity = 0
+            for location in locations {
+                sum += try sheet.room(line.key(location), backorders: false, &state)
+            }
+            shortages.append(
+                Shortage(sku: line.sku, location: nil, requested: line.quantity, available: sum)
+            )
+        }
+        return .refused(.insufficientStock(shortages))
     }
 }
 
 extension UnplacedLine {
+    fileprivate func key(_ location: OnlineLocation) -> LevelKey {
+        LevelKey(location: location.key, item: item)
+    }
+
     fileprivate func taken(_ quantity: Quantity, at location: OnlineLocation) -> MergedLine {
         MergedLine(
             sku: sku,
             location: location.id,
-            key: LevelKey(location: location.key, item: item),
+            key: key(location),
             quantity: quantity
         )
     }

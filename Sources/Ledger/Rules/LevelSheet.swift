@@ -47,13 +47,16 @@ struct LevelSheet {
         movements[slot].add(delta, to: bucket)
     }
 
-    /// The level as the command would leave it, without a place for it in the sheet.
-    mutating func peek<State: LedgerRows>(
+    /// Units that may be placed at a level as the command would leave it; it gets no place in the sheet.
+    mutating func room<State: LedgerRows>(
         _ key: LevelKey,
+        backorders: Bool,
         _ state: inout State
-    ) throws(State.Failure) -> StockLevel {
-        if let slot = table.slot(of: key, in: movements, by: \.key) { return level(slot) }
-        return try state.level(key)
+    ) throws(State.Failure) -> Quantity {
+        if let slot = table.slot(of: key, in: movements, by: \.key) {
+            return level(slot).room(backorders: backorders)
+        }
+        return try state.levelToPlace(key)?.room(backorders: backorders) ?? 0
     }
 
     /// Changes the settings of the only level in the sheet: a version of its own, without a movement

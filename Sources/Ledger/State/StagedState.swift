@@ -167,6 +167,11 @@ extension StagedState {
         return try base.level(key)
     }
 
+    mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel? {
+        if let level = levels[key] { return level.ifPlaceable }
+        return try base.levelToPlace(key)
+    }
+
     mutating func setLevel(_ level: StockLevel, key: LevelKey) {
         levels[key] = level
         writes.append(.level(level, key))

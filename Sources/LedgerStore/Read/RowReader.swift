@@ -20,6 +20,7 @@ final class RowReader {
     private let locationByKey: Statement
     private let levelByKey: Statement
     private let levelsByItem: Statement
+    private let levelKeysByItem: Statement
     private let stockedByLocation: Statement
     private let journalBySequence: Statement
     private let placeBySequence: Statement
@@ -56,6 +57,7 @@ final class RowReader {
         levelsByItem = try connection.prepare(
             "SELECT \(LevelColumns.names), key FROM level WHERE item = ?1 ORDER BY key"
         )
+        levelKeysByItem = try connection.prepare("SELECT key FROM level WHERE item = ?1")
         stockedByLocation = try connection.prepare(
             """
             SELECT key FROM level WHERE key BETWEEN ?1 AND ?2 AND
@@ -215,6 +217,17 @@ final class RowReader {
             )
         }
         return levels
+    }
+
+    /// From the index alone.
+    func levelKeys(ofItem item: ItemKey) throws(StoreError) -> [LevelKey] {
+        levelKeysByItem.bind(1, item.rawValue)
+        defer { levelKeysByItem.reset() }
+        var keys: [LevelKey] = []
+        while try levelKeysByItem.step() {
+            keys.append(LevelKey(rawValue: levelKeysByItem.unsigned(0)))
+        }
+        return keys
     }
 
     /// The first stored level of a location that holds stock and that `isTrue` agrees to.

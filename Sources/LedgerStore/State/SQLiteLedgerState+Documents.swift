@@ -107,7 +107,7 @@ extension SQLiteLedgerState {
     }
 }
 
-/// Offers, and where lines may be placed.
+/// Offers.
 extension SQLiteLedgerState {
     package mutating func offer(_ key: LevelKey) throws(StoreError) -> Offer? {
         if let offer = offers.find(key) { return offer }
@@ -144,17 +144,5 @@ extension SQLiteLedgerState {
         }
         if found.count > stored { found.sort { $0.key < $1.key } }
         return found
-    }
-
-    package func onlineLocations(limit: Int) -> [OnlineLocation] {
-        Array(online.prefix(limit))
-    }
-
-    /// Keeps the order in which locations are tried.
-    mutating func noteOnline(_ location: Location, _ key: LocationKey) {
-        online.removeAll { $0.key == key }
-        guard let found = OnlineLocation(location, key: key) else { return }
-        let place = online.firstIndex { OnlineLocation.isTriedBefore(found, $0) } ?? online.count
-        online.insert(found, at: place)
     }
 }

@@ -10,6 +10,7 @@ extension SQLiteLedgerState {
     }
 
     package mutating func setLevel(_ level: StockLevel, key: LevelKey) {
+        forgetEmptyShelf(key)
         let written = levels.write(
             level,
             for: key,

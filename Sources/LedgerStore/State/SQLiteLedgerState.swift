@@ -57,6 +57,8 @@ package struct SQLiteLedgerState: LedgerState {
     var factLinks: RowCache<StoreRecordKey, StoreRecord?>
     /// Where lines may be placed, in the order in which it is tried.
     var online: [OnlineLocation]
+    /// Some of the locations where nothing of an item can be placed.
+    var emptyShelves: RowCache<ItemKey, KnownLocations>
     var answers: AnswerRetention
     var holds: OpenHolds
     var filter: IdentityFilter
@@ -115,6 +117,7 @@ package struct SQLiteLedgerState: LedgerState {
         storeRecords = RowCache(countMax: limits.storeRecordsMax)
         factLinks = RowCache(countMax: limits.factLinksMax)
         online = loaded.online
+        emptyShelves = RowCache(countMax: limits.itemsMax)
         answers = AnswerRetention(forgottenRows: loaded.forgottenRows)
         holds = loaded.holds
         filter = loaded.filter

@@ -1,0 +1,70 @@
+package import Ledger
+
+/// Where lines may be placed, and where it is no use to look.
+extension SQLiteLedgerState {
+    package func onlineLocations(limit: Int) -> [OnlineLocation] {
+        Array(online.prefix(limit))
+    }
+
+    /// Keeps the order in which locations are tried.
+    mutating func noteOnline(_ location: Location, _ key: LocationKey) {
+        online.removeAll { $0.key == key }
+        guard let found = OnlineLocation(location, key: key) else { return }
+        let place = online.firstIndex { OnlineLocation.isTriedBefore(found, $0) } ?? online.count
+        online.insert(found, at: place)
+    }
+
+    /// Each location's levels have pages of their own, so an empty shelf is looked at once until it changes.
+    package mutating func levelToPlace(_ key: LevelKey) throws(StoreError) -> StockLevel? {
+        let known = emptyShelves.find(key.item)
+        guard known?.contains(key.location) != true else { return nil }
+        if let level = try level(key).ifPlaceable { return level }
+        var empty = if let known { known } else { try neverStocked(key.item) }
+        empty.insert(key.location)
+        emptyShelves.write(empty, for: key.item, generation: 0)
+        return nil
+    }
+
+    mutating func forgetEmptyShelf(_ key: LevelKey) {
+        guard var empty = emptyShelves.peek(key.item), empty.contains(key.location) else { return }
+        empty.remove(key.location)
+        emptyShelves.write(empty, for: key.item, generation: 0)
+    }
+
+    private func neverStocked(_ item: ItemKey) throws(StoreError) -> KnownLocations {
+        var empty = KnownLocations()
+        for location in online { empty.insert(location.key) }
+        for key in try reader.levelKeys(ofItem: item) + newLevels[item, default: []] {
+            empty.remove(key.location)
+        }
+        return empty
+    }
+}
+
+/// A bit for each location; so that it stays small, those after the first few thousand are never in it.
+struct KnownLocations {
+    private static let wordsMax = 64
+
+    private var words: [UInt64] = []
+
+    func contains(_ location: LocationKey) -> Bool {
+        let (word, bit) = Self.place(location)
+        return word < words.count && words[word] & bit != 0
+    }
+
+    mutating func insert(_ location: LocationKey) {
+        let (word, bit) = Self.place(location)
+        guard word < Self.wordsMax else { return }
+        while words.count <= word { words.append(0) }
+        words[word] |= bit
+    }
+
+    mutating func remove(_ location: LocationKey) {
+        let (word, bit) = Self.place(location)
+        if word < words.count { words[word] &= ~bit }
+    }
+
+    private static func place(_ location: LocationKey) -> (word: Int, bit: UInt64) {
+        (Int(location.rawValue / 64), 1 << (location.rawValue % 64))
+    }
+}
