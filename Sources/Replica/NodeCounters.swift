@@ -13,6 +13,7 @@ struct NodeCounters {
     var leaderChanges: UInt64 = 0
     var handovers: UInt64 = 0
     var damages: UInt64 = 0
+    var itemsFetched: UInt64 = 0
     var patrols: UInt64 = 0
     var snapshotsTaken: UInt64 = 0
     var snapshotsFailed: UInt64 = 0

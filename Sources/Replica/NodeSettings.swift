@@ -55,6 +55,13 @@ package struct NodeSettings: Sendable {
 
 /// Timers and bounds of a node.
 package struct NodeLimits: Sendable {
+    #if DEBUG
+    /// So that a slice holds about the same work in each build.
+    private static let slowness: Int64 = 20
+    #else
+    private static let slowness: Int64 = 1
+    #endif
+
     /// The length of a tick in milliseconds.
     package var tickMilliseconds: Int64 = 10
     package var heartbeatTicks = 5
@@ -74,9 +81,11 @@ package struct NodeLimits: Sendable {
     package var viewBytesMax = 128 << 20
     /// Locations that are known to exist without asking the loop.
     package var knownLocationsMax = 16_384
-    /// Rows that the loop reads in one go for readers whose items the view lacks, but for one item's.
-    package var rowsFetchedPerSliceMax = 256
-    /// Reads that wait for such items.
+    /// So long the loop applies before it looks at its sockets; an entry is never cut.
+    package var applySliceMicroseconds = 2_000 * slowness
+    /// The same for ``SlicedReads``, and an item or a request.
+    package var readSliceMicroseconds = 500 * slowness
+    /// With so many of those waiting, a reader of items that the view lacks is turned away.
     package var itemFetchesMax = 4_096
     /// `session` reads wait so long at most for apply.
     package var sessionWaitMilliseconds: Int64 = 250

@@ -6,10 +6,10 @@ import Raft
 extension ReplicaCore {
     /// Applies what is committed and at hand, unless the state's disk lags too far behind.
     ///
-    /// In one turn only so much that the node goes on answering: who got a copy of the state may have
-    /// hundreds of thousands of entries to apply after it, and is taken for dead while it does nothing else.
-    mutating func applyCommitted() {
-        guard !isApplyPaused, !isInstalling, !toApply.isEmpty else { return }
+    /// One entry at least, and more until the driver's time is up: one may take a thousand times as long as another,
+    /// and a node is taken for dead while it does nothing else.
+    mutating func applyCommitted(until isTimeUp: () -> Bool) {
+        guard hasMoreToApply else { return }
         do {
             try state.beginReads()
         } catch {
@@ -18,22 +18,15 @@ extension ReplicaCore {
         }
         defer { state.endReads() }
         let before = applied
-        var work = ApplyWork()
-        let lastRow = state.header.journalSequence + settings.applyRowsMax
-        turn: while !work.fills(settings), let range = toApply.first, !range.entries.isEmpty,
-            halted == nil
-        {
-            toApply.removeFirst()
-            guard !split(range) else { continue }
-            for entry in range.entries { work.add(entry) }
-            for (place, entry) in range.entries.enumerated() where entry.index > applied {
-                guard state.header.journalSequence < lastRow else {
-                    putBack(range.entries[place...])
-                    break turn
-                }
+        turn: while let entries = toApply.first?.entries, let first = entries.first?.index {
+            // An earlier turn, or a copy of the state, may have ended within the range.
+            let done = first <= applied ? first.distance(to: applied.next) : 0
+            for entry in entries.dropFirst(done) {
+                if applied > before, isTimeUp() { break turn }
                 apply(entry)
                 guard halted == nil, damage == nil else { return }
             }
+            toApply.removeFirst()
         }
         guard applied > before else { return }
         stepRaft(.applied(through: applied))
@@ -56,29 +49,6 @@ extension ReplicaCore {
         guard isBlocked != applyWatch.isToldBlocked else { return }
         applyWatch.isToldBlocked = isBlocked
         stepRaft(.applyBlocked(isBlocked))
-    }
-
-    /// Puts a range back in pieces, if it is too much for a turn.
-    private mutating func split(_ range: CommittedRange) -> Bool {
-        var cuts: [Int] = []
-        var work = ApplyWork()
-        for index in range.entries.indices {
-            if work.fills(settings) {
-                cuts.append(index)
-                work = ApplyWork()
-            }
-            work.add(range.entries[index])
-        }
-        guard !cuts.isEmpty else { return false }
-        for (start, end) in zip([0] + cuts, cuts + [range.entries.count]).reversed() {
-            putBack(range.entries[start..<end])
-        }
-        return true
-    }
-
-    private mutating func putBack(_ entries: ArraySlice<Entry>) {
-        guard let first = entries.first?.index, let last = entries.last?.index else { return }
-        toApply.prepend(CommittedRange(first: first, last: last, entries: Array(entries)))
     }
 
     private mutating func apply(_ entry: Entry) {
@@ -170,21 +140,6 @@ extension ReplicaCore {
         toApply.prepend(
             CommittedRange(first: applied.next, last: last.index, entries: entries)
         )
-    }
-}
-
-/// How long applying takes, as far as a core without a clock can tell.
-private struct ApplyWork {
-    private var entries = 0
-    private var bytes = 0
-
-    mutating func add(_ entry: Entry) {
-        entries += 1
-        bytes += entry.payload.count
-    }
-
-    func fills(_ settings: ReplicaSettings) -> Bool {
-        entries >= settings.applyEntriesMax || bytes >= settings.applyBytesMax
     }
 }
 

@@ -248,11 +248,12 @@ package struct ReplicaCore<State: ReplicaState> {
     package mutating func conclude(
         now: NodeInstant,
         applying: Bool = true,
+        until isTimeUp: () -> Bool = { false },
         into effects: inout ReplicaEffects
     ) {
         if halted == nil {
             // Applying can make consensus say more (what became applied), and an expiry due.
-            if applying { applyCommitted() }
+            if applying { applyCommitted(until: isTimeUp) }
             noteLogTime(now: now)
             proposeTickIfDue(wallMicroseconds: stamp, now: now)
             flushRaft()
@@ -261,14 +262,15 @@ package struct ReplicaCore<State: ReplicaState> {
         drain(into: &effects)
     }
 
-    /// A whole turn, for a driver whose applying takes no time.
+    /// A whole turn, for a driver that does nothing between its halves.
     package mutating func flush(
         now: NodeInstant,
         wallMicroseconds: UInt64,
+        until isTimeUp: () -> Bool = { false },
         into effects: inout ReplicaEffects
     ) {
         replicate(now: now, wallMicroseconds: wallMicroseconds, into: &effects)
-        conclude(now: now, into: &effects)
+        conclude(now: now, until: isTimeUp, into: &effects)
     }
 
     // MARK: - Consensus

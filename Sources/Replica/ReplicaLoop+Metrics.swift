@@ -216,14 +216,14 @@ extension ReplicaLoop {
             Sample(
                 "estoque_view_items_fetched_total",
                 .counter,
-                Double(fetches.fetchedCount),
+                Double(counters.itemsFetched),
                 help: "Items that readers asked for and the readers' memory lacked."
             ),
             Sample(
                 "estoque_view_fetches_waiting",
                 .gauge,
-                Double(fetches.waiting.count),
-                help: "Reads that wait for items which the readers' memory lacks."
+                Double(slicedReads.waiting.count),
+                help: "Reads that wait for items which the readers' memory lacks, or for a dry run."
             ),
             Sample(
                 "estoque_peer_malformed_frames_total",

@@ -15,14 +15,6 @@ extension ReplicaLoop {
         }
     }
 
-    /// Tries a request on rows over the state's, which are dropped.
-    func validate(_ request: Request) -> Result<Answer, ReadFailure> {
-        let read: ReadResult<Answer> = stamped { () throws(SQLiteLedgerState.Failure) in
-            try LedgerRules.validate(request, on: &core.state)
-        }
-        return read.map(\.value)
-    }
-
     func stamped<Value: Sendable>(
         _ read: () throws(SQLiteLedgerState.Failure) -> Value
     ) -> ReadResult<Value> {

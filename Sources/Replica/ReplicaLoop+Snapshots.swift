@@ -200,7 +200,7 @@ extension ReplicaLoop {
         shared.publish(storedCompleteAsOf: nil, isStored: false)
         snapshots.remove(shelf.removeAll())
         digests.failAll()
-        failFetches()
+        failSlicedReads()
         shared.view.removeAll(at: Position(core.appliedIndex.rawValue))
         publishStatus()
     }

@@ -226,7 +226,7 @@ extension ReplicaLoop {
         for admin in admins.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
             admin.value(.unknown)
         }
-        failFetches()
+        failSlicedReads()
         digests.failAll()
         shared.changes.end()
         marks.expire(now: .distantFuture)

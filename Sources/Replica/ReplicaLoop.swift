@@ -34,7 +34,7 @@ final class ReplicaLoop {
     var lastAdmin: UInt64 = 0
     var digests = BoundaryDigests()
     var marks = StoredMarks()
-    var fetches = ItemFetches()
+    var slicedReads = SlicedReads()
     var statusQueries = StatusQueries()
     var volumes = VolumeWatch()
     let hearings: Gathering<ReadFailure?>
@@ -175,7 +175,13 @@ final class ReplicaLoop {
         )
         sendAndWrite()
         let unstored = unstoredEntries
-        core.conclude(now: now, applying: !isApplyResting && !isApplyBraked, into: &effects)
+        let end = NIODeadline.now() + .microseconds(limits.applySliceMicroseconds)
+        core.conclude(
+            now: now,
+            applying: !isApplyResting && !isApplyBraked,
+            until: { .now() >= end },
+            into: &effects
+        )
         brake(after: unstoredEntries - unstored)
         isApplyResting = !isApplyBraked && withCore { $0.hasMoreToApply }
         if let halt = effects.halt {
@@ -201,10 +207,10 @@ final class ReplicaLoop {
 
     /// Long work goes on after a look at the sockets.
     func goOnAfterRest() {
-        guard !isStopped, isApplyResting || !fetches.waiting.isEmpty else { return }
+        guard !isStopped, isApplyResting || !slicedReads.waiting.isEmpty else { return }
         rest.take { [self] in
-            fetches.rowsInSlice = 0
-            fetchSlice()
+            slicedReads.spent = .zero
+            readSlice()
             if isApplyResting {
                 isApplyResting = false
                 scheduleTurn()

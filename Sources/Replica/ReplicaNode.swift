@@ -96,7 +96,11 @@ package final class ReplicaNode: LedgerNode {
             loop.whenReadable(.linearizable, deadline: deadline) { failure in
                 if let failure { return completion(.failure(failure)) }
                 self.addCopies(to: [request], deadline: deadline) { loop, result in
-                    completion(result.flatMap { loop.validate($0[0]) })
+                    switch result {
+                    case .success(let whole):
+                        loop.validate(whole[0], deadline: deadline, completion)
+                    case .failure(let failure): completion(.failure(failure))
+                    }
                 }
             }
         }

@@ -24,12 +24,6 @@ package struct ReplicaSettings: Sendable {
     package var leaderWaitNanoseconds: UInt64 = 2_000_000_000
     /// Payload bytes read out of the log at once when memory no longer has them.
     package var loadToApplyEntriesMax = 4_096
-    /// Entries applied in one turn, or a little more: some milliseconds of work.
-    package var applyEntriesMax = 2_048
-    /// The same by their bytes, since an entry of hundreds of lines takes as long as hundreds of others.
-    package var applyBytesMax = 64 << 10
-    /// And by the journal's rows, since hundreds of holds may expire with each entry.
-    package var applyRowsMax: UInt64 = 512
 
     /// Admins' requests in flight.
     package var adminRequestsMax = 64

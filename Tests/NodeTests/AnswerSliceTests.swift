@@ -10,7 +10,9 @@ import Testing
     @Test func `the first of many answers can leave before the last is made, and each comes once`()
         async throws
     {
-        try await NodeCluster.run { cluster in
+        try await NodeCluster.run(3) { settings in
+            settings.limits.applySliceMicroseconds = 60_000_000
+        } _: { cluster in
             let leader = try await cluster.node(cluster.leader())
             let answered = Mutex<[Int]>([])
             let atFirstFlush = Mutex<Int?>(nil)
@@ -32,6 +34,45 @@ import Testing
             try await eventually("all are answered") { answered.withLock { $0.count >= 50 } }
             #expect(answered.withLock { $0 } == Array(0..<50))
             #expect(atFirstFlush.withLock { $0 } == ReplicaLoop.callsPerSlice)
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `the loop goes on between requests that take longer than a slice`(
+        onlyAsks: Bool
+    )
+        async throws
+    {
+        try await NodeCluster.run(1) { settings in
+            settings.limits.applySliceMicroseconds = 0
+            settings.limits.readSliceMicroseconds = 0
+        } _: { cluster in
+            let node = try await cluster.node(cluster.leader())
+            let outcomes = Mutex<[Outcome?]>([])
+            let seenBetween = Mutex<Set<Int>>([])
+            let note = { @Sendable (answer: Answer?) in
+                outcomes.withLock { $0.append(answer?.outcome) }
+                node.eventLoop.execute {
+                    let count = outcomes.withLock { $0.count }
+                    seenBetween.withLock { _ = $0.insert(count) }
+                }
+            }
+            node.onLoop { _ in
+                let deadline = NIODeadline.now() + .minutes(1)
+                for number in 1...10 {
+                    let request = Request("call-\(number)", .item("tea-\(number)"))
+                    if onlyAsks {
+                        node.validate(request, deadline: deadline) { note(try? $0.get()) }
+                    } else {
+                        node.submit([request], deadline: deadline) { _, result in
+                            if case .answered(let answer) = result { note(answer) }
+                        }
+                    }
+                }
+            }
+            try await eventually("all are answered") { seenBetween.withLock { $0.contains(10) } }
+            #expect(seenBetween.withLock { $0 } == Set(1...10))
+            #expect(outcomes.withLock { $0 } == Array(repeating: .version(1), count: 10))
         }
     }
 }

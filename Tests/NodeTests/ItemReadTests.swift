@@ -28,7 +28,7 @@ import Testing
     ) async throws {
         try await NodeCluster.run(1) { settings in
             settings.limits.viewItemsMax = viewItemsMax
-            settings.limits.rowsFetchedPerSliceMax = 1
+            settings.limits.readSliceMicroseconds = 0
         } _: { cluster in
             let id = try await cluster.leader()
             let node = try await cluster.node(id)
@@ -63,7 +63,7 @@ import Testing
 
     @Test func `an item is fetched once however many ask for it at the same time`() async throws {
         try await NodeCluster.run(1) { settings in
-            settings.limits.rowsFetchedPerSliceMax = 3
+            settings.limits.readSliceMicroseconds = 0
         } _: { cluster in
             let node = try await cluster.node(try await cluster.leader())
             let skus = (0..<50).map { SKU(unchecked: "cold-\($0)") }
@@ -76,7 +76,7 @@ import Testing
                 try await group.waitForAll()
             }
             let loop = node.loop
-            let fetched = try await node.eventLoop.submit { loop.value.fetches.fetchedCount }.get()
+            let fetched = try await node.eventLoop.submit { loop.value.counters.itemsFetched }.get()
             #expect(fetched == 50)
         }
     }
@@ -95,7 +95,7 @@ import Testing
 
     @Test func `more readers than may wait for cold items are told so`() async throws {
         try await NodeCluster.run(1) { settings in
-            settings.limits.rowsFetchedPerSliceMax = 1
+            settings.limits.readSliceMicroseconds = 0
             settings.limits.itemFetchesMax = 4
         } _: { cluster in
             let node = try await cluster.node(try await cluster.leader())
@@ -118,7 +118,7 @@ import Testing
 
     @Test func `a node hears its peers while it fetches`() async throws {
         try await NodeCluster.run(3) { settings in
-            settings.limits.rowsFetchedPerSliceMax = 1
+            settings.limits.readSliceMicroseconds = 0
         } _: { cluster in
             let id = try await cluster.leader()
             let node = try await cluster.node(id)

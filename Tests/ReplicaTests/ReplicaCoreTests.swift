@@ -67,15 +67,12 @@ import Testing
         #expect(answered() == 3)
     }
 
-    @Test(arguments: [(3, Int.max, [3, 3, 3, 1]), (3, 1, Array(repeating: 1, count: 10))])
+    @Test(arguments: [(3, [3, 3, 3, 1]), (5, [5, 5]), (0, Array(repeating: 1, count: 10))])
     func `much that is committed is applied in turns, between which the node goes on`(
-        entries: Int,
-        bytes: Int,
+        timeForEntries: Int,
         expected: [Int]
     ) throws {
-        var cluster = try TestCluster(1) {
-            ($0.applyEntriesMax, $0.applyBytesMax) = (entries, bytes)
-        }
+        var cluster = try TestCluster(1)
         let leader = try cluster.electLeader()
         let before = try #require(cluster.nodes[leader]?.appliedIndex)
         let tokens = (0..<10).map { number in
@@ -88,34 +85,16 @@ import Testing
         var turns: [Int] = []
         repeat {
             let start = try #require(cluster.nodes[leader]?.appliedIndex)
-            cluster.flush(leader)
+            var time = 0
+            cluster.flush(leader) {
+                time += 1
+                return time >= timeForEntries
+            }
             turns.append(start.distance(to: try #require(cluster.nodes[leader]?.appliedIndex)))
         } while cluster.nodes[leader]?.hasMoreToApply == true
         #expect(turns == expected)
         #expect(cluster.nodes[leader]?.appliedIndex == before.advanced(by: 10))
         #expect(tokens.allSatisfy { cluster.verdicts[$0] != nil })
-    }
-
-    @Test func `holds that expire count for the length of a turn`() throws {
-        var cluster = try TestCluster(1) { $0.applyRowsMax = 5 }
-        let leader = try cluster.electLeader()
-        let commands =
-            [Command.item("tea"), .place("s1"), .receive(10, "tea", at: "s1")]
-            + (0..<5).map { .reserve("r\($0)", 1, "tea", at: "s1", ttl: 1_000) }
-        for (number, command) in commands.enumerated() {
-            _ = cluster.execute(command, id: "setup-\(number)", at: leader)
-        }
-        cluster.wall += 2_000_000
-        cluster.now = cluster.now.advanced(byNanoseconds: 2_000_000_000)
-        let tokens = (0..<4).map { cluster.submit(.item("cup-\($0)"), id: "q\($0)", at: leader) }
-        cluster.flush(leader)
-        let written = cluster.inbox
-        cluster.inbox = []
-        for (id, input) in written { cluster.step(id, input) }
-        for answered in [1, 4] {
-            cluster.flush(leader)
-            #expect(tokens.count { cluster.verdicts[$0] != nil } == answered)
-        }
     }
 
     @Test func `the log gets new entries before earlier ones are applied, and gets them once`()

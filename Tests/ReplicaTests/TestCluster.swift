@@ -101,7 +101,7 @@ struct TestCluster {
     }
 
     /// One turn of a node: its effects are carried out at once, its messages are queued.
-    mutating func flush(_ id: NodeID) {
+    mutating func flush(_ id: NodeID, until isTimeUp: () -> Bool = { false }) {
         var effects = ReplicaEffects()
         let wall = UInt64(Int64(wall) + wallErrors[id, default: 0])
         nodes[id]?.replicate(
@@ -110,7 +110,7 @@ struct TestCluster {
             proposalMin: proposalMin,
             into: &effects
         )
-        nodes[id]?.conclude(now: now, into: &effects)
+        nodes[id]?.conclude(now: now, until: isTimeUp, into: &effects)
         for batch in effects.persist {
             if let install = batch.install { finish(install, on: id) }
             inbox.append((id, .storageDone(batch.ticket)))

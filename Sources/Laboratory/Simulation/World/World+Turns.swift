@@ -52,13 +52,17 @@ extension World {
     private func turn(_ node: SimulatedNode) throws(Violation) {
         node.isTurnScheduled = false
         node.effects.removeAll()
+        // In every eighth world a turn has time for one entry.
+        let isSlow = options.seed % 8 == 3
         node.core?.flush(
             now: node.clock.reading(at: now),
             wallMicroseconds: UInt64(
                 Int64(node.clock.wallMicroseconds(at: now)) + commonStepMicroseconds
             ),
+            until: { isSlow },
             into: &node.effects
         )
+        if isSlow, node.core?.hasMoreToApply == true { scheduleTurn(node) }
         if let halt = node.effects.halt {
             try answerClients(node)
             try halted(node, halt)

@@ -1,0 +1,119 @@
+import DequeModule
+import Ledger
+import LedgerStore
+import NIOCore
+
+/// Reads of the state that may take long: of items which the view lacks, and of requests that only ask.
+///
+/// The loop does them slice by slice, so that they never hold up the cluster's own traffic.
+struct SlicedReads {
+    struct Read {
+        let deadline: NIODeadline
+        /// Does a little; true once it has answered.
+        let advance: () -> Bool
+        let fail: (ReadFailure) -> Void
+    }
+
+    var waiting = Deque<Read>()
+    /// Since the loop last rested.
+    var spent = TimeAmount.zero
+}
+
+extension ReplicaLoop {
+    /// The items as of one position: from the view, or fetched into it first.
+    ///
+    /// Each is fetched once however many wait for it, since whoever comes later finds it in the view.
+    func readItems(
+        _ skus: [SKU],
+        deadline: NIODeadline,
+        _ done: @escaping (ReadResult<[ItemView?]>) -> Void
+    ) {
+        guard !isStopped, !isStateAway else { return done(.failure(.notReady)) }
+        if let items = shared.view.read(skus)?.items { return done(stamped { items }) }
+        var left = skus[...]
+        let read = SlicedReads.Read(deadline: deadline) { [unowned self] in
+            if let sku = left.popFirst(), !fetch(sku) {
+                done(.failure(.notReady))
+                return true
+            }
+            if left.isEmpty { done(fetched(skus)) }
+            return left.isEmpty
+        } fail: {
+            done(.failure($0))
+        }
+        add(read, unlessWaiting: limits.itemFetchesMax)
+    }
+
+    /// Tries a request on rows over the state's, which are dropped.
+    func validate(
+        _ request: Request,
+        deadline: NIODeadline,
+        _ done: @escaping (Result<Answer, ReadFailure>) -> Void
+    ) {
+        let read = SlicedReads.Read(deadline: deadline) { [unowned self] in
+            let tried: ReadResult<Answer> = stamped { () throws(SQLiteLedgerState.Failure) in
+                try LedgerRules.validate(request, on: &core.state)
+            }
+            done(tried.map(\.value))
+            return true
+        } fail: {
+            done(.failure($0))
+        }
+        add(read, unlessWaiting: core.settings.readsWaitingMax)
+    }
+
+    /// Those who wait are told that there is nothing to be read here now.
+    func failSlicedReads() {
+        let waiting = slicedReads.waiting
+        slicedReads.waiting = []
+        for read in waiting { read.fail(.notReady) }
+    }
+
+    func readSlice() {
+        while slicedReads.spent <= .microseconds(limits.readSliceMicroseconds),
+            let read = slicedReads.waiting.popFirst()
+        {
+            let begun = NIODeadline.now()
+            if isStopped || isStateAway {
+                read.fail(.notReady)
+            } else if read.deadline <= begun {
+                read.fail(.overloaded)
+            } else if !read.advance() {
+                slicedReads.waiting.prepend(read)
+            }
+            slicedReads.spent += .now() - begun
+        }
+    }
+
+    private func add(_ read: SlicedReads.Read, unlessWaiting most: Int) {
+        guard !isStopped else { return read.fail(.notReady) }
+        guard slicedReads.waiting.count < most else { return read.fail(.overloaded) }
+        slicedReads.waiting.append(read)
+        if slicedReads.waiting.count == 1 { readSlice() }
+        goOnAfterRest()
+    }
+
+    /// Sees to it that the view has an item; false when the state has failed.
+    private func fetch(_ sku: SKU) -> Bool {
+        guard !shared.view.keep(sku) else { return true }
+        do {
+            shared.view.insert(try itemView(sku), for: sku)
+            counters.itemsFetched += 1
+            return true
+        } catch {
+            stateFailed(error)
+            return false
+        }
+    }
+
+    /// Reads what was fetched, all as of now.
+    private func fetched(_ skus: [SKU]) -> ReadResult<[ItemView?]> {
+        stamped { () throws(SQLiteLedgerState.Failure) in
+            // Where more was asked for than the view holds, what it has lost is read in one go.
+            try skus.map { sku throws(SQLiteLedgerState.Failure) -> ItemView? in
+                guard let kept = shared.view.read([sku]) else { return try itemView(sku) }
+                return kept.items[0]
+            }
+        }
+    }
+}
