@@ -72,7 +72,7 @@ struct ChainPlacementTests {
         try chain.run(Chain.receipt(Chain.skus[0], at: firstStocked..<Chain.shops))
         try chain.restart()
         #expect(try chain.place(1, placement) == [Chain.id(firstStocked)])
-        #expect(chain.twin.state.levels.count <= 2)
+        #expect(chain.twin.state.levels.count == (firstStocked == 0 ? 1 : 5))
     }
 
     @Test func `a shop that has sold out is read once, and again after a delivery`() throws {
@@ -137,7 +137,7 @@ struct ChainPlacementTests {
     }
 
     @Test func `a location beyond the bits is never taken for empty`() {
-        var known = KnownLocations()
+        var known = EmptyShelves()
         for key: UInt32 in [63, 64, 4_095, 4_096] { known.insert(LocationKey(key)) }
         for key: UInt32 in [64, 5_000] { known.remove(LocationKey(key)) }
         #expect((0..<6_000).filter { known.contains(LocationKey($0)) } == [63, 4_095])

@@ -16,11 +16,14 @@ extension SQLiteLedgerState {
 
     /// Each location's levels have pages of their own, so an empty shelf is looked at once until it changes.
     package mutating func levelToPlace(_ key: LevelKey) throws(StoreError) -> StockLevel? {
-        let known = emptyShelves.find(key.item)
-        guard known?.contains(key.location) != true else { return nil }
+        var empty = emptyShelves.find(key.item) ?? EmptyShelves()
+        guard !empty.contains(key.location) else { return nil }
         if let level = try level(key).ifPlaceable { return level }
-        var empty = if let known { known } else { try neverStocked(key.item) }
         empty.insert(key.location)
+        empty.vainLooks += 1
+        if empty.vainLooks == EmptyShelves.looksBeforeIndex {
+            empty = try neverStocked(key.item, besides: empty)
+        }
         emptyShelves.write(empty, for: key.item, generation: 0)
         return nil
     }
@@ -31,20 +34,29 @@ extension SQLiteLedgerState {
         emptyShelves.write(empty, for: key.item, generation: 0)
     }
 
-    private func neverStocked(_ item: ItemKey) throws(StoreError) -> KnownLocations {
-        var empty = KnownLocations()
+    private func neverStocked(
+        _ item: ItemKey,
+        besides known: EmptyShelves
+    ) throws(StoreError) -> EmptyShelves {
+        var empty = known
         for location in online { empty.insert(location.key) }
-        for key in try reader.levelKeys(ofItem: item) + newLevels[item, default: []] {
+        for key in try reader.levelKeys(ofItem: item) + newLevels[item, default: []]
+        where !known.contains(key.location) {
             empty.remove(key.location)
         }
         return empty
     }
 }
 
-/// A bit for each location; so that it stays small, those after the first few thousand are never in it.
-struct KnownLocations {
+/// Some of the locations where nothing of an item can be placed.
+///
+/// A bit for each; so that it stays small, those after the first few thousand are never in it.
+struct EmptyShelves {
+    /// Then the index is asked who never had the item, which costs as much as some more looks.
+    static let looksBeforeIndex = 4
     private static let wordsMax = 64
 
+    var vainLooks = 0
     private var words: [UInt64] = []
 
     func contains(_ location: LocationKey) -> Bool {

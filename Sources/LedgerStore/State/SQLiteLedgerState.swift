@@ -57,8 +57,7 @@ package struct SQLiteLedgerState: LedgerState {
     var factLinks: RowCache<StoreRecordKey, StoreRecord?>
     /// Where lines may be placed, in the order in which it is tried.
     var online: [OnlineLocation]
-    /// Some of the locations where nothing of an item can be placed.
-    var emptyShelves: RowCache<ItemKey, KnownLocations>
+    var emptyShelves: RowCache<ItemKey, EmptyShelves>
     var answers: AnswerRetention
     var holds: OpenHolds
     var filter: IdentityFilter
