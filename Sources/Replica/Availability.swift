@@ -30,26 +30,31 @@ package struct Availability: Equatable, Sendable {
             available = 0
             return
         }
-        var units: Quantity = 0
-        var takesBackorders = false
-        if let location {
-            if let level = view.level(at: location), level.place.sellsOnline {
-                units = max(level.level.availableOnline, 0)
-                takesBackorders = level.level.takesBackorders
-            }
-        } else {
-            for level in view.levels where level.place.sellsOnline {
-                // A location that owes stock takes nothing away from one that has it.
-                units += max(level.level.availableOnline, 0)
-                takesBackorders = takesBackorders || level.level.takesBackorders
-            }
-        }
+        var totals = location == nil ? view.totals : LevelTotals()
+        if let level = location.flatMap(view.level) { totals.count(level) }
+        let units = totals.units
         available = min(units, Self.shownMax)
         price = view.price(at: location)
         status =
             if units > Self.lowMax { .inStock } else if units > 0 {
                 .lowStock
-            } else if takesBackorders { .backorder } else { .outOfStock }
+            } else if totals.takingBackorders > 0 { .backorder } else { .outOfStock }
+    }
+}
+
+/// What an item's levels come to; kept with them, so that a read costs the same however many shops there are.
+struct LevelTotals: Equatable {
+    /// For the digital channel; of each location no more than is ever shown.
+    private(set) var units: Quantity = 0
+    private(set) var takingBackorders: Int64 = 0
+    private(set) var versions: UInt64 = 0
+
+    mutating func count(_ located: LocatedLevel, times: Int64 = 1) {
+        versions &+= UInt64(bitPattern: times) &* (located.level.version &+ located.place.version)
+        guard located.place.sellsOnline else { return }
+        // A location that owes stock takes nothing away from one that has it.
+        units += times * min(max(located.level.availableOnline, 0), Availability.shownMax)
+        if located.level.takesBackorders { takingBackorders += times }
     }
 }
 

@@ -4,7 +4,8 @@ package import Ledger
 package struct ItemView: Equatable, Sendable {
     package var item: Item
     /// Sorted by location id; locations where the item never had stock are absent.
-    package var levels: [LocatedLevel]
+    package private(set) var levels: [LocatedLevel]
+    private(set) var totals = LevelTotals()
     /// Sorted by location id.
     ///
     /// Where nothing is different, there is none; where there is one, there need be no level.
@@ -14,15 +15,13 @@ package struct ItemView: Equatable, Sendable {
         self.item = item
         self.levels = levels
         self.offers = offers
+        for level in levels { totals.count(level) }
     }
 
     /// Rises with every change of the item, of a level, an offer or a location here; the same on
     /// every node that shows the same state.
     package var version: UInt64 {
-        let version = levels.reduce(item.version) {
-            $0 &+ $1.level.version &+ $1.place.version
-        }
-        return offers.reduce(version) { $0 &+ $1.version }
+        offers.reduce(item.version &+ totals.versions) { $0 &+ $1.version }
     }
 
     /// The level at a location, nil where the item never had stock.
@@ -48,19 +47,25 @@ package struct ItemView: Equatable, Sendable {
     /// About what it takes in memory.
     var memoryBytes: Int {
         let details = item.barcodes.reduce(item.image.utf8.count) { $0 + 32 + $1.utf8.count }
+        // The texts of places are shared by all items.
+        let rows = MemoryLayout<LocatedLevel>.stride * levels.capacity + 80 * offers.count
         return item.attributes.reduce(
-            192 + item.title.utf8.count + details + 176 * levels.count + 80 * offers.count
+            192 + item.title.utf8.count + details + rows
         ) { $0 + 64 + $1.name.utf8.count + $1.value.utf8.count }
     }
 }
 
 extension ItemView {
     /// Replaces the level at its location, or adds it in order.
-    mutating func set(_ level: LocatedLevel) {
+    package mutating func set(_ level: LocatedLevel) {
+        totals.count(level)
         let index = levels.place(of: level.place.location) { $0.place.location }
         if index < levels.count, levels[index].place.location == level.place.location {
+            totals.count(levels[index], times: -1)
             levels[index] = level
         } else {
+            // Or a new shop would double what each item takes.
+            levels.reserveCapacity(levels.count + 1)
             levels.insert(level, at: index)
         }
     }
@@ -81,7 +86,7 @@ extension ItemView {
             guard let place = places[levels[index].place.location],
                 place.version > levels[index].place.version
             else { continue }
-            levels[index].place = place
+            set(LocatedLevel(place: place, level: levels[index].level))
         }
     }
 }

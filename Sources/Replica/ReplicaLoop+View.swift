@@ -8,8 +8,10 @@ extension ReplicaLoop {
     func itemView(_ sku: SKU) throws(SQLiteLedgerState.Failure) -> ItemView? {
         guard let key = try core.state.itemKey(sku), let item = try core.state.item(key)
         else { return nil }
+        let stored = try core.state.levels(ofItem: key)
         var levels: [LocatedLevel] = []
-        for (levelKey, level) in try core.state.levels(ofItem: key) {
+        levels.reserveCapacity(stored.count)
+        for (levelKey, level) in stored {
             if let located = try locate(level, at: levelKey.location) { levels.append(located) }
         }
         levels.sort { $0.place.location < $1.place.location }

@@ -37,7 +37,7 @@ extension ClusterTests {
                 ("--members", (1...6).map { "n\($0)=127.0.0.1:\($0)" }.joined(separator: ",")),
                 ("--cluster", "two words"), ("--cluster-id", "xyz"), ("--log-level", "loud"),
                 ("--watchers-max", "0"), ("--changes-kept", "few"), ("--facts-share", "0"),
-                ("--facts-share", "101"), ("--facts-share", "20%"),
+                ("--facts-share", "101"), ("--facts-share", "20%"), ("--read-memory", "1G"),
                 ("--visitor-holds", "0"), ("--visitor-holds", "100001"),
                 ("--visitor-share", "101"), ("--visitor-share", "half"),
                 ("--visitor-holds-all", "many"), ("--trusted-proxies", "nginx"),

@@ -200,7 +200,7 @@ import Testing
         #expect(items["a"]?.view == view)
         let isTold = items.apply(after, of: "a", at: "x", Position(11))
         #expect(isTold)
-        view.levels[0].level = after
+        view.set(LocatedLevel(place: view.levels[0].place, level: after))
         #expect(items["a"]?.view == view)
         // Whatever isn't known is read anew.
         let knowsPlace = items.apply(after, of: "a", at: "y", Position(12))

@@ -1,4 +1,5 @@
 import Ledger
+import TestSupport
 import Testing
 
 @testable import Replica
@@ -70,6 +71,38 @@ import Testing
         #expect(unchanged(0, since: 4) == nil)
         #expect(unchanged(0, since: 5) == 5)
         #expect(unchanged(0, since: 6) == nil)
+    }
+
+    @Test func `what an item's levels come to follows each change of a level or a location`() {
+        var chance = SplitMix(seed: 1)
+        var view = ItemView(item: item("a"), levels: [])
+        var statuses: Set<Availability.Status> = []
+        for version in 2..<2_000 as Range<UInt64> {
+            let id = "l\(Int.random(in: 0..<4, using: &chance))"
+            let place = Place(location(id, online: .random(using: &chance), version: version))
+            var level = StockLevel()
+            level.onHand = [-2, 0, 3, 60, 500][.random(in: 0..<5, using: &chance)]
+            level.backorderLimit = .random(in: 0...1, using: &chance)
+            level.version = version
+            if version.isMultiple(of: 3) {
+                view.takeUp([place.location: place])
+            } else {
+                view.set(LocatedLevel(place: place, level: level))
+            }
+            let units = view.levels.filter(\.place.sellsOnline).map { max(0, $0.level.onHand) }
+            #expect(Availability(view).available == min(100, units.reduce(0, +)))
+            let versions = view.levels.map { $0.level.version + $0.place.version }
+            #expect(view.version == versions.reduce(1, +))
+            #expect(view == ItemView(item: view.item, levels: view.levels))
+            statuses.insert(Availability(view).status)
+        }
+        #expect(statuses == [.inStock, .lowStock, .outOfStock, .backorder])
+    }
+
+    @Test func `an item takes less than 120 bytes for each shop, also for one that is added`() {
+        var view = ItemView(item: item("a"), levels: (0..<200).map { level("l\($0)", onHand: 1) })
+        view.set(level("new", onHand: 1))
+        #expect(100..<120 ~= view.memoryBytes / 201)
     }
 
     @Test func `no more entries are kept than allowed`() {

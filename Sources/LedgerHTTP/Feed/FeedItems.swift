@@ -56,13 +56,9 @@ struct FeedItems {
         guard promote(sku), let index = young.index(forKey: sku) else { return false }
         // It had that already when it was read.
         if young.values[index].asOf >= position { return true }
-        guard
-            let at = young.values[index].view?.levels.firstIndex(where: {
-                $0.place.location == location
-            })
-        else { return false }
+        guard let place = young.values[index].view?.level(at: location)?.place else { return false }
         // In place: the levels must not be copied for each change.
-        young.values[index].view?.levels[at].level = level
+        young.values[index].view?.set(LocatedLevel(place: place, level: level))
         return true
     }
 

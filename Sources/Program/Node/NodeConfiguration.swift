@@ -108,6 +108,12 @@ struct NodeConfiguration {
         if let share = try settings.number("factsShare", in: 1...100, flag: "--facts-share") {
             rpcLimits.facts.share = share
         }
+        let mebibytes = try settings.number("readMemory", in: 16...65_536, flag: "--read-memory")
+        node.limits.viewBytesMax =
+            mebibytes.map { $0 << 20 }
+            ?? min(max(node.limits.viewBytesMax, MemoryLimit.bytes() / 8), 4 << 30)
+        // Anybody can ask for items that don't exist; those take a small part of it.
+        node.limits.viewItemsMax = max(node.limits.viewItemsMax, node.limits.viewBytesMax / 4_096)
         switch settings.text("access") ?? "open" {
         case "open": hasRoles = false
         case "roles": hasRoles = true

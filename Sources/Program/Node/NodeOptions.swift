@@ -89,6 +89,18 @@ struct NodeOptions: ParsableArguments {
         name: .long,
         help: ArgumentHelp(
             """
+            Memory for the items that readers ask for, 16 to 65536 MiB (default: an eighth of what the node \
+            may have, 128 to 4096).
+            """,
+            valueName: "MiB"
+        )
+    )
+    var readMemory: String?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            """
             The most of its time that facts of stores may be under way, 1 to 100 percent (default: 50). More \
             of it lets stores that were cut off tell faster, and everybody else wait longer meanwhile.
             """
@@ -237,6 +249,7 @@ struct NodeOptions: ParsableArguments {
             "httpAddress": httpAddress, "members": members, "cluster": cluster,
             "clusterID": clusterID, "join": join ? "true" : nil, "logLevel": logLevel,
             "logFormat": logFormat, "watchersMax": watchersMax, "changesKept": changesKept,
+            "readMemory": readMemory,
             "factsShare": factsShare, "staffAddress": staffAddress, "certificates": certificates,
             "allowPlaintext": allowPlaintext ? "true" : nil, "access": access,
             "visitorHolds": visitorHolds, "visitorShare": visitorShare,

@@ -11,6 +11,7 @@ from unittest import mock
 
 from checks.asking import line, new_id, reserve, stocked
 from checks.backup import killed_later
+from checks.feed import metric
 from checks.runner import check
 from checks.sessions import session, tagged
 from estoque.v1 import reads_pb2, types_pb2
@@ -140,3 +141,17 @@ def the_writer_of_the_log_goes_first_and_that_of_the_database_last(cluster):
     log, usual, database = (int(re.search(r"se\.slice +: +(\d+)", pathlib.Path(f"/proc/{thread}/sched").read_text())[1])
                             for thread in in_order)
     assert log < usual < database, (log, usual, database)
+
+
+@check
+def readers_get_the_memory_that_was_given_to_them(cluster):
+    with cluster.alone("readers", "--read-memory", "16") as node:
+        stocked(node, 1)
+        for page in range(700):
+            node.stock.GetAvailability(
+                reads_pb2.GetAvailabilityRequest(skus=[f"none-{page}-{n}" for n in range(100)]), timeout=30)
+        deadline = time.monotonic() + 30
+        while metric(node, "estoque_view_items_fetched_total") < 70_000:
+            assert time.monotonic() < deadline, "not all were fetched"
+            time.sleep(0.1)
+        assert 15 << 20 < metric(node, "estoque_view_bytes") <= 16 << 20

@@ -52,10 +52,10 @@ extension FakeNode.State {
         case .location(let id, let sellsOnline):
             locations.insert(id)
             for sku in items.keys {
-                guard let at = items[sku]?.levels.firstIndex(where: { $0.place.location == id })
-                else { continue }
-                items[sku]?.levels[at].place.sellsOnline = sellsOnline
-                items[sku]?.levels[at].place.version += 1
+                guard var located = items[sku]?.level(at: id) else { continue }
+                located.place.sellsOnline = sellsOnline
+                located.place.version += 1
+                items[sku]?.set(located)
             }
             return row(.upsertLocation, id.text, position, sequence)
         }
@@ -69,14 +69,11 @@ extension FakeNode.State {
         _ sequence: UInt64
     ) -> HistoryEntry {
         let key = LevelKey(location: LocationKey(1), item: ItemKey(1))
-        var levels = items[sku]?.levels ?? []
-        let index = levels.firstIndex { $0.place.location == location } ?? levels.count
-        if index == levels.count { levels.append(level(location.text, onHand: 0)) }
-        levels[index].level.onHand = onHand
-        levels[index].level.version += 1
-        let after = levels[index].level
-        items[sku]?.levels = levels
-        let movement = Movement(key: key, onHand: 1, after: after)
+        var located = items[sku]?.level(at: location) ?? level(location.text, onHand: 0)
+        located.level.onHand = onHand
+        located.level.version += 1
+        items[sku]?.set(located)
+        let movement = Movement(key: key, onHand: 1, after: located.level)
         var entry = row(.receive, "document", position, sequence)
         entry.row.movements = [movement]
         entry.movements = [NamedMovement(sku: sku, location: location, movement: movement)]
