@@ -27,12 +27,22 @@ import Testing
         #expect(least >= transaction)
     }
 
+    @Test(arguments: [1, 64, 512])
+    func `a transaction of two seconds doesn't stop applying`(slice: Int) {
+        var (now, unstored) = (0, limits.unstoredEntriesMax / 2)
+        while now < 2_000_000 {
+            unstored += slice
+            now += 5 * slice + wait(after: slice, unstored: unstored)
+        }
+        #expect(unstored < limits.unstoredEntriesMax)
+    }
+
     @Test func `nobody waits for a writer that keeps up, or after a turn without entries`() {
         #expect(wait(after: 512, unstored: 2 * limits.sealEntries) == 0)
         #expect(wait(after: 0, unstored: limits.unstoredEntriesMax) == 0)
     }
 
     @Test func `a wait is short however much is unstored`() {
-        #expect(wait(after: 1_000_000, unstored: 1_000_000) == 20_000)
+        #expect(wait(after: 1_000_000, unstored: 1_000_000) == 200_000)
     }
 }
