@@ -82,7 +82,7 @@ package struct NodeLimits: Sendable {
     /// Locations that are known to exist without asking the loop.
     package var knownLocationsMax = 16_384
     /// So long the loop applies before it looks at its sockets; an entry is never cut.
-    package var applySliceMicroseconds = 2_000 * slowness
+    package var applySliceMicroseconds = 4_000 * slowness
     /// The same for ``SlicedReads``, and an item or a request.
     package var readSliceMicroseconds = 500 * slowness
     /// With so many of those waiting, a reader of items that the view lacks is turned away.
