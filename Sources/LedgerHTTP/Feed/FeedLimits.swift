@@ -27,8 +27,6 @@ package struct FeedLimits: Sendable {
     /// Items at a location that has changed; with more, whoever watches it or everything is reset, and the
     /// others are told of the items that they name, as long as they all name no more.
     package var itemsPerLocationMax = 20_000
-    /// Rows of the table of levels that are looked through for them; with more it is the same.
-    package var levelsScannedMax = 500_000
 
     /// Without anything else, a stream gets a bookmark so often.
     package var bookmarkInterval = TimeAmount.seconds(1)

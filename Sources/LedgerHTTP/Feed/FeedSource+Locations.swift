@@ -56,7 +56,6 @@ extension FeedSource {
         }
     }
 
-    /// Looks through the table of levels for the items at a location.
     private func scan(for location: Location, at position: Position) {
         let scan = LevelScan(location: location.id, position: position, limits: limits)
         let bound = NIOLoopBound(self, eventLoop: eventLoop)

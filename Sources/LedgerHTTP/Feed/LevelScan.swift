@@ -3,7 +3,7 @@ import LedgerStore
 import NIOCore
 import Replica
 
-/// Looks through the whole table of levels for the items that ever had stock at a location.
+/// Lists the items that ever had stock at a location.
 ///
 /// A page after the other, on the readers' threads. It is for the rare change of a location.
 struct LevelScan: Sendable {
@@ -18,7 +18,6 @@ struct LevelScan: Sendable {
     let position: Position
     let limits: FeedLimits
     private var found: [SKU] = []
-    private var scanned = 0
 
     init(location: LocationID, position: Position, limits: FeedLimits) {
         self.location = location
@@ -37,7 +36,7 @@ struct LevelScan: Sendable {
         _ completion: @escaping @Sendable (Outcome) -> Void
     ) {
         books.list(
-            .levels,
+            .levels(location),
             pageSize: HistoryQuery.pageSizeMax,
             pageToken: token,
             minPosition: position,
@@ -48,10 +47,9 @@ struct LevelScan: Sendable {
             case .success(let page):
                 var scan = self
                 scan.take(page.value.rows)
-                let isTooMuch =
-                    scan.found.count > limits.itemsPerLocationMax
-                    || scan.scanned > limits.levelsScannedMax
-                if isTooMuch { return completion(.tooMany) }
+                guard scan.found.count <= limits.itemsPerLocationMax else {
+                    return completion(.tooMany)
+                }
                 guard let next = page.value.nextPageToken else {
                     return completion(.found(scan.found))
                 }
@@ -60,9 +58,7 @@ struct LevelScan: Sendable {
         }
     }
 
-    private mutating func take(_ rows: BookRows) {
-        guard case .levels(let levels) = rows else { return }
-        scanned += levels.count
-        for level in levels where level.location == location { found.append(level.sku) }
+    private mutating func take(_ rows: StoreRows) {
+        if case .levels(let levels) = rows { found += levels.map(\.sku) }
     }
 }

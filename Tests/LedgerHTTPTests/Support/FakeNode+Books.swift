@@ -90,27 +90,10 @@ extension FakeNode: LedgerBooks {
     ) {
         with { $0.books.minPositions.append(minPosition) }
         switch table {
-        case .levels: listLevels(completion)
         case .locations:
             finish(with { $0.books.locations[pageToken] }.map { .success($0) }, completion)
         default: completion(.failure(.cancelled))
         }
-    }
-
-    /// All levels in one page.
-    private func listLevels(
-        _ completion: @escaping @Sendable (Result<Stamped<BookList>, BookFailure>) -> Void
-    ) {
-        let (views, stamp) = with { state in
-            let views = state.items.values.flatMap { view in
-                view.levels.map {
-                    LevelView(sku: view.item.sku, location: $0.place.location, level: $0.level)
-                }
-            }
-            return (views.sorted { ($0.location, $0.sku) < ($1.location, $1.sku) }, state.stamp)
-        }
-        let list = BookList(rows: .levels(views), nextPageToken: nil)
-        eventLoop.execute { completion(.success(Stamped(value: list, stamp: stamp))) }
     }
 
     func changes(

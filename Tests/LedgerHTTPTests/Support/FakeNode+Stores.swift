@@ -105,7 +105,29 @@ extension FakeNode {
         completion: @escaping @Sendable (Result<Stamped<StoreList>, BookFailure>) -> Void
     ) {
         with { $0.books.minPositions.append(minPosition) }
+        if case .levels(let location) = table { return listLevels(at: location, completion) }
         finish(with { $0.books.stores[table] }.map { .success($0) }, completion)
+    }
+
+    /// All in one page.
+    private func listLevels(
+        at location: LocationID,
+        _ completion: @escaping @Sendable (Result<Stamped<StoreList>, BookFailure>) -> Void
+    ) {
+        let (views, stamp) = with { state in
+            let views = state.items.values.compactMap { view in
+                view.level(at: location).map {
+                    LevelView(sku: view.item.sku, location: location, level: $0.level)
+                }
+            }
+            return (views.sorted { $0.sku < $1.sku }, state.stamp)
+        }
+        let list = StoreList(
+            rows: .levels(views),
+            nextPageToken: nil,
+            logTime: LogTime(microseconds: 0)
+        )
+        eventLoop.execute { completion(.success(Stamped(value: list, stamp: stamp))) }
     }
 
     func retention(
