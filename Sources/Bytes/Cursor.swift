@@ -29,18 +29,21 @@ public struct Cursor<Failure: ReadingError>: Sendable {
     }
 
     /// Moves past `count` bytes and gives where they began.
-    @inlinable public mutating func skip(_ count: Int, _ bytes: RawSpan) throws(Failure) -> Int {
+    @inlinable @inline(__always)
+    public mutating func skip(_ count: Int, _ bytes: RawSpan) throws(Failure) -> Int {
         guard count >= 0, count <= remaining(in: bytes) else { throw .ended(at: bytes.byteCount) }
         place += count
         return place - count
     }
 
-    @inlinable public mutating func byte(_ bytes: RawSpan) throws(Failure) -> UInt8 {
+    @inlinable @inline(__always)
+    public mutating func byte(_ bytes: RawSpan) throws(Failure) -> UInt8 {
         bytes.unsafeLoad(fromByteOffset: try skip(1, bytes), as: UInt8.self)
     }
 
     /// Little-endian.
-    @inlinable public mutating func integer<Number: FixedWidthInteger & BitwiseCopyable>(
+    @inlinable @inline(__always)
+    public mutating func integer<Number: FixedWidthInteger & BitwiseCopyable>(
         _ bytes: RawSpan
     ) throws(Failure) -> Number {
         let start = try skip(MemoryLayout<Number>.size, bytes)

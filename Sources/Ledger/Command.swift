@@ -5,20 +5,31 @@ public struct Request: Equatable, Sendable {
     public var actor: Actor
     public var command: Command
     /// Added by the node that takes it; no part of what the client has asked.
-    package var copies: [DocumentCopy] = []
+    package var copies: [DocumentCopy]
     /// Set by that node too: a hold that replaces another has movements for the lines that stay as they were.
     ///
     /// Promises are found by their movements. Entries without it must go on being applied as earlier programs do.
-    package var movesKeptLines = false
+    package var movesKeptLines: Bool
     public init(id: RequestID, actor: Actor, command: Command) {
-        self.id = id
-        self.actor = actor
-        self.command = command
+        self.init(id: id, actor: actor, command: command, copies: [], movesKeptLines: false)
+    }
+
+    init(
+        id: RequestID,
+        actor: Actor,
+        command: Command,
+        copies: [DocumentCopy],
+        movesKeptLines: Bool
+    ) {
+        (self.id, self.actor, self.command) = (id, actor, command)
+        (self.copies, self.movesKeptLines) = (copies, movesKeptLines)
     }
 }
 
 /// Everything that a client can ask the ledger to change.
-public enum Command: Equatable, Sendable {
+///
+/// Indirect: inline, each of the many hands that a command goes through would copy all fields of the largest.
+public indirect enum Command: Equatable, Sendable {
     case upsertItem(UpsertItem)
     case upsertLocation(UpsertLocation)
     case receive(Receive)
@@ -46,7 +57,7 @@ public enum Command: Equatable, Sendable {
     case recallAllotment(RecallAllotment)
     case revokeAllotment(RevokeAllotment)
     case resolveConflict(ResolveConflict)
-    indirect case replayFact(ReplayFact)
+    case replayFact(ReplayFact)
     case setAccess(SetAccess)
     case setRetention(SetRetention)
     /// Only as what a fact tells: nobody asks for it.

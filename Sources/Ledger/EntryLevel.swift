@@ -101,5 +101,5 @@ extension Fact {
 
 extension SKU {
     /// Whether the first release could read it.
-    fileprivate var isPlain: Bool { text.utf8.allSatisfy(NameRule.isPlain) }
+    fileprivate var isPlain: Bool { NameRule.plain.accepts(text) }
 }

@@ -79,7 +79,7 @@ public protocol LedgerRows {
     ) throws(Failure) -> [Reservation]
 
     /// Appends to the journal; a row caused by a request also remembers its answer.
-    mutating func append(_ row: consuming JournalRow)
+    mutating func append(_ row: JournalRow)
 }
 
 /// What follows from the rows; a state that knows it without reading them says so itself.

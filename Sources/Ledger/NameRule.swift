@@ -18,18 +18,31 @@ public enum NameRule: Sendable {
 
     /// Whether the text may be such a name.
     public func accepts(_ text: String) -> Bool {
-        guard 1...64 ~= text.utf8.count else { return false }
-        if text.utf8.allSatisfy(Self.isPlain) { return true }
-        return self == .article && Array(text.utf8).withUnsafeBytes(Self.isArticle)
+        text.utf8.withContiguousStorageIfAvailable { accepts(UnsafeRawBufferPointer($0)) }
+            ?? Array(text.utf8).withUnsafeBytes(accepts)
     }
 
     /// Whether the bytes may be such a name.
     func accepts(_ text: UnsafeRawBufferPointer) -> Bool {
         guard 1...64 ~= text.count else { return false }
-        return text.allSatisfy(Self.isPlain) || self == .article && Self.isArticle(text)
+        return Self.isPlain(text) || self == .article && Self.isArticle(text)
     }
 
     static func isPlain(_ byte: UInt8) -> Bool { byte > 0x20 && byte < 0x7F }
+
+    /// Whether every byte is, eight at a time.
+    package static func isPlain(_ text: UnsafeRawBufferPointer) -> Bool {
+        guard text.count >= 8 else { return text.allSatisfy(isPlain) }
+        let ones: UInt64 = 0x0101_0101_0101_0101
+        /// The top bit of each byte from 0x21 to 0x7E. Only a byte that doesn't get it can carry into the next.
+        func marks(at offset: Int) -> UInt64 {
+            let word = text.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+            return (word &+ ones &* 0x5F) & ~(word &+ ones) & ~word
+        }
+        var all = marks(at: text.count - 8)
+        for index in 0..<(text.count - 1) / 8 { all &= marks(at: 8 * index) }
+        return ~all & (ones << 7) == 0
+    }
 
     private static let blank = UInt8(ascii: " ")
 

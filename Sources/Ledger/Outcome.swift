@@ -26,12 +26,14 @@ public struct Answer: Equatable, Sendable {
 }
 
 /// Done, or refused by a rule of the business; both are applied, journaled and remembered.
+///
+/// What is larger than a word is indirect, since an outcome changes hands often on its way out.
 public enum Outcome: Equatable, Sendable {
     /// An item or a location now has this version.
     case version(UInt64)
     /// The levels that a movement of stock left behind, one per (sku, location) it named.
     case levels([LevelView])
-    /// The reservation as it now is; indirect, since an outcome changes hands often on its way out.
+    /// The reservation as it now is.
     indirect case reservation(Reservation)
     /// The levels that a count corrected, and those that it left alone, since they had changed.
     indirect case counted(applied: [LevelView], outdated: [LevelView])
@@ -44,12 +46,12 @@ public enum Outcome: Equatable, Sendable {
     /// What became of facts.
     indirect case facts(FactsReceipt)
     /// Rights as they are now, in this epoch of the store.
-    case allotments(epoch: UInt32, [AllotmentView])
+    indirect case allotments(epoch: UInt32, [AllotmentView])
     /// Done, with nothing to show.
     case done
     /// What each command of a batch gave; none is a refusal.
     case batch([Outcome])
-    case refused(Refusal)
+    indirect case refused(Refusal)
 }
 
 /// The buckets of one (sku, location), named by text.

@@ -41,6 +41,19 @@ import Testing
         #expect(Reference(stored: text) == nil)
     }
 
+    /// The neighbours are the least and the greatest plain byte, which a carry would tip over.
+    @Test(arguments: [1, 7, 8, 9, 16, 17, 64], [0x21, 0x7E] as [UInt8])
+    func everyByteCountsWhereverItStands(count: Int, neighbour: UInt8) {
+        for place in 0..<count {
+            var bytes = [UInt8](repeating: neighbour, count: count)
+            let accepted = (UInt8.min ... .max).filter { byte in
+                bytes[place] = byte
+                return bytes.withUnsafeBytes { NameRule.isPlain($0) }
+            }
+            #expect(accepted == Array(0x21...0x7E))
+        }
+    }
+
     @Test func bytesThatAreNoTextAreNoName() {
         let command = Command.receive(
             Receive(lines: [StockLine(sku: SKU(unchecked: "é"), location: .here, quantity: 1)])

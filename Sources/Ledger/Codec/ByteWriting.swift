@@ -1,3 +1,5 @@
+import Bytes
+
 /// The writing half of the codec: values go into room that was made for them.
 ///
 /// A record appends to a buffer that its caller keeps, and makes room for a whole group of fields at a
@@ -8,20 +10,11 @@ extension OutputSpan<UInt8> {
     }
 
     mutating func append(fixed64 value: UInt64) {
-        append(bytesOf: value.littleEndian)
+        append(littleEndian: value)
     }
 
     mutating func append(fixed16 value: UInt16) {
-        append(bytesOf: value.littleEndian)
-    }
-
-    mutating func append(varint value: UInt64) {
-        var rest = value
-        while rest > 0x7F {
-            append(UInt8(truncatingIfNeeded: rest) | 0x80)
-            rest >>= 7
-        }
-        append(UInt8(truncatingIfNeeded: rest))
+        append(littleEndian: value)
     }
 
     mutating func append(signed value: Int64) {
@@ -30,32 +23,6 @@ extension OutputSpan<UInt8> {
 
     mutating func append(count: Int) {
         append(varint: UInt64(count))
-    }
-
-    /// A text's UTF-8 alone.
-    mutating func append(units text: String) {
-        let units = text.utf8
-        // A text of this platform is in one piece of memory, which is copied at once.
-        guard units.withContiguousStorageIfAvailable({ append(copying: $0) }) == nil else { return }
-        for unit in units { append(unit) }
-    }
-
-    private mutating func append(copying units: UnsafeBufferPointer<UInt8>) {
-        precondition(units.count <= freeCapacity, "room was made for the text")
-        withUnsafeMutableBufferPointer { room, count in
-            let rest = UnsafeMutableBufferPointer(rebasing: room[count...])
-            UnsafeMutableRawBufferPointer(rest).copyMemory(from: UnsafeRawBufferPointer(units))
-            count += units.count
-        }
-    }
-
-    private mutating func append<Word: FixedWidthInteger & BitwiseCopyable>(bytesOf word: Word) {
-        precondition(MemoryLayout<Word>.size <= freeCapacity, "room was made for the number")
-        withUnsafeMutableBufferPointer { room, count in
-            UnsafeMutableRawBufferPointer(room)
-                .storeBytes(of: word, toByteOffset: count, as: Word.self)
-            count += MemoryLayout<Word>.size
-        }
     }
 }
 

@@ -50,7 +50,7 @@ extension [UInt8] {
     }
 
     mutating func append(identifierIfAny identifier: (some ClientIdentifier)?) {
-        append(addingCapacity: FieldBytes.identifier) { $0.append(identifierIfAny: identifier) }
+        if let identifier { append(identifier: identifier) } else { append(IdentifierForm.missing) }
     }
 }
 

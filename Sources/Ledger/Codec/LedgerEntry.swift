@@ -125,9 +125,13 @@ extension LedgerEntry {
             let command = try Command.read(&cursor, bytes)
             var hash = MixHash()
             hash.add(bytes, from: start)
-            var request = Request(id: id, actor: actor, command: command)
-            request.copies = copies
-            request.movesKeptLines = kind >= Layout.moving
+            let request = Request(
+                id: id,
+                actor: actor,
+                command: command,
+                copies: copies,
+                movesKeptLines: kind >= Layout.moving
+            )
             content = .request(request, digest: hash.value)
         case Layout.tick:
             content = .tick

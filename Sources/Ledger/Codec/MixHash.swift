@@ -1,3 +1,5 @@
+import Bytes
+
 /// A fast 64-bit hash without a seed: equal bytes give equal hashes on every node and for ever.
 ///
 /// Eight bytes at a time are folded in by one wide multiplication. It finds accidents, not forgers:
@@ -25,14 +27,7 @@ struct MixHash {
             add(UInt64(littleEndian: word))
             offset += 8
         }
-        var tail: UInt64 = 0
-        var shift: UInt64 = 0
-        while offset < bytes.byteCount {
-            tail |= UInt64(bytes.unsafeLoad(fromByteOffset: offset, as: UInt8.self)) << shift
-            shift += 8
-            offset += 1
-        }
-        add(tail)
+        add(bytes.extracting(start...).withUnsafeBytes { $0.tail })
         add(UInt64(bytes.byteCount - start))
     }
 

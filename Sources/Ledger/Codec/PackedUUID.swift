@@ -19,8 +19,15 @@ public struct PackedUUID: Hashable, Sendable {
     }
 
     /// Nil when `text` is anything but a canonical UUID.
+    @inline(__always)
     public init?(_ text: String) {
+        // Most names that are asked about are of another length, and cost no call.
         guard text.utf8.count == Self.textBytes else { return nil }
+        self.init(ofRightLength: text)
+    }
+
+    @inline(never)
+    private init?(ofRightLength text: String) {
         var text = text
         let uuid = text.withUTF8 { PackedUUID(UnsafeRawBufferPointer($0)) }
         guard let uuid else { return nil }

@@ -8,40 +8,9 @@ private let recipientFlag: UInt8 = 0x40
 /// Reservations; their times are written as distances, which are shorter than dates.
 extension [UInt8] {
     mutating func append(reservation: Reservation, at time: LogTime) {
-        let hasReturns = reservation.lines.contains { $0.returned != 0 }
-        let flags =
-            (hasReturns ? returnsFlag : 0) | (reservation.recipient == nil ? 0 : recipientFlag)
-        // Only what is used is captured: the closures would copy the whole reservation.
-        append(addingCapacity: FieldBytes.reservationHead) {
-            [
-                id = reservation.id, owner = reservation.owner,
-                state = reservation.state.rawValue | flags,
-                count = reservation.lines.count
-            ] in
-            $0.append(identifier: id)
-            $0.append(owner: owner)
-            $0.append(state)
-            $0.append(count: count)
-        }
-        for line in reservation.lines {
-            append(addingCapacity: FieldBytes.reservationLine) {
-                $0.append(identifier: line.sku)
-                $0.append(identifier: line.location)
-                $0.append(signed: line.requested)
-                $0.append(signed: line.fulfilled)
-                $0.append(signed: line.released)
-                if hasReturns { $0.append(signed: line.returned) }
-            }
-        }
-        append(addingCapacity: FieldBytes.reservationTail) {
-            [
-                expireTime = reservation.expireTime, latest = reservation.maxExpireTime,
-                order = reservation.orderReference, version = reservation.version
-            ] in
-            $0.append(distanceFrom: time, to: expireTime)
-            $0.append(distanceFrom: expireTime, to: latest)
-            $0.append(identifierIfAny: order)
-            $0.append(varint: version)
+        let lines = reservation.lines.count * FieldBytes.reservationLine
+        append(addingCapacity: FieldBytes.reservation + lines) {
+            $0.append(reservation: reservation, at: time)
         }
         if let recipient = reservation.recipient { append(recipient: recipient) }
     }
@@ -56,6 +25,30 @@ extension [UInt8] {
 }
 
 extension OutputSpan<UInt8> {
+    /// All but its recipient.
+    fileprivate mutating func append(reservation: Reservation, at time: LogTime) {
+        let lines = reservation.lines
+        let hasReturns = lines.contains { $0.returned != 0 }
+        let flags =
+            (hasReturns ? returnsFlag : 0) | (reservation.recipient == nil ? 0 : recipientFlag)
+        append(identifier: reservation.id)
+        append(owner: reservation.owner)
+        append(reservation.state.rawValue | flags)
+        append(count: lines.count)
+        for line in lines {
+            append(identifier: line.sku)
+            append(identifier: line.location)
+            append(signed: line.requested)
+            append(signed: line.fulfilled)
+            append(signed: line.released)
+            if hasReturns { append(signed: line.returned) }
+        }
+        append(distanceFrom: time, to: reservation.expireTime)
+        append(distanceFrom: reservation.expireTime, to: reservation.maxExpireTime)
+        append(identifierIfAny: reservation.orderReference)
+        append(varint: reservation.version)
+    }
+
     /// The distance of two times, modulo 2⁶⁴, so that it is exact for all of them.
     mutating func append(distanceFrom start: LogTime, to end: LogTime) {
         append(signed: Int64(bitPattern: end.microseconds &- start.microseconds))
@@ -63,9 +56,9 @@ extension OutputSpan<UInt8> {
 }
 
 extension FieldBytes {
-    fileprivate static let reservationHead = identifier + owner + 1 + varint
+    /// Without its lines and its recipient.
+    fileprivate static let reservation = 2 * identifier + owner + 1 + 4 * varint
     fileprivate static let reservationLine = 2 * identifier + 4 * varint
-    fileprivate static let reservationTail = 2 * varint + identifier + varint
 }
 
 extension ByteCursor {

@@ -202,7 +202,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
     }
 
     /// Appends the next row of the journal.
-    public mutating func append(_ row: consuming JournalRow) {
+    public mutating func append(_ row: JournalRow) {
         precondition(row.sequence == UInt64(journal.count) + 1, "the journal has no gaps")
         if case .request(let id, _, _, _) = row.cause { answeredAt[id] = journal.count }
         if let id = row.saleID { soldAt[id] = journal.count }

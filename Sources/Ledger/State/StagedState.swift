@@ -265,7 +265,7 @@ extension StagedState {
         }
     }
 
-    mutating func append(_ row: consuming JournalRow) {
+    mutating func append(_ row: JournalRow) {
         if let id = expectedSale {
             precondition(row.saleID == id, "the row after a new sale is the one that makes it")
             sales[id] = row.madeSale

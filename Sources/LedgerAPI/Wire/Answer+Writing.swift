@@ -1,3 +1,4 @@
+import Bytes
 package import Ledger
 
 /// The server's half: answers in protobuf's format, straight from the ledger's values.

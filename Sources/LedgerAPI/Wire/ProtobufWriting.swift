@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 
 /// Protobuf's binary format, written into room that was made for it (`append(addingCapacity:)`).
@@ -5,15 +6,6 @@ import Ledger
 /// As in every proto3 encoder, a field that has its default value is left out. The keys of fields from 16 on
 /// have two bytes, which only those of numbers and bytes get.
 extension OutputSpan<UInt8> {
-    mutating func append(varint value: UInt64) {
-        var rest = value
-        while rest > 0x7F {
-            append(UInt8(truncatingIfNeeded: rest) | 0x80)
-            rest >>= 7
-        }
-        append(UInt8(truncatingIfNeeded: rest))
-    }
-
     mutating func append(field: UInt8, number value: UInt64) {
         guard value != 0 else { return }
         append(varint: UInt64(field) << 3)
@@ -35,14 +27,10 @@ extension OutputSpan<UInt8> {
             append(UInt8(PackedUUID.textBytes))
             append(uuid)
         } else {
-            let units = identifier.text.utf8
+            let text = identifier.text
             append(field << 3 | 2)
-            append(varint: UInt64(units.count))
-            // A text of this platform is in one piece of memory, which is copied at once.
-            let copied: Void? = units.withContiguousStorageIfAvailable {
-                append(copying: UnsafeRawBufferPointer($0))
-            }
-            if copied == nil { for unit in units { append(unit) } }
+            append(varint: UInt64(text.utf8.count))
+            append(units: text)
         }
     }
 
@@ -72,7 +60,7 @@ extension OutputSpan<UInt8> {
             self[place] = UInt8(length)
             return
         }
-        makeRoom(at: place + 1, for: Self.varintBytes(length) - 1)
+        makeRoom(at: place + 1, for: UInt64(length).varintBytes - 1)
         var rest = length
         var index = place
         while rest > 0x7F {
@@ -100,25 +88,6 @@ extension OutputSpan<UInt8> {
             uuid.write(to: UnsafeMutableRawBufferPointer(rest))
             count += PackedUUID.textBytes
         }
-    }
-
-    private mutating func append(copying bytes: UnsafeRawBufferPointer) {
-        precondition(freeCapacity >= bytes.count, "room was made for the bytes")
-        withUnsafeMutableBufferPointer { room, count in
-            let rest = UnsafeMutableBufferPointer(rebasing: room[count...])
-            UnsafeMutableRawBufferPointer(rest).copyMemory(from: bytes)
-            count += bytes.count
-        }
-    }
-
-    private static func varintBytes(_ value: Int) -> Int {
-        var rest = value >> 7
-        var bytes = 1
-        while rest > 0 {
-            rest >>= 7
-            bytes += 1
-        }
-        return bytes
     }
 }
 

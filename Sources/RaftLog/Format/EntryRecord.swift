@@ -53,12 +53,14 @@ struct EntryRecord {
     /// Appends an entry's record.
     static func encode(_ entry: Entry, into bytes: inout [UInt8], salt: LogSalt) {
         let start = bytes.count
-        bytes.append(integer: UInt32(0))
-        bytes.append(integer: UInt32(entry.payload.count))
-        bytes.append(integer: entry.term.rawValue)
-        bytes.append(integer: entry.index.rawValue)
-        bytes.append(entry.kind.rawValue)
-        bytes.append(contentsOf: entry.payload)
+        bytes.append(addingCapacity: headerBytes + entry.payload.count) { record in
+            record.append(littleEndian: UInt32(0))
+            record.append(littleEndian: UInt32(entry.payload.count))
+            record.append(littleEndian: entry.term.rawValue)
+            record.append(littleEndian: entry.index.rawValue)
+            record.append(entry.kind.rawValue)
+            entry.payload.withUnsafeBytes { record.append(copying: $0) }
+        }
         let checksum = Checksum.of(bytes, start + 4..<bytes.count, seed: salt.directory)
         bytes.store(integer: checksum, at: start)
     }

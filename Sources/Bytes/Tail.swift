@@ -1,0 +1,8 @@
+extension UnsafeRawBufferPointer {
+    /// The bytes behind the last whole eight, the first one lowest; for hashes that take a word at a time.
+    @inlinable public var tail: UInt64 {
+        guard count >= 8 else { return reversed().reduce(0) { $0 << 8 | UInt64($1) } }
+        let last = UInt64(littleEndian: loadUnaligned(fromByteOffset: count - 8, as: UInt64.self))
+        return (last >> 8) &>> (56 - 8 * (count & 7))
+    }
+}

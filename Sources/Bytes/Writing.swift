@@ -1,0 +1,48 @@
+/// What all codecs write, into room that was made for it (`append(addingCapacity:)`).
+extension OutputSpan<UInt8> {
+    /// Seven bits a byte, least significant first.
+    @inlinable public mutating func append(varint value: UInt64) {
+        var rest = value
+        while rest > 0x7F {
+            append(UInt8(truncatingIfNeeded: rest) | 0x80)
+            rest >>= 7
+        }
+        append(UInt8(truncatingIfNeeded: rest))
+    }
+
+    @inlinable @inline(__always)
+    public mutating func append<Number: FixedWidthInteger & BitwiseCopyable>(
+        littleEndian number: Number
+    ) {
+        precondition(MemoryLayout<Number>.size <= freeCapacity, "room was made for the number")
+        withUnsafeMutableBufferPointer { room, count in
+            UnsafeMutableRawBufferPointer(room)
+                .storeBytes(of: number.littleEndian, toByteOffset: count, as: Number.self)
+            count += MemoryLayout<Number>.size
+        }
+    }
+
+    /// A text's UTF-8 alone.
+    @inlinable public mutating func append(units text: String) {
+        let copied: Void? = text.utf8.withContiguousStorageIfAvailable {
+            append(copying: UnsafeRawBufferPointer($0))
+        }
+        // A text of this platform is in one piece of memory.
+        if copied == nil { for unit in text.utf8 { append(unit) } }
+    }
+
+    @inlinable @inline(__always)
+    public mutating func append(copying bytes: UnsafeRawBufferPointer) {
+        precondition(bytes.count <= freeCapacity, "room was made for the bytes")
+        withUnsafeMutableBufferPointer { room, count in
+            let rest = UnsafeMutableBufferPointer(rebasing: room[count...])
+            UnsafeMutableRawBufferPointer(rest).copyMemory(from: bytes)
+            count += bytes.count
+        }
+    }
+}
+
+extension UInt64 {
+    /// What `append(varint:)` takes for it.
+    @inlinable public var varintBytes: Int { (70 - (self | 1).leadingZeroBitCount) / 7 }
+}

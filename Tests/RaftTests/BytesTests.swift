@@ -1,0 +1,29 @@
+import Bytes
+import Testing
+
+/// What all codecs share.
+struct BytesTests {
+    @Test(arguments: 0..<64)
+    func `a varint is as long as was said, and is read again`(bit: Int) throws {
+        for number: UInt64 in [(1 << bit) - 1, 1 << bit, .max >> bit] {
+            let bytes = [UInt8](capacity: 10) { $0.append(varint: number) }
+            #expect(bytes.count == number.varintBytes)
+            var cursor = Cursor<Cut>()
+            let read = try cursor.base128(bytes.span.bytes)
+            #expect(read?.value == number && read?.isShortest == true)
+        }
+    }
+
+    @Test(arguments: 0..<25)
+    func `the tail is what whole words leave over`(count: Int) {
+        let bytes = (0..<count).map { UInt8(0xFF - $0) }
+        let expected = bytes.suffix(count % 8).enumerated()
+            .reduce(UInt64(0)) { $0 | UInt64($1.element) << (8 * $1.offset) }
+        #expect(bytes.withUnsafeBytes { $0.tail } == expected)
+    }
+
+    private struct Cut: ReadingError {
+        static func ended(at offset: Int) -> Self { Self() }
+        static func goesOn(at offset: Int, by count: Int) -> Self { Self() }
+    }
+}
