@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 
 /// The open holds that were created by 64 neighbouring journal rows: a row of `hold`.
@@ -36,6 +37,8 @@ struct HoldChunk {
         let position = position(of: hold.place)
         if let found = position.found {
             holds[found] = hold
+        } else if position.insertion == holds.count {
+            holds.append(hold)
         } else {
             holds.insert(hold, at: position.insertion)
         }
@@ -57,17 +60,17 @@ struct HoldChunk {
 
     func pack(_ owners: HoldOwners) -> [UInt8] {
         var bytes: [UInt8] = []
-        bytes.reserveCapacity(holds.count * 32)
+        bytes.reserveCapacity(holds.count * 48)
         for hold in holds {
             let owner = owners[hold.owner]
-            let reference = owner.reference.text.utf8
-            bytes.append(hold.place)
-            withUnsafeBytes(of: hold.expireTime.microseconds.littleEndian) {
-                bytes.append(contentsOf: $0)
+            let reference = owner.reference.text
+            bytes.append(addingCapacity: Self.headBytes + reference.utf8.count) {
+                $0.append(hold.place)
+                $0.append(littleEndian: hold.expireTime.microseconds)
+                $0.append(owner.kind.rawValue)
+                $0.append(UInt8(reference.utf8.count))
+                $0.append(units: reference)
             }
-            bytes.append(owner.kind.rawValue)
-            bytes.append(UInt8(reference.count))
-            bytes.append(contentsOf: reference)
         }
         return bytes
     }

@@ -78,10 +78,12 @@ struct IdentityHasher: Sendable {
 }
 
 /// Where an identifier was first seen: the hash of it, and the journal row to look into.
-struct IdentityEntry: Equatable, Comparable, Sendable {
+struct IdentityEntry: IndexEntry, Comparable {
     var hash: UInt64
     /// For a request, the row that answered it; else the row that made what it names.
     var sequence: UInt64
+
+    var key: UInt64 { hash }
 
     /// Whether the identity is needed no more once answers in rows up to `forgotten` aren't.
     @inline(__always)

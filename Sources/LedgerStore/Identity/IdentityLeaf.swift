@@ -1,3 +1,5 @@
+import Bytes
+
 /// The packed form of identities on disk: 8 bytes of hash and 6 of sequence each, little-endian,
 /// sorted by hash, then sequence.
 ///
@@ -7,12 +9,13 @@ enum IdentityLeaf {
     /// Sequences are below this: 2⁴⁸ rows of journal.
     static let sequenceEnd: UInt64 = 1 << 48
 
-    static func pack(_ entries: some Sequence<IdentityEntry>, into bytes: inout [UInt8]) {
-        for entry in entries {
-            precondition(entry.sequence < sequenceEnd, "journal sequences fit into 48 bits")
-            withUnsafeBytes(of: entry.hash.littleEndian) { bytes.append(contentsOf: $0) }
-            withUnsafeBytes(of: entry.sequence.littleEndian) {
-                bytes.append(contentsOf: $0.prefix(6))
+    static func pack(_ entries: some Collection<IdentityEntry>, into bytes: inout [UInt8]) {
+        bytes.append(addingCapacity: entries.count * entryBytes) { bytes in
+            for entry in entries {
+                precondition(entry.sequence < sequenceEnd, "journal sequences fit into 48 bits")
+                bytes.append(littleEndian: entry.hash)
+                bytes.append(littleEndian: UInt32(truncatingIfNeeded: entry.sequence))
+                bytes.append(littleEndian: UInt16(entry.sequence >> 32))
             }
         }
     }

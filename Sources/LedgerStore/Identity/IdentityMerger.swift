@@ -40,10 +40,10 @@ final class IdentityMerger {
     }
 
     func merge(_ slice: PendingIdentities.Slice, forgotten: UInt64) throws(StoreError) {
-        // Bins are in the order of hashes already; within one they are as they came.
         var entries: [IdentityEntry] = []
         entries.reserveCapacity(slice.count)
-        for bin in slice.bins { entries += bin.sorted() }
+        for bin in slice.bins { entries += bin }
+        IndexSort.sort(&entries)
         let cut = try rows.cut().sequence
         var next = 0
         while next < entries.count {

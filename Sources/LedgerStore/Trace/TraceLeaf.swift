@@ -1,3 +1,5 @@
+import Bytes
+
 /// The packed form of traces in a segment: groups in the order of their terms.
 ///
 /// ```
@@ -18,7 +20,6 @@ enum TraceLeaf {
         _ emit: (_ prefix: UInt64, _ leaf: [UInt8]) throws(StoreError) -> Void
     ) throws(StoreError) {
         var leaf: [UInt8] = []
-        var rows: [UInt8] = []
         var first = TraceTerm(rawValue: 0)
         var last = first
         var next = 0
@@ -30,19 +31,18 @@ enum TraceLeaf {
             }
             let isFirst = leaf.isEmpty
             if isFirst { first = term }
-            rows.removeAll(keepingCapacity: true)
-            var previous = base
-            while next < entries.count, entries[next].term == term {
-                let sequence = entries[next].sequence
-                if rows.isEmpty || sequence != previous {
-                    append(sequence - previous, to: &rows)
-                    previous = sequence
-                }
-                next += 1
+            var end = next + 1
+            while end < entries.count, entries[end].term == term { end += 1 }
+            let distance = isFirst ? term.rawValue : term.rawValue - last.rawValue
+            let rows = entries.span.extracting(next..<end)
+            var length = 0
+            forEachDistance(rows, base: base) { length += $0.varintBytes }
+            leaf.append(addingCapacity: 2 * UInt64.max.varintBytes + length) { leaf in
+                leaf.append(varint: distance)
+                leaf.append(varint: UInt64(length))
+                forEachDistance(rows, base: base) { leaf.append(varint: $0) }
             }
-            append(isFirst ? term.rawValue : term.rawValue - last.rawValue, to: &leaf)
-            append(UInt64(rows.count), to: &leaf)
-            leaf += rows
+            next = end
             last = term
         }
         if !leaf.isEmpty { try emit(first.prefix, leaf) }
@@ -98,13 +98,17 @@ enum TraceLeaf {
         }
     }
 
-    private static func append(_ number: UInt64, to bytes: inout [UInt8]) {
-        var rest = number
-        while rest > 0x7F {
-            bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-            rest >>= 7
+    @inline(__always)
+    private static func forEachDistance(
+        _ rows: Span<TraceEntry>,
+        base: UInt64,
+        _ body: (UInt64) -> Void
+    ) {
+        var previous = base
+        for index in rows.indices where index == 0 || rows[index].sequence != previous {
+            body(rows[index].sequence - previous)
+            previous = rows[index].sequence
         }
-        bytes.append(UInt8(rest))
     }
 
     @inline(__always)

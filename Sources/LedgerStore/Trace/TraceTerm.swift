@@ -53,9 +53,11 @@ struct TraceTerm: Hashable, Comparable, Sendable {
 }
 
 /// That a journal row concerns something.
-struct TraceEntry: Equatable, Sendable {
+struct TraceEntry: IndexEntry, Equatable {
     var term: TraceTerm
     var sequence: UInt64
+
+    var key: UInt64 { term.rawValue }
 }
 
 /// Which terms a question is about: one, or an item with all its levels.

@@ -68,7 +68,7 @@ final class TraceWriter {
     func settle(through last: UInt64) throws(StoreError) {
         guard last - covered >= segmentRows || waitingBytes > segmentBytes else { return }
         var entries = try waiting()
-        TraceSort.sort(&entries)
+        IndexSort.sort(&entries)
         segment += 1
         guard segment < 1 << (63 - TraceTerm.prefixBits) else {
             throw StoreError(.corrupt, "the journal's index has no room for another segment")

@@ -203,7 +203,7 @@ struct IndexCheck {
             }
             waiting += found
         }
-        TraceSort.sort(&waiting)
+        IndexSort.sort(&waiting)
         var last: TraceEntry?
         for entry in waiting where entry != last && entry.sequence > walk.cut {
             check.visit(entry)

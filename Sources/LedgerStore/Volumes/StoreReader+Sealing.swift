@@ -101,7 +101,7 @@ private struct VolumeSealer {
         for section in [.rows, .reservations, .transfers] as [VolumeFormat.Section] {
             try flush(section)
         }
-        TraceSort.sort(&traces)
+        IndexSort.sort(&traces)
         try TraceLeaf.pack(traces, base: rows.lowerBound, bytesMax: limits.pageBytes) {
             (prefix, leaf) throws(StoreError) in
             try draft.add(leaf, key: VolumeFormat.Section.leaves.key(prefix))

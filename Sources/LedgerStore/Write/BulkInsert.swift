@@ -16,8 +16,9 @@ final class BulkInsert {
     ) throws(StoreError) {
         let row = "(" + repeatElement("?", count: columns).joined(separator: ", ") + ")"
         let rows = repeatElement(row, count: rowsMax).joined(separator: ", ")
-        many = try connection.prepare("INSERT INTO \(table) VALUES \(rows) \(conflict)")
-        one = try connection.prepare("INSERT INTO \(table) VALUES \(row) \(conflict)")
+        // Else SQLite copies pages for each statement, to take back that one alone; a failure ends the transaction anyway.
+        many = try connection.prepare("INSERT OR FAIL INTO \(table) VALUES \(rows) \(conflict)")
+        one = try connection.prepare("INSERT OR FAIL INTO \(table) VALUES \(row) \(conflict)")
         self.rowsMax = rowsMax
         self.columns = Int32(columns)
     }

@@ -119,18 +119,16 @@ package final class GenerationWriter {
 
     /// Appends what changed, before any level's own row is written: what is dropped is in those rows.
     private func writeLevels(_ generations: [Generation]) throws(StoreError) {
-        var newest: [(number: UInt64, row: Generation.LevelRow)] = []
-        let count = generations.reduce(0) { $0 + $1.levels.count }
-        newest.reserveCapacity(count)
-        var seen = Set<UInt64>(minimumCapacity: count)
+        var later = Set<LevelKey>()
+        var kept: [(changes: [Generation.LevelRow], from: UInt64)] = []
         for generation in generations.reversed() {
-            for (index, row) in generation.levels.enumerated().reversed()
-            where seen.insert(row.key.rawValue).inserted {
-                newest.append((generation.firstLevelNumber + UInt64(index), row))
-            }
+            let changes = generation.levels.filter { !later.contains($0.key) }
+            // They move up to the last numbers of their generation: none is dropped sooner than it would have been.
+            let from = generation.firstLevelNumber + UInt64(generation.levels.count - changes.count)
+            kept.append((changes, from))
+            if kept.count < generations.count { later.formUnion(changes.lazy.map(\.key)) }
         }
-        newest.reverse()
-        try rows.append(newest)
+        for (changes, from) in kept.reversed() { try rows.append(changes, from: from) }
         let own = generations.flatMap { [$0.newLevels, $0.settledLevels] }
         try rows.write(Self.newest(own, by: \.key.rawValue))
         if let last = generations.last { try rows.dropLevels(through: last.settledLevelNumber) }

@@ -2,7 +2,7 @@ import Ledger
 
 /// The statements that write rows, on the writer's connection.
 final class RowWriter {
-    private let journalInsert: BulkInsert
+    private let journalAppend: BulkAppend
     private let itemUpsert: BulkInsert
     private let attributesDelete: Statement
     private let attributeInsert: Statement
@@ -10,7 +10,7 @@ final class RowWriter {
     private let locationFields: LocationFields?
     private let locationUpsert: Statement
     private let levelUpsert: BulkInsert
-    private let levelAppend: BulkInsert
+    private let levelAppend: BulkAppend
     private let levelsDrop: Statement
     private let reservationReplace: Statement
     private let documentReplace: Statement
@@ -22,7 +22,11 @@ final class RowWriter {
     private let reopenedReplace: Statement
 
     init(_ connection: Connection) throws(StoreError) {
-        journalInsert = try BulkInsert(connection, into: "journal", columns: 5)
+        journalAppend = try BulkAppend(
+            connection,
+            to: "journal",
+            columns: "position, log_time, kind, body"
+        )
         // The index of titles is written out at the end of each statement, which costs five times as much as an item.
         itemUpsert = try BulkInsert(
             connection,
@@ -62,7 +66,11 @@ final class RowWriter {
                     backorder_limit = excluded.backorder_limit, version = excluded.version
                 """
         )
-        levelAppend = try BulkInsert(connection, into: "level_pending", columns: 10)
+        levelAppend = try BulkAppend(
+            connection,
+            to: "level_pending",
+            columns: "key, \(LevelColumns.names)"
+        )
         levelsDrop = try connection.prepare("DELETE FROM level_pending WHERE number <= ?1")
         reservationReplace = try connection.prepare(
             "INSERT OR REPLACE INTO reservation VALUES (?1, ?2, ?3, ?4)"
@@ -90,14 +98,13 @@ final class RowWriter {
 
     func write(_ journal: JournalArena) throws(StoreError) {
         try journal.bytes.span.bytes.withUnsafeBytes { bytes throws(StoreError) in
-            try journalInsert.run(journal.rows.count) { index, statement, first in
+            try journalAppend.run(journal.sequences) { index, statement, first in
                 let row = journal.rows[index]
-                statement.bind(first, journal.firstSequence + UInt64(index))
-                statement.bind(first + 1, row.position.rawValue)
-                statement.bind(first + 2, row.logTime.microseconds)
-                statement.bind(first + 3, Int64(row.kind.rawValue))
+                statement.bind(first, row.position.rawValue)
+                statement.bind(first + 1, row.logTime.microseconds)
+                statement.bind(first + 2, Int64(row.kind.rawValue))
                 statement.bind(
-                    first + 4,
+                    first + 3,
                     borrowing: UnsafeRawBufferPointer(rebasing: bytes[journal.extent(index)])
                 )
             }
@@ -121,13 +128,11 @@ final class RowWriter {
         }
     }
 
-    /// Appends changes of levels, in the order of their numbers.
-    func append(_ changes: [(number: UInt64, row: Generation.LevelRow)]) throws(StoreError) {
-        try levelAppend.run(changes.count) { index, statement, first in
-            let (number, row) = changes[index]
-            statement.bind(first, number)
-            statement.bind(first + 1, row.key.rawValue)
-            LevelColumns.bind(row.level, statement, from: first + 2)
+    /// Appends changes of levels, with numbers from `number` on.
+    func append(_ changes: [Generation.LevelRow], from number: UInt64) throws(StoreError) {
+        try levelAppend.run(number..<number + UInt64(changes.count)) { index, statement, first in
+            statement.bind(first, changes[index].key.rawValue)
+            LevelColumns.bind(changes[index].level, statement, from: first + 1)
         }
     }
 

@@ -3,9 +3,9 @@ import Testing
 
 @testable import LedgerStore
 
-struct TraceSortTests {
+struct IndexSortTests {
     /// Terms differ in all bits, in none, in the lowest, and in some at both ends.
-    @Test(arguments: [0, 1, 20, 21, 5_000], [UInt64.max, 0, 0x1F, 0x8000_03FF_0000_0007])
+    @Test(arguments: [0, 1, 24, 25, 5_000], [UInt64.max, 0, 0x1F, 0x8000_03FF_0000_0007])
     func `traces come in the order that comparisons give`(count: Int, mask: UInt64) {
         var generator = SplitMix(seed: 6)
         var traces = (0..<count).map { _ in
@@ -15,7 +15,7 @@ struct TraceSortTests {
             )
         }
         let expected = traces.sorted { ($0.term, $0.sequence) < ($1.term, $1.sequence) }
-        TraceSort.sort(&traces)
+        IndexSort.sort(&traces)
         #expect(traces == expected)
     }
 }
