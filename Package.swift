@@ -94,7 +94,7 @@ let package = Package(
         ),
         .target(
             name: "LedgerStore",
-            dependencies: ["Bytes", "Ledger", "CSQLite", "CChecksum", "CZlib", "Threads"]
+            dependencies: ["Bytes", "Ledger", "CSQLite", "CChecksum", "CLinux", "CZlib", "Threads"]
         ),
         .target(
             name: "LedgerAPI",

@@ -12,9 +12,10 @@ struct EntryEffect {
 }
 
 extension ReplicaState {
-    /// Applies an entry, the next one behind the state's position.
+    /// Applies an entry, the next one behind the state's position; `decoded` is its payload, if that was read already.
     mutating func take(
         _ entry: Entry,
+        decoded: LedgerEntry? = nil,
         changes: inout LedgerChanges
     ) throws(ReplicaHalt) -> EntryEffect {
         let position = Position(entry.index.rawValue)
@@ -23,7 +24,7 @@ extension ReplicaState {
         case .command:
             let command: LedgerEntry
             do {
-                command = try LedgerEntry.decode(entry.payload.span.bytes)
+                command = try decoded ?? LedgerEntry.decode(entry.payload.span.bytes)
             } catch {
                 throw .unreadableEntry(entry.index, "\(error)")
             }

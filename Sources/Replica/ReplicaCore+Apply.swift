@@ -18,13 +18,16 @@ extension ReplicaCore {
         }
         defer { state.endReads() }
         let before = applied
+        defer { ahead.removeAll(keepingCapacity: true) }
         turn: while let entries = toApply.first?.entries, let first = entries.first?.index {
             // An earlier turn, or a copy of the state, may have ended within the range.
-            let done = first <= applied ? first.distance(to: applied.next) : 0
-            for entry in entries.dropFirst(done) {
+            var place = first <= applied ? first.distance(to: applied.next) : 0
+            while place < entries.count {
                 if applied > before, isTimeUp() { break turn }
-                apply(entry)
+                if ahead.isEmpty { readAhead(entries[place...]) }
+                apply(entries[place], decoded: ahead.popFirst())
                 guard halted == nil, damage == nil else { return }
+                place += 1
             }
             toApply.removeFirst()
         }
@@ -51,11 +54,30 @@ extension ReplicaCore {
         stepRaft(.applyBlocked(isBlocked))
     }
 
-    private mutating func apply(_ entry: Entry) {
+    /// Enough for the waits for memory to overlap; few, since they are decoded again if the time is up before their turn.
+    private static var aheadMax: Int { 8 }
+    /// Of one of them: some ten lines.
+    private static var aheadBytesMax: Int { 512 }
+
+    /// Decodes a few short commands, so that the state can fetch for all of them at once what they will read.
+    private mutating func readAhead(_ entries: ArraySlice<Entry>) {
+        guard entries.count > 1 else { return }
+        for entry in entries.prefix(Self.aheadMax) {
+            // What can't be decoded is met again in its turn, and stops the node there.
+            guard entry.kind == .command, entry.payload.count <= Self.aheadBytesMax,
+                let decoded = try? LedgerEntry.decode(entry.payload.span.bytes)
+            else { break }
+            if case .request(let request, digest: _) = decoded.content { state.expect(request) }
+            ahead.append(decoded)
+        }
+        state.fetchExpected()
+    }
+
+    private mutating func apply(_ entry: Entry, decoded: LedgerEntry?) {
         precondition(entry.index == applied.next, "entries are applied in order, without a gap")
         let effect: EntryEffect
         do throws(ReplicaHalt) {
-            effect = try state.take(entry, changes: &changes)
+            effect = try state.take(entry, decoded: decoded, changes: &changes)
         } catch {
             fail(error)
             return

@@ -66,6 +66,8 @@ package struct ReplicaCore<State: ReplicaState> {
 
     /// Committed and not yet applied: memory lacks the entries, or apply is paused.
     var toApply = Deque<CommittedRange>()
+    /// The next of them, decoded; empty between turns.
+    var ahead = Deque<LedgerEntry>()
     var isLoadingToApply = false
     var isApplyPaused = false
     var applyWatch = ApplyWatch()

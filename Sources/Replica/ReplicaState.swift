@@ -20,14 +20,22 @@ package protocol ReplicaState: LedgerState {
     /// Ends what `beginReads` began.
     mutating func endReads()
 
+    /// Names a request that will be applied soon; a hint, which changes no answer.
+    mutating func expect(_ request: Request)
+
+    /// All of them have been named: what they will read may be fetched together.
+    mutating func fetchExpected()
+
     /// The item's levels that were ever written.
     mutating func levels(
         ofItem key: ItemKey
     ) throws(Failure) -> [(key: LevelKey, level: StockLevel)]
 }
 
-/// A state in memory reads from nothing that has a beginning.
+/// A state in memory reads from nothing that has a beginning, and takes no hints.
 extension ReplicaState {
     package mutating func beginReads() {}
     package mutating func endReads() {}
+    package mutating func expect(_ request: Request) {}
+    package mutating func fetchExpected() {}
 }

@@ -35,6 +35,10 @@ struct Twin {
         // As a replica applies what is committed.
         try state.beginReads()
         defer { state.endReads() }
+        if case .request(let request, digest: _) = entry.content {
+            state.expect(request)
+            state.fetchExpected()
+        }
         var changes = LedgerChanges()
         let applied = try LedgerRules.apply(
             entry,

@@ -13,7 +13,7 @@ struct HoldOwners {
 
     private static let entriesPerPage = 4_096
 
-    private var index = SlotIndex()
+    private(set) var index = SlotIndex()
     /// Each cart is an owner; one array of them all would move megabytes when it grows.
     private var pages: [[Entry]] = []
     private var firstUnused: UInt32?
@@ -23,10 +23,24 @@ struct HoldOwners {
     subscript(number: UInt32) -> Owner { self[entry: number].owner }
 
     private subscript(entry number: UInt32) -> Entry {
-        get { pages[Int(number) / Self.entriesPerPage][Int(number) % Self.entriesPerPage] }
-        set {
-            pages[Int(number) / Self.entriesPerPage][Int(number) % Self.entriesPerPage] = newValue
-        }
+        let (page, place) = Self.place(number)
+        return pages[page][place]
+    }
+
+    private static func place(_ number: UInt32) -> (page: Int, place: Int) {
+        (Int(number) / entriesPerPage, Int(number) % entriesPerPage)
+    }
+
+    /// In its place: a setter would copy the owner out and in again.
+    private mutating func change(_ number: UInt32, _ body: (inout Entry) -> Void) {
+        let (page, place) = Self.place(number)
+        body(&pages[page][place])
+    }
+
+    func prefetchEntry(_ hash: UInt64) {
+        guard let number = index.guess(hash) else { return }
+        let (page, place) = Self.place(UInt32(number))
+        pages[page].prefetch(place)
     }
 
     mutating func count(of owner: Owner) -> Int {
@@ -38,13 +52,13 @@ struct HoldOwners {
     /// Counts one more hold of the owner, and gives the owner's number.
     mutating func add(_ owner: Owner) -> UInt32 {
         if let number = last.flatMap({ self[$0] == owner ? $0 : nil }) ?? number(of: owner) {
-            self[entry: number].count += 1
+            change(number) { $0.count += 1 }
             return number
         }
         let number = firstUnused ?? UInt32(index.count)
         if firstUnused != nil {
             firstUnused = self[entry: number].nextUnused
-            self[entry: number] = Entry(owner: owner)
+            change(number) { $0 = Entry(owner: owner) }
         } else {
             if index.count.isMultiple(of: Self.entriesPerPage) { pages.append([]) }
             pages[pages.count - 1].append(Entry(owner: owner))
@@ -59,10 +73,10 @@ struct HoldOwners {
 
     /// Counts one hold less.
     mutating func remove(_ number: UInt32) {
-        self[entry: number].count -= 1
+        change(number) { $0.count -= 1 }
         guard self[entry: number].count == 0 else { return }
         index.remove(Int(number), hash: self[number].slotHash)
-        self[entry: number].nextUnused = firstUnused
+        change(number) { [firstUnused] in $0.nextUnused = firstUnused }
         firstUnused = number
         last = nil
     }

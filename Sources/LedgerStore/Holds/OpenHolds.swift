@@ -7,7 +7,7 @@ import Ledger
 /// a start finds them without reading the reservations.
 struct OpenHolds {
     private var tree = HoldTree()
-    private var owners = HoldOwners()
+    private(set) var owners = HoldOwners()
 
     /// The next hold to expire.
     var firstExpiry: Expiry? { tree.first.time == HoldChunk.never ? nil : tree.first }

@@ -1,27 +1,29 @@
 /// Says of most identifiers that never were seen that they are certainly new.
 ///
-/// A blocked Bloom filter: an identity sets one bit in each of the eight words of one 32-byte block,
+/// A blocked Bloom filter: an identity sets two bits in each of the four words of one 32-byte block,
 /// so a question costs one cache line. Blocks are in the order of the hashes, so that filling it from
 /// the sorted index on disk walks through memory once. When a layer is full the next one has four times
 /// its room; at the bound of bytes the last layer takes the rest and errs more often. It never errs
 /// the other way.
 struct IdentityFilter {
+    private typealias Block = SIMD4<UInt64>
+
     private struct Layer {
-        /// One block holds eight words.
-        var blocks: [SIMD8<UInt32>]
+        var blocks: [Block]
         var count = 0
 
         var isFull: Bool { count >= blocks.count * IdentityFilter.entriesPerBlock }
 
-        func contains(_ hash: UInt64) -> Bool {
-            let bits = IdentityFilter.bits(hash)
-            return blocks[block(hash)] & bits == bits
+        func contains(_ hash: UInt64, _ bits: Block) -> Bool {
+            blocks[block(hash)] & bits == bits
         }
 
         mutating func insert(_ hash: UInt64) {
             blocks[block(hash)] |= IdentityFilter.bits(hash)
             count += 1
         }
+
+        func prefetch(_ hash: UInt64) { blocks.prefetch(block(hash)) }
 
         /// The hash's share of the whole range, in blocks.
         private func block(_ hash: UInt64) -> Int {
@@ -37,7 +39,7 @@ struct IdentityFilter {
 
     private var layers: [Layer]
     /// The beginning of the next layer.
-    private var cleared: [SIMD8<UInt32>] = []
+    private var cleared: [Block] = []
     private let bytesMax: Int
 
     /// Room for the expected identities and a quarter more, within the bound.
@@ -53,9 +55,14 @@ struct IdentityFilter {
 
     /// False only if the identity was never inserted.
     func mayContain(_ hash: UInt64) -> Bool {
+        let bits = Self.bits(hash)
         // By index: a layer handed to a closure would be retained and released.
-        for index in layers.indices where layers[index].contains(hash) { return true }
+        for index in layers.indices where layers[index].contains(hash, bits) { return true }
         return false
+    }
+
+    func prefetch(_ hash: UInt64) {
+        for index in layers.indices { layers[index].prefetch(hash) }
     }
 
     mutating func insert(_ hash: UInt64) {
@@ -79,19 +86,12 @@ struct IdentityFilter {
         cleared = []
     }
 
-    /// One bit in each of eight words, by eight odd multipliers (as in Parquet's split blocks).
-    private static func bits(_ hash: UInt64) -> SIMD8<UInt32> {
-        let salts = SIMD8<UInt32>(
-            0x47b6_137b,
-            0x4497_4d91,
-            0x8824_ad5b,
-            0xa2b7_289d,
-            0x7054_95c7,
-            0x2df1_424b,
-            0x9efc_4947,
-            0x5c6b_fb31
-        )
-        let word = UInt32(truncatingIfNeeded: hash ^ hash >> 32)
-        return SIMD8(repeating: 1) &<< ((salts &* SIMD8(repeating: word)) &>> 27)
+    /// Chosen by six bits each, of a product that depends on more of the hash than its block does.
+    private static func bits(_ hash: UInt64) -> Block {
+        let choice = (hash ^ hash >> 32) &* 0x9E37_79B9_7F4A_7C15
+        func word(_ shift: UInt64) -> UInt64 {
+            1 &<< (choice >> shift) | 1 &<< (choice >> (shift + 6))
+        }
+        return Block(word(16), word(28), word(40), word(52))
     }
 }

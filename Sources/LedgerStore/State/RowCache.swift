@@ -24,7 +24,7 @@ struct RowCache<Key: SlotKey, Value> {
     /// A cache with more rows gets room for all that it may keep.
     private static var smallMax: Int { 1_024 }
 
-    private var index = SlotIndex()
+    private(set) var index = SlotIndex()
     private var slots: [Slot] = []
     private var hand = 0
     private let countMax: Int
@@ -51,6 +51,13 @@ struct RowCache<Key: SlotKey, Value> {
     /// The row, if it is in memory, without any trace of the use.
     func peek(_ key: Key) -> Value? {
         slot(of: key).map { slots[$0].value }
+    }
+
+    /// Most likely the row whose key has the hash; only good for fetching ahead.
+    func guess(_ hash: UInt64) -> Value? { index.guess(hash).map { slots[$0].value } }
+
+    func prefetchRow(_ hash: UInt64) {
+        if let slot = index.guess(hash) { slots.prefetch(slot) }
     }
 
     @inline(__always)

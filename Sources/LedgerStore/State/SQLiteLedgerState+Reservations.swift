@@ -85,7 +85,7 @@ extension SQLiteLedgerState {
             // The row that answers the request comes next, and carries the reservation.
             key = header.journalSequence + 1
             // One of that name may have retired.
-            keysInUse[reservation.id] = nil
+            if !keysInUse.isEmpty { keysInUse[reservation.id] = nil }
             created = CreatedReservation(reservation: reservation, key: key)
             note(hasher.hash(reservation.id), key)
         } else {

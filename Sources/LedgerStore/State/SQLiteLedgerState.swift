@@ -74,6 +74,8 @@ package struct SQLiteLedgerState: LedgerState {
     /// Offers that SQLite may not have yet, by item.
     var newOffers: [ItemKey: [LevelKey]] = [:]
 
+    var expected = Expected()
+
     var open: OpenGeneration
     /// The journal's index; made at its first use, which is rare.
     var traceIndex: TraceIndex?
@@ -148,7 +150,7 @@ package struct SQLiteLedgerState: LedgerState {
 
     // MARK: Journal
 
-    package mutating func append(_ row: consuming JournalRow) {
+    package mutating func append(_ row: JournalRow) {
         open.journal.append(row)
         trace(row)
         forgetSearches(outdatedBy: row)
@@ -159,7 +161,12 @@ package struct SQLiteLedgerState: LedgerState {
         if row.kind == .createTransfer, let transfer = row.transfer {
             note(hasher.hash(transfer.id), row.sequence)
         }
-        if let reservation = row.reservation { carry(reservation, row.sequence, row.logTime) }
+        if row.kind == .reserve, created?.key == row.sequence {
+            // The row that has made it carries it, so nothing else is kept of it.
+            created = nil
+        } else if let reservation = row.reservation {
+            carry(reservation, row.sequence, row.logTime)
+        }
     }
 
     package mutating func rememberedAnswer(

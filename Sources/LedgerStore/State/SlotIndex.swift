@@ -23,6 +23,12 @@ package struct SlotIndex {
         tables[table(hash)].slot(hash, where: matches)
     }
 
+    /// Has the processor fetch what a search for the hash begins with.
+    func prefetch(_ hash: UInt64) { tables[table(hash)].prefetch(hash) }
+
+    /// The first slot under a hash, which is nearly always the only one.
+    func guess(_ hash: UInt64) -> Int? { slot(hash) { _ in true } }
+
     /// Adds a slot that is not in it.
     package mutating func insert(_ slot: Int, hash: UInt64) {
         tables[table(hash)].insert(slot, hash: hash)

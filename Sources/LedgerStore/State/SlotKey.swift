@@ -1,3 +1,4 @@
+import Bytes
 package import Ledger
 
 /// A key of an element that a ``SlotIndex`` finds.
@@ -30,12 +31,7 @@ enum SlotHash {
             state = fold(state ^ bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
             offset += 8
         }
-        var tail: UInt64 = 0
-        while offset < bytes.count {
-            tail = tail << 8 | UInt64(bytes[offset])
-            offset += 1
-        }
-        return fold(state ^ tail)
+        return fold(state ^ bytes.tail)
     }
 
     private static func fold(_ word: UInt64) -> UInt64 {

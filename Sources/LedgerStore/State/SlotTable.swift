@@ -32,6 +32,8 @@ struct SlotTable {
         return nil
     }
 
+    func prefetch(_ hash: UInt64) { entries.prefetch(home(Self.entry(hash, -1))) }
+
     /// Adds a slot that is not in it.
     mutating func insert(_ slot: Int, hash: UInt64) {
         precondition(slot < 1 << 32 - 1, "a slot fits into its half of an entry")

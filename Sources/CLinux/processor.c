@@ -1,4 +1,4 @@
-#include "scheduler.h"
+#include "processor.h"
 
 #include <linux/sched.h>
 #include <linux/sched/types.h>
