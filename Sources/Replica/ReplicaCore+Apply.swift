@@ -21,13 +21,12 @@ extension ReplicaCore {
         defer { ahead.removeAll(keepingCapacity: true) }
         turn: while let entries = toApply.first?.entries, let first = entries.first?.index {
             // An earlier turn, or a copy of the state, may have ended within the range.
-            var place = first <= applied ? first.distance(to: applied.next) : 0
-            while place < entries.count {
+            let done = first <= applied ? first.distance(to: applied.next) : 0
+            for place in min(done, entries.count)..<entries.count {
                 if applied > before, isTimeUp() { break turn }
-                if ahead.isEmpty { readAhead(entries[place...]) }
+                if ahead.isEmpty { readAhead(entries, from: place) }
                 apply(entries[place], decoded: ahead.popFirst())
                 guard halted == nil, damage == nil else { return }
-                place += 1
             }
             toApply.removeFirst()
         }
@@ -60,9 +59,10 @@ extension ReplicaCore {
     private static var aheadBytesMax: Int { 512 }
 
     /// Decodes a few short commands, so that the state can fetch for all of them at once what they will read.
-    private mutating func readAhead(_ entries: ArraySlice<Entry>) {
-        guard entries.count > 1 else { return }
-        for entry in entries.prefix(Self.aheadMax) {
+    private mutating func readAhead(_ entries: [Entry], from first: Int) {
+        guard first + 1 < entries.count else { return }
+        for place in first..<min(first + Self.aheadMax, entries.count) {
+            let entry = entries[place]
             // What can't be decoded is met again in its turn, and stops the node there.
             guard entry.kind == .command, entry.payload.count <= Self.aheadBytesMax,
                 let decoded = try? LedgerEntry.decode(entry.payload.span.bytes)

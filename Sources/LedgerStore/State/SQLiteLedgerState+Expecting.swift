@@ -33,24 +33,25 @@ extension SQLiteLedgerState {
     }
 
     private mutating func expect(_ lines: [StockLine]) {
-        for line in lines where expected.lines.count < Self.expectedLinesMax {
-            let item = line.sku.slotHash
+        for index in 0..<min(lines.count, Self.expectedLinesMax - expected.lines.count) {
+            let item = lines[index].sku.slotHash
             itemKeys.index.prefetch(item)
-            expected.lines.append((item, line.location.slotHash, 0))
+            expected.lines.append((item, lines[index].location.slotHash, 0))
         }
     }
 
     package mutating func fetchExpected() {
-        for line in expected.lines { itemKeys.prefetchRow(line.item) }
-        for owner in expected.owners { holds.owners.prefetchEntry(owner) }
-        for index in expected.lines.indices {
+        let lines = expected.lines.indices
+        for index in lines { itemKeys.prefetchRow(expected.lines[index].item) }
+        for index in expected.owners.indices { holds.owners.prefetchEntry(expected.owners[index]) }
+        for index in lines {
             guard let item = itemKeys.guess(expected.lines[index].item),
                 let location = locationKeys.guess(expected.lines[index].location)
             else { continue }
             expected.lines[index].level = LevelKey(location: location, item: item).slotHash
             levels.index.prefetch(expected.lines[index].level)
         }
-        for line in expected.lines { levels.prefetchRow(line.level) }
+        for index in lines { levels.prefetchRow(expected.lines[index].level) }
         expected.owners.removeAll(keepingCapacity: true)
         expected.lines.removeAll(keepingCapacity: true)
     }
