@@ -3,6 +3,7 @@ import contextlib
 import os
 import pathlib
 import resource
+import select
 import signal
 import socket
 import subprocess
@@ -43,16 +44,18 @@ def listens(port):
 
 
 def ended(one):
-    """What came before the end, or None while there is none."""
+    """What came before the end, or None while there is none.
+
+    Nothing is read until then: a last answer and the end behind it don't arrive at once.
+    """
+    end = select.poll()
+    end.register(one, select.POLLRDHUP)
+    if not end.poll(0):
+        return None
     received = b""
-    one.setblocking(False)
-    try:
+    with contextlib.suppress(ConnectionResetError):
         while more := one.recv(65536):
             received += more
-    except BlockingIOError:
-        return None
-    except ConnectionResetError:
-        pass
     return received
 
 

@@ -155,7 +155,8 @@ def the_slow_and_the_deaf_are_cut_off(cluster):
             times = [ends[one][0] for one in ones]
             assert least < min(times) and max(times) < most, (kind, min(times), max(times))
         # Who is late with a body is told so.
-        assert {tuple(statuses(ends[one][1])) for one in bodies} == {(408,)}, "bodies"
+        told = {tuple(statuses(ends[one][1])) for one in bodies}
+        assert told == {(408,)}, told
         for one in headers + bodies + silent + [deaf]:
             one.close()
 
