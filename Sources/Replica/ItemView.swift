@@ -47,8 +47,8 @@ package struct ItemView: Equatable, Sendable {
     /// About what it takes in memory.
     var memoryBytes: Int {
         let details = item.barcodes.reduce(item.image.utf8.count) { $0 + 32 + $1.utf8.count }
-        // The texts of places are shared by all items.
-        let rows = MemoryLayout<LocatedLevel>.stride * levels.capacity + 80 * offers.count
+        // The texts of places are shared by all items. Not by the array's capacity, which a copy changes unasked.
+        let rows = MemoryLayout<LocatedLevel>.stride * levels.count + 80 * offers.count
         return item.attributes.reduce(
             192 + item.title.utf8.count + details + rows
         ) { $0 + 64 + $1.name.utf8.count + $1.value.utf8.count }

@@ -244,6 +244,20 @@ import Testing
         }
     }
 
+    @Test func `an item that goes gives back the bytes that it was counted with`() {
+        let view = AvailabilityView(countMax: 1, bytesMax: .max)
+        view.insert(nil, for: "b")
+        let before = view.bytes
+        var levels = [level("l", onHand: 1)]
+        levels.reserveCapacity(100)
+        view.insert(ItemView(item: item("a"), levels: levels), for: "a")
+        // Whoever reads next copies the levels, to take the new name up.
+        view.advance(to: Position(1), by: [.location(location("l", name: "New", version: 2))])
+        #expect(view.read(["a"])?.items[0]?.levels != levels)
+        view.insert(nil, for: "b")
+        #expect(view.bytes == before)
+    }
+
     @Test func `an answer is of one position, or there is none`() {
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
         view.insert(nil, for: "a")
