@@ -118,7 +118,11 @@ extension ClusterTests {
                 #expect((again["lines"] as? [String: Any])?["alreadyThere"] as? Int == 2)
 
                 let exported = cluster.directory.path("export.csv")
-                _ = try await estoque(cluster, "export stock \(exported)")
+                #expect(try await estoque(cluster, "export stock \(exported)")["rows"] as? Int == 2)
+                #expect(try await estoque(cluster, "export stock -").isEmpty)
+                let lost = "export items \(cluster.directory.path("nowhere/items.csv"))"
+                let failure = try await estoque(cluster, lost, expecting: .exited(1))
+                #expect(failure["outcome"] as? String == "failed")
                 let text = try String(contentsOfFile: exported, encoding: .utf8)
                 #expect(text.hasPrefix("sku,location,counted,book,book_version,"))
                 #expect(text.contains("\na,s,,5,1,"))

@@ -34,9 +34,16 @@ struct ExportOptions: ParsableArguments {
     /// Pages that the nodes give at once.
     static let pageSize = 1_000
 
+    /// Nothing else is printed among records.
+    private var output: OutputFormat {
+        ["-", "/dev/stdout"].contains(file) ? .table : connection.output
+    }
+
     func withClient(_ body: (EstoqueClient) async throws -> Void) async throws {
-        guard let data = source.data else { return try await connection.streaming(body) }
-        try await StoppedNode(data: data).withClient(body)
+        try await output.reportingFailures {
+            guard let data = source.data else { return try await connection.streaming(body) }
+            try await StoppedNode(data: data).withClient(body)
+        }
     }
 
     /// Reads page after page of what there is now, and maybe some that comes meanwhile.
@@ -75,7 +82,7 @@ struct ExportOptions: ParsableArguments {
         _ header: [String],
         _ body: (EstoqueClient, (_ records: [[String]]) throws -> Void) async throws -> Void
     ) async throws {
-        try await ImportJob.reportingFailures {
+        try await ImportJob.reportingFailures(as: output) {
             var writer = try RecordFile(file)
             var progress = ProgressLine(total: nil, isShown: Terminal.errIsTerminal)
             var rows = 0
@@ -90,8 +97,11 @@ struct ExportOptions: ParsableArguments {
             try writer.close()
             progress.clear()
             source.warn()
-            let lines = "\(rows) row\(rows == 1 ? "" : "s")"
-            Terminal.err("\(lines) in \(progress.elapsed.milliseconds) ms")
+            let elapsed = progress.elapsed.milliseconds
+            Terminal.err("\(rows) row\(rows == 1 ? "" : "s") in \(elapsed) ms")
+            guard output == .json else { return }
+            let report: JSONValue = ["rows": .integer(Int64(rows)), "elapsedMs": .integer(elapsed)]
+            Terminal.out(report.rendered)
         }
     }
 }
