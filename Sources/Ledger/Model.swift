@@ -39,7 +39,7 @@ public struct StockLevel: Equatable, Sendable {
     package var ifPlaceable: StockLevel? { room(backorders: true) > 0 ? self : nil }
 
     /// Units that the ledger may place here.
-    func room(backorders: Bool) -> Quantity {
+    package func room(backorders: Bool) -> Quantity {
         max(0, availableOnline + (backorders ? backorderLimit : 0))
     }
 }

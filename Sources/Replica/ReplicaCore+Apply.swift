@@ -67,10 +67,12 @@ extension ReplicaCore {
             guard entry.kind == .command, entry.payload.count <= Self.aheadBytesMax,
                 let decoded = try? LedgerEntry.decode(entry.payload.span.bytes)
             else { break }
-            if case .request(let request, digest: _) = decoded.content { state.expect(request) }
+            if case .request(let request, digest: _) = decoded.content {
+                state.beginPrefetch(for: request)
+            }
             ahead.append(decoded)
         }
-        state.fetchExpected()
+        state.finishPrefetches()
     }
 
     private mutating func apply(_ entry: Entry, decoded: LedgerEntry?) {

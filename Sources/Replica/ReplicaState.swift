@@ -21,10 +21,10 @@ package protocol ReplicaState: LedgerState {
     mutating func endReads()
 
     /// Names a request that will be applied soon; a hint, which changes no answer.
-    mutating func expect(_ request: Request)
+    mutating func beginPrefetch(for request: Request)
 
     /// All of them have been named: what they will read may be fetched together.
-    mutating func fetchExpected()
+    mutating func finishPrefetches()
 
     /// The item's levels that were ever written.
     mutating func levels(
@@ -36,6 +36,6 @@ package protocol ReplicaState: LedgerState {
 extension ReplicaState {
     package mutating func beginReads() {}
     package mutating func endReads() {}
-    package mutating func expect(_ request: Request) {}
-    package mutating func fetchExpected() {}
+    package mutating func beginPrefetch(for request: Request) {}
+    package mutating func finishPrefetches() {}
 }

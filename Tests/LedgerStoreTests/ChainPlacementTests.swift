@@ -14,7 +14,7 @@ struct ChainPlacementTests {
 
         init(_ directory: TemporaryDirectory, _ limits: StoreLimits = StoreLimits()) throws {
             twin = try Twin(directory.store(limits: limits))
-            for sku in Self.skus { try run(.upsertItem(UpsertItem(sku: sku, title: "Thing"))) }
+            for sku in Self.skus { try twin.run(.upsertItem(UpsertItem(sku: sku, title: "Thing"))) }
             for shop in 0..<Self.shops { try open(shop) }
         }
 
@@ -40,20 +40,14 @@ struct ChainPlacementTests {
         }
 
         mutating func open(_ shop: Int) throws {
-            try run(.upsertLocation(UpsertLocation(id: Self.id(shop), name: "Shop")))
+            try twin.run(.upsertLocation(UpsertLocation(id: Self.id(shop), name: "Shop")))
         }
 
         /// Where units of the first item are held.
         mutating func place(_ units: Quantity, _ placement: Placement) throws -> [LocationID]? {
             let cart = cart(units, Self.skus[0], placement)
-            try run(.reserve(cart))
+            try twin.run(.reserve(cart))
             return twin.memory.reservation(cart.reservation)?.lines.map(\.location)
-        }
-
-        mutating func run(_ command: Command) throws {
-            let id = RequestID(unchecked: "request-\(twin.log.count)")
-            let request = Request(id: id, actor: Actor(unchecked: "web"), command: command)
-            try twin.apply(.request(request, stamp: LogTime(microseconds: 0)))
         }
 
         mutating func restart() throws {
@@ -69,7 +63,7 @@ struct ChainPlacementTests {
     ) throws {
         let directory = try TemporaryDirectory()
         var chain = try Chain(directory)
-        try chain.run(Chain.receipt(Chain.skus[0], at: firstStocked..<Chain.shops))
+        try chain.twin.run(Chain.receipt(Chain.skus[0], at: firstStocked..<Chain.shops))
         try chain.restart()
         #expect(try chain.place(1, placement) == [Chain.id(firstStocked)])
         #expect(chain.twin.state.levels.count == (firstStocked == 0 ? 1 : 5))
@@ -80,7 +74,7 @@ struct ChainPlacementTests {
         var limits = StoreLimits()
         (limits.levelsMax, limits.levelSweepChanges) = (4, 1...1)
         var chain = try Chain(directory, limits)
-        try chain.run(Chain.receipt(Chain.skus[0], at: 0..<Chain.shops))
+        try chain.twin.run(Chain.receipt(Chain.skus[0], at: 0..<Chain.shops))
         #expect(try chain.place(2 * Quantity(Chain.shops), .split)?.count == Chain.shops)
         try chain.restart()
         let connection = chain.twin.state.reader.connection
@@ -89,7 +83,7 @@ struct ChainPlacementTests {
             #expect(try chain.place(1, .split) == nil)
             #expect(pages.contains(connection.takePageCount()))
         }
-        try chain.run(Chain.receipt(Chain.skus[0], at: [66]))
+        try chain.twin.run(Chain.receipt(Chain.skus[0], at: [66]))
         #expect(try chain.place(1, .split) == [Chain.id(66)])
     }
 
@@ -109,8 +103,8 @@ struct ChainPlacementTests {
             var cart = chain.cart(Quantity(1 + below(3)), sku, below(2) == 0 ? .whole : .split)
             cart.replaces = below(4) == 0 ? held.last : nil
             switch below(20) {
-            case 0, 1: try chain.run(receipt)
-            case 2: try chain.run(.batch(Batch(commands: [receipt, .reserve(cart)])))
+            case 0, 1: try chain.twin.run(receipt)
+            case 2: try chain.twin.run(.batch(Batch(commands: [receipt, .reserve(cart)])))
             case 3:
                 let policy = SetStockPolicy(
                     sku: sku,
@@ -118,16 +112,16 @@ struct ChainPlacementTests {
                     safetyStock: Quantity(below(2)),
                     backorderLimit: Quantity(below(3))
                 )
-                try chain.run(.setStockPolicy(policy))
+                try chain.twin.run(.setStockPolicy(policy))
             case 4 where !held.isEmpty:
-                try chain.run(.release(Release(reservation: held[below(held.count)])))
+                try chain.twin.run(.release(Release(reservation: held[below(held.count)])))
             case 5:
                 try chain.open(shops)
                 shops += 1
             case 6: chain.twin.seal()
             case 7: try chain.twin.settle()
             case 8 where below(4) == 0: try chain.twin.crash()
-            default: try chain.run(.reserve(cart))
+            default: try chain.twin.run(.reserve(cart))
             }
             if chain.twin.memory.reservation(cart.reservation) != nil {
                 held.append(cart.reservation)

@@ -27,7 +27,7 @@ struct TraceCostTests {
 
         mutating func receive(_ item: Int, times: Int) throws {
             for number in 1...times {
-                try run(.receive(Receive(lines: lines(item))))
+                try twin.run(.receive(Receive(lines: lines(item))))
                 if number.isMultiple(of: 100) || number == times { try twin.settle() }
             }
         }
@@ -35,7 +35,7 @@ struct TraceCostTests {
         mutating func hold(_ item: Int) throws -> ReservationID {
             let id = ReservationID(unchecked: "hold-\(twin.log.count)")
             let owner = Owner(kind: .customer, reference: Reference(unchecked: "somebody"))
-            try run(
+            try twin.run(
                 .reserve(
                     Reserve(
                         reservation: id,
@@ -51,12 +51,6 @@ struct TraceCostTests {
         mutating func promises(_ item: Int, in state: Reservation.State) throws -> [ReservationID] {
             let key = try key(item)
             return try twin.state.promises(at: key, in: state, limit: 9).map(\.id)
-        }
-
-        mutating func run(_ command: Command) throws {
-            let id = RequestID(unchecked: "request-\(twin.log.count)")
-            let request = Request(id: id, actor: Actor(unchecked: "clerk"), command: command)
-            try twin.apply(.request(request, stamp: LogTime(microseconds: 0)))
         }
 
         private func lines(_ item: Int) -> [StockLine] {
@@ -130,8 +124,8 @@ struct TraceCostTests {
         let holds = try (0..<3).map { _ in try shop.hold(2) }
         try shop.receive(2, times: 300)
         #expect(try shop.promises(2, in: .held) == holds.reversed())
-        try shop.run(.confirm(Confirm(reservation: holds[0])))
-        try shop.run(.release(Release(reservation: holds[1])))
+        try shop.twin.run(.confirm(Confirm(reservation: holds[0])))
+        try shop.twin.run(.release(Release(reservation: holds[1])))
         #expect(shop.twin.state.reader.connection.takePageCount() > 0)
         #expect(try shop.promises(2, in: .held) == [holds[2]])
         #expect(try shop.promises(2, in: .confirmed) == [holds[0]])
@@ -147,7 +141,7 @@ struct TraceCostTests {
         let later = shop.twin.memory.header.logTime.advanced(by: LedgerLimits.lifetimeMax)
         try shop.twin.apply(LedgerEntry(stamp: later, content: .tick))
         #expect(try shop.promises(2, in: .held) == [])
-        try shop.run(.confirm(Confirm(reservation: hold)))
+        try shop.twin.run(.confirm(Confirm(reservation: hold)))
         #expect(try shop.promises(2, in: .confirmed) == [hold])
     }
 

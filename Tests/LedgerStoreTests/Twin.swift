@@ -36,8 +36,8 @@ struct Twin {
         try state.beginReads()
         defer { state.endReads() }
         if case .request(let request, digest: _) = entry.content {
-            state.expect(request)
-            state.fetchExpected()
+            state.beginPrefetch(for: request)
+            state.finishPrefetches()
         }
         var changes = LedgerChanges()
         let applied = try LedgerRules.apply(
@@ -49,6 +49,12 @@ struct Twin {
         try #require(applied == expected)
         try #require(changes == expectedChanges)
         log.append((entry, expected))
+    }
+
+    mutating func run(_ command: Command) throws {
+        let id = RequestID(unchecked: "request-\(log.count)")
+        let request = Request(id: id, actor: Actor(unchecked: "clerk"), command: command)
+        try apply(.request(request, stamp: LogTime(microseconds: 0)))
     }
 
     mutating func seal() {

@@ -29,25 +29,19 @@ extension Reserve {
         _ bytes: RawSpan,
         options: Bool
     ) throws(LedgerCodecError) -> Reserve {
-        let reserve = Reserve(
+        var reserve = Reserve(
             reservation: try cursor.identifier(bytes),
             owner: try cursor.owner(bytes),
             lines: try cursor.stockLines(bytes),
             ttl: Milliseconds(try cursor.varint(bytes)),
             replaces: try cursor.identifierIfAny(bytes)
         )
-        return options ? try reserve.withOptions(&cursor, bytes) : reserve
-    }
-
-    private consuming func withOptions(
-        _ cursor: inout ByteCursor,
-        _ bytes: RawSpan
-    ) throws(LedgerCodecError) -> Reserve {
-        online = try cursor.bool(bytes)
-        placement = try cursor.enumeration(bytes)
-        unplaced = try cursor.itemLines(bytes)
-        guard hasOptions else { throw .notCanonical }
-        return self
+        guard options else { return reserve }
+        reserve.online = try cursor.bool(bytes)
+        reserve.placement = try cursor.enumeration(bytes)
+        reserve.unplaced = try cursor.itemLines(bytes)
+        guard reserve.hasOptions else { throw .notCanonical }
+        return reserve
     }
 }
 

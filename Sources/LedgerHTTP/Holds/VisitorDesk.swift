@@ -230,10 +230,7 @@ extension Problem {
 extension ItemView {
     /// Units that carts could be promised, over all locations.
     fileprivate var promisable: Quantity {
-        levels.reduce(0) { sum, located in
-            guard located.place.sellsOnline else { return sum }
-            return sum + max(0, located.level.availableOnline + located.level.backorderLimit)
-        }
+        levels.reduce(0) { $0 + ($1.place.sellsOnline ? $1.level.room(backorders: true) : 0) }
     }
 }
 

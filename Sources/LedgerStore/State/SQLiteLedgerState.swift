@@ -74,7 +74,7 @@ package struct SQLiteLedgerState: LedgerState {
     /// Offers that SQLite may not have yet, by item.
     var newOffers: [ItemKey: [LevelKey]] = [:]
 
-    var expected = Expected()
+    var prefetches = Prefetches()
 
     var open: OpenGeneration
     /// The journal's index; made at its first use, which is rare.

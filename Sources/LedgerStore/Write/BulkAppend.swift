@@ -36,6 +36,7 @@ final class BulkAppend {
         bind(0, first, 2)
         try first.run()
         try others.run(keys.count - 1) { bind($0 + 1, $1, $2) }
+        // Behind a stray row the others would have got keys that aren't theirs.
         guard sqlite3_last_insert_rowid(connection.handle) == keys.upperBound - 1 else {
             throw StoreError(.corrupt, "\(table) has rows beyond \(key), where it should end")
         }
