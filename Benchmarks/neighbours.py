@@ -59,17 +59,51 @@ class Redis:
         redis.call('HSET', 'reservation:' .. id, 'level', KEYS[1], 'units', 1, 'state', 'held')
         return id"""
 
+    @staticmethod
+    @contextlib.contextmanager
+    def node(port, *settings):
+        with tempfile.TemporaryDirectory() as directory, serving(
+                port, "redis-server", "--bind", "127.0.0.1", "--dir", directory, "--save", "",
+                "--appendonly", "yes", "--appendfsync", "always", *settings):
+            yield
+
     @classmethod
     def measure(cls, callers, seconds, is_hot, tls):
         [port] = free_ports(1)
         listening = ("--port", 0, "--tls-port", port, "--tls-auth-clients", "no", "--tls-cert-file", f"{tls}/certificate.pem",
                      "--tls-key-file", f"{tls}/key.pem") if tls else ("--port", port)
         trust = ("--tls", "--cacert", f"{tls}/authority.pem") if tls else ()
-        with tempfile.TemporaryDirectory() as directory, serving(
-                port, "redis-server", "--bind", "127.0.0.1", *listening, "--dir", directory, "--save", "",
-                "--appendonly", "yes", "--appendfsync", "always"):
+        with cls.node(port, *listening):
             script = output("redis-cli", "-p", port, *trust, "SCRIPT", "LOAD", cls.SCRIPT).strip()
             return ask_as_redis(port, callers, seconds, *trust, "-r", 1 if is_hot else LEVELS, "EVALSHA", script, 1, "level:__rand_int__")
+
+
+def compiled(name, directory):
+    output("clang", "-O2", pathlib.Path(__file__).with_name(f"{name}.c"), "-o", f"{directory}/{name}")
+    return f"{directory}/{name}"
+
+
+class ThreeRedis(Redis):
+    """The same with two replicas that sync too, of which a caller waits for one. Nobody would take the primary's place."""
+    IS_THERE = Redis.IS_THERE and bool(shutil.which("clang"))
+
+    @classmethod
+    def measure(cls, callers, seconds, is_hot, tls):
+        assert not tls, "its callers have none"
+        primary, *replicas = free_ports(3)
+
+        def have_copied():
+            states = (output("redis-cli", "-p", port, "INFO") for port in replicas)
+            return all("master_link_status:up" in state and "aof_rewrite_in_progress:0" in state for state in states)
+
+        with tempfile.TemporaryDirectory() as directory, contextlib.ExitStack() as stack:
+            stack.enter_context(cls.node(primary, "--port", primary, "--repl-diskless-sync", "no"))
+            for port in replicas:
+                stack.enter_context(cls.node(port, "--port", port, "--replicaof", "127.0.0.1", primary))
+            Cluster.wait(have_copied, "the replicas")
+            script = output("redis-cli", "-p", primary, "SCRIPT", "LOAD", cls.SCRIPT).strip()
+            told = output(compiled("waiting_callers", directory), primary, callers, seconds, script, 1 if is_hot else LEVELS)
+            return tuple(map(float, told.split()))
 
 
 class BareReplicas:
@@ -81,8 +115,7 @@ class BareReplicas:
         assert not tls, "they have none"
         [port] = free_ports(1)
         with tempfile.TemporaryDirectory() as directory:
-            output("clang", "-O2", pathlib.Path(__file__).with_name("bare_replicas.c"), "-o", f"{directory}/replicas")
-            with serving(port, f"{directory}/replicas", port, directory):
+            with serving(port, compiled("bare_replicas", directory), port, directory):
                 return ask_as_redis(port, callers, seconds, "ECHO", "x" * 64)
 
 
