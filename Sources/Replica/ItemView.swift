@@ -45,7 +45,7 @@ package struct ItemView: Equatable, Sendable {
     }
 
     /// About what it takes in memory.
-    var memoryBytes: Int {
+    package var memoryBytes: Int {
         let details = item.barcodes.reduce(item.image.utf8.count) { $0 + 32 + $1.utf8.count }
         // The texts of places are shared by all items. Not by the array's capacity, which a copy changes unasked.
         let rows = MemoryLayout<LocatedLevel>.stride * levels.count + 80 * offers.count

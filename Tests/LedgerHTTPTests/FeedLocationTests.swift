@@ -28,20 +28,23 @@ import Testing
         servesView: Bool
     ) async throws {
         let node = shop()
+        let more = (100..<250).map { "more-\($0)" }
+        for sku in more { node.put(sku, levels: [level("x", onHand: 9)]) }
+        let skus = Self.skus + more
         node.with { $0.servesView = servesView }
         let limits = changed { $0.feed.itemsKept = 4 }
         try await withServer(node, limits: limits) { server in
             try await server.connect { connection in
                 _ = try await connection.follow("?location=x&after=42")
                 node.apply(.location("x", sellsOnline: false))
-                let events = try await connection.changes(11)
+                let events = try await connection.changes(1 + skus.count)
                 #expect(events[0].event == "location")
                 #expect(events.allSatisfy { $0.position == 43 })
                 let items = events.dropFirst()
                     .compactMap { event in
-                        Self.skus.first { event.data.hasPrefix("{\"sku\":\"\($0)\"") }
+                        skus.first { event.data.hasPrefix("{\"sku\":\"\($0)\"") }
                     }
-                #expect(items == Self.skus)
+                #expect(items == skus)
                 #expect(items.count == events.dropFirst().count)
                 #expect(events.dropFirst().allSatisfy { $0.data.contains("\"available\":0,") })
                 node.apply(.stock("a", "x", onHand: 1))

@@ -1,5 +1,4 @@
 import Ledger
-import NIOCore
 import Replica
 
 /// The items whose levels the feed knows, each exactly as it was at a position of the log.
@@ -12,38 +11,43 @@ struct FeedItems {
         var view: ItemView?
         /// What `view` contains at least; later movements are told to it one by one.
         var asOf: Position
+
+        fileprivate var bytes: Int { view?.memoryBytes ?? 0 }
     }
 
     private var young: [SKU: Known] = [:]
     private var old: [SKU: Known] = [:]
-    private let generationMax: Int
+    private var youngBytes = 0
+    private let generationMax: (count: Int, bytes: Int)
 
-    /// Keeps `itemsMax` at most.
-    init(itemsMax: Int) { generationMax = max(itemsMax / 2, 1) }
-
-    var count: Int { young.count + old.count }
+    init(countMax: Int, bytesMax: Int) { generationMax = (countMax / 2, bytesMax / 2) }
 
     mutating func removeAll() {
         young = [:]
         old = [:]
+        youngBytes = 0
     }
+
+    /// Asking this doesn't count as needing the item.
+    func contains(_ sku: SKU) -> Bool { young[sku] != nil || old[sku] != nil }
 
     subscript(sku: SKU) -> Known? {
         mutating get { promote(sku) ? young[sku] : nil }
     }
 
     mutating func set(_ known: Known, for sku: SKU) {
-        if young.count >= generationMax {
-            old = young
-            young = [:]
-        }
-        young[sku] = known
+        youngBytes += known.bytes - (young.updateValue(known, forKey: sku)?.bytes ?? 0)
         old[sku] = nil
     }
 
-    mutating func forget(_ sku: SKU) {
-        young[sku] = nil
-        old[sku] = nil
+    /// Nothing else forgets, so that whatever is needed together can be there together, however large it is.
+    mutating func forgetIfFull() {
+        guard young.count >= generationMax.count || youngBytes >= generationMax.bytes else {
+            return
+        }
+        old = young
+        young = [:]
+        youngBytes = 0
     }
 
     /// Tells a movement; false when the item isn't known so well.

@@ -24,6 +24,8 @@ package struct FeedLimits: Sendable {
     package var idle = TimeAmount.milliseconds(100)
     /// Items whose levels the feed keeps, so that each change shows the state at its own position.
     package var itemsKept = 16_384
+    /// About what those may take in memory: an item grows with the locations that have it.
+    package var itemBytesKept = 64 << 20
     /// Items at a location that has changed; with more, whoever watches it or everything is reset, and the
     /// others are told of the items that they name, as long as they all name no more.
     package var itemsPerLocationMax = 20_000

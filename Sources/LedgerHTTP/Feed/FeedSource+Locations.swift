@@ -23,7 +23,7 @@ extension FeedSource {
             scan(for: location, at: position)
             return .waits
         }
-        let part = skus.prefix(min(Self.itemsPerFetch, max(limits.itemsKept / 2, 1)))
+        let part = skus.prefix(Self.itemsPerFetch)
         let outdated = part.filter { sku in (items[sku]?.asOf ?? Position(0)) < position }
         guard outdated.isEmpty else { return fetch(outdated) }
         for sku in part { append(stockOf: sku, whole: true, at: id, position) }
@@ -33,6 +33,7 @@ extension FeedSource {
             return .done
         }
         untold = skus[part.endIndex...]
+        items.forgetIfFull()
         return .again
     }
 

@@ -14,17 +14,6 @@ extension FeedSource {
         case waits
     }
 
-    /// Fetches what the rows of the batch need, in few questions.
-    func prepare() {
-        var seen = Set<SKU>()
-        for entry in rows {
-            for sku in skus(of: entry) where seen.insert(sku).inserted && items[sku] == nil {
-                wanted.append(sku)
-            }
-        }
-        goOn()
-    }
-
     /// Fetches what is wanted, then converts.
     func goOn() {
         guard !isOver else { return }
@@ -36,17 +25,23 @@ extension FeedSource {
         return fetchWanted()
     }
 
-    private func skus(of entry: HistoryEntry) -> [SKU] {
-        if let sku = entry.editedItem { return [sku] }
-        if let offer = entry.row.offer, !entry.isRefusal { return [offer.sku] }
-        return entry.movements.map(\.sku)
+    /// The unknown items of the next row, and of some behind it, so that few questions fetch them.
+    private func unknownAhead() -> [SKU] {
+        var unknown = Set<SKU>()
+        for entry in rows {
+            unknown.formUnion(entry.skus.lazy.filter { !self.items.contains($0) })
+            if unknown.count >= Self.itemsPerFetch { break }
+        }
+        return Array(unknown)
     }
 
     /// Converts rows as long as everything they need is at hand.
     private func work() {
         while let entry = rows.first {
             switch convert(entry) {
-            case .done: rows.removeFirst()
+            case .done:
+                rows.removeFirst()
+                items.forgetIfFull()
             case .again: continue
             case .waits: return
             }
@@ -57,11 +52,11 @@ extension FeedSource {
     private func convert(_ entry: HistoryEntry) -> Conversion {
         let position = entry.row.position
         guard !entry.isRefusal else { return .done }
+        guard entry.skus.allSatisfy(items.contains) else { return fetch(unknownAhead()) }
         if let sku = entry.editedItem { return convert(edited: sku, at: position) }
         if let id = entry.editedLocation { return convert(edited: id, at: position) }
         if let offer = entry.row.offer { return convert(offer, at: position) }
         // First all, then the records: such an entry is converted whole or not at all.
-        for named in entry.movements where items[named.sku] == nil { return fetch([named.sku]) }
         for named in entry.movements {
             let after = named.movement.after
             guard items.apply(after, of: named.sku, at: named.location, position) else {
@@ -168,6 +163,12 @@ extension FeedSource {
 extension HistoryEntry {
     /// Nothing came of it.
     fileprivate var isRefusal: Bool { row.outcome?.isRefusal == true }
+
+    /// The items that its records show.
+    fileprivate var skus: [SKU] {
+        guard !isRefusal else { return [] }
+        return (editedItem ?? row.offer?.sku).map { [$0] } ?? movements.map(\.sku)
+    }
 
     /// The item that the row has created or replaced.
     fileprivate var editedItem: SKU? {

@@ -16,7 +16,7 @@ import Replica
 ///               ╰──────▶ resting                             nobody follows any more
 /// ```
 /// What a record shows is the state at its position, or a later one that the node was at when the
-/// feed first looked at the item.
+/// feed read the item.
 final class FeedSource {
     let eventLoop: any EventLoop
     let node: any LedgerNode
@@ -72,7 +72,7 @@ final class FeedSource {
         self.logger = logger
         self.watched = watched
         self.notify = notify
-        items = FeedItems(itemsMax: limits.itemsKept)
+        items = FeedItems(countMax: limits.itemsKept, bytesMax: limits.itemBytesKept)
         cursor = .position(start)
     }
 
@@ -133,7 +133,7 @@ final class FeedSource {
                 wait(after: batch.next)
                 return
             }
-            prepare()
+            goOn()
         }
     }
 

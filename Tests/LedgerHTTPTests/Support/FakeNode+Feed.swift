@@ -8,6 +8,8 @@ extension FakeNode {
     enum Change: Sendable {
         /// So many units are on hand there now.
         case stock(SKU, LocationID, onHand: Int64)
+        /// The same for several items, in one row.
+        case delivery([SKU], LocationID, onHand: Int64)
         case price(SKU, Int64)
         case location(LocationID, sellsOnline: Bool)
     }
@@ -45,6 +47,13 @@ extension FakeNode.State {
         switch change {
         case .stock(let sku, let location, let onHand):
             return move(sku, location, onHand, position, sequence)
+        case .delivery(let skus, let location, let onHand):
+            var entry = row(.receive, "document", position, sequence)
+            entry.movements = skus.flatMap {
+                move($0, location, onHand, position, sequence).movements
+            }
+            entry.row.movements = entry.movements.map(\.movement)
+            return entry
         case .price(let sku, let price):
             items[sku]?.item.price = price
             items[sku]?.item.version += 1
