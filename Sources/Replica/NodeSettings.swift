@@ -85,7 +85,7 @@ package struct NodeLimits: Sendable {
     package var applySliceMicroseconds = 4_000 * slowness
     /// The same for ``SlicedReads``, and an item or a request.
     package var readSliceMicroseconds = 500 * slowness
-    /// With so many of those waiting, a reader of items that the view lacks is turned away.
+    /// So many readers may wait for items that the view lacks; more are turned away.
     package var itemFetchesMax = 4_096
     /// `session` reads wait so long at most for apply.
     package var sessionWaitMilliseconds: Int64 = 250

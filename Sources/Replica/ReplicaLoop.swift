@@ -207,7 +207,7 @@ final class ReplicaLoop {
 
     /// Long work goes on after a look at the sockets.
     func goOnAfterRest() {
-        guard !isStopped, isApplyResting || !slicedReads.waiting.isEmpty else { return }
+        guard !isStopped, isApplyResting || !slicedReads.isEmpty else { return }
         rest.take { [self] in
             slicedReads.spent = .zero
             readSlice()

@@ -14,9 +14,16 @@ struct SlicedReads {
         let fail: (ReadFailure) -> Void
     }
 
-    var waiting = Deque<Read>()
+    typealias Queue = WritableKeyPath<SlicedReads, Deque<Read>>
+
+    /// The two take turns, so that a file's dry run doesn't keep customers' pages waiting.
+    var fetches = Deque<Read>()
+    var trials = Deque<Read>()
     /// Since the loop last rested.
     var spent = TimeAmount.zero
+
+    var count: Int { fetches.count + trials.count }
+    var isEmpty: Bool { fetches.isEmpty && trials.isEmpty }
 }
 
 extension ReplicaLoop {
@@ -41,7 +48,7 @@ extension ReplicaLoop {
         } fail: {
             done(.failure($0))
         }
-        add(read, unlessWaiting: limits.itemFetchesMax)
+        add(read, to: \.fetches, unlessWaiting: limits.itemFetchesMax)
     }
 
     /// Tries a request on rows over the state's, which are dropped.
@@ -59,37 +66,43 @@ extension ReplicaLoop {
         } fail: {
             done(.failure($0))
         }
-        add(read, unlessWaiting: core.settings.readsWaitingMax)
+        add(read, to: \.trials, unlessWaiting: core.settings.readsWaitingMax)
     }
 
     /// Those who wait are told that there is nothing to be read here now.
     func failSlicedReads() {
-        let waiting = slicedReads.waiting
-        slicedReads.waiting = []
+        let waiting = slicedReads.fetches + slicedReads.trials
+        (slicedReads.fetches, slicedReads.trials) = ([], [])
         for read in waiting { read.fail(.notReady) }
     }
 
     func readSlice() {
-        while slicedReads.spent <= .microseconds(limits.readSliceMicroseconds),
-            let read = slicedReads.waiting.popFirst()
+        while slicedReads.spent <= .microseconds(limits.readSliceMicroseconds), !slicedReads.isEmpty
         {
-            let begun = NIODeadline.now()
-            if isStopped || isStateAway {
-                read.fail(.notReady)
-            } else if read.deadline <= begun {
-                read.fail(.overloaded)
-            } else if !read.advance() {
-                slicedReads.waiting.prepend(read)
-            }
-            slicedReads.spent += .now() - begun
+            advanceFirst(of: \.fetches)
+            advanceFirst(of: \.trials)
         }
     }
 
-    private func add(_ read: SlicedReads.Read, unlessWaiting most: Int) {
+    private func advanceFirst(of queue: SlicedReads.Queue) {
+        guard let read = slicedReads[keyPath: queue].popFirst() else { return }
+        let begun = NIODeadline.now()
+        if isStopped || isStateAway {
+            read.fail(.notReady)
+        } else if read.deadline <= begun {
+            read.fail(.overloaded)
+        } else if !read.advance() {
+            slicedReads[keyPath: queue].prepend(read)
+        }
+        slicedReads.spent += .now() - begun
+    }
+
+    private func add(_ read: SlicedReads.Read, to queue: SlicedReads.Queue, unlessWaiting most: Int)
+    {
         guard !isStopped else { return read.fail(.notReady) }
-        guard slicedReads.waiting.count < most else { return read.fail(.overloaded) }
-        slicedReads.waiting.append(read)
-        if slicedReads.waiting.count == 1 { readSlice() }
+        guard slicedReads[keyPath: queue].count < most else { return read.fail(.overloaded) }
+        slicedReads[keyPath: queue].append(read)
+        if slicedReads.count == 1 { readSlice() }
         goOnAfterRest()
     }
 

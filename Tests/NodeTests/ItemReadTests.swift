@@ -116,6 +116,30 @@ import Testing
         }
     }
 
+    @Test func `a page of cold items doesn't wait for a dry run`() async throws {
+        try await NodeCluster.run(1) { settings in
+            settings.limits.readSliceMicroseconds = 0
+            settings.limits.itemFetchesMax = 4
+        } _: { cluster in
+            let node = try await cluster.node(try await cluster.leader())
+            let page = (0..<20).map { SKU(unchecked: "cold-\($0)") }
+            let triedBefore: Int = try await withCheckedThrowingContinuation { continuation in
+                node.onLoop { loop in
+                    var tried = 0
+                    let deadline = NIODeadline.now() + .minutes(1)
+                    for row in 0..<500 {
+                        let request = Request("row-\(row)", .item("item-\(row)"))
+                        loop.validate(request, deadline: deadline) { _ in tried += 1 }
+                    }
+                    loop.readItems(page, deadline: deadline) {
+                        continuation.resume(with: $0.map { _ in tried })
+                    }
+                }
+            }
+            #expect(1...page.count ~= triedBefore)
+        }
+    }
+
     @Test func `a node hears its peers while it fetches`() async throws {
         try await NodeCluster.run(3) { settings in
             settings.limits.readSliceMicroseconds = 0
