@@ -73,11 +73,13 @@ extension World {
 
     private func newWish(_ command: Command, of number: Int) -> ClientWish {
         clients[number].lastRequest += 1
-        let request = Request(
+        var request = Request(
             id: RequestID(unchecked: "q-\(number)-\(clients[number].lastRequest)"),
             actor: Actor(unchecked: "client-\(number)"),
             command: command
         )
+        // A log has both kinds, since nodes mark these only once they know the cluster's level.
+        request.movesKeptLines = command.replacesHold && number.isMultiple(of: 2)
         return ClientWish(request, askedAt: now)
     }
 
