@@ -1,51 +1,81 @@
 import Glibc
-import NIOCore
+package import NIOCore
 import NIOPosix
 
 /// Puts work off until its event loop has looked at its sockets.
 ///
 /// The loop doesn't look while a task is due, and under load a short timer is due before the tasks ahead of it are done.
 /// So a byte goes through a pipe, and comes back with all else that there is to read.
-final class LoopRest: ChannelInboundHandler {
-    typealias InboundIn = ByteBuffer
-
+package final class LoopRest {
+    private let eventLoop: any EventLoop
     private let byte = ByteBuffer(bytes: [0])
     private var channel: (any Channel)?
+    private var isOpening = false
+    private var isClosed = false
     private var work: (() -> Void)?
 
-    /// Work that was put off before it goes on then.
-    func open(on eventLoop: any EventLoop) -> EventLoopFuture<Void> {
+    package init(on eventLoop: any EventLoop) { self.eventLoop = eventLoop }
+
+    /// Makes the pipe; the first rest does so too, but has to do without where the process is out of descriptors.
+    @discardableResult
+    func open() -> EventLoopFuture<Void> {
+        guard channel == nil, !isOpening else { return eventLoop.makeSucceededVoidFuture() }
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else {
-            return eventLoop.makeFailedFuture(IOError(errnoCode: errno, reason: "pipe"))
+            let error = IOError(errnoCode: errno, reason: "pipe")
+            goOn()
+            return eventLoop.makeFailedFuture(error)
         }
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
-        let bound = NIOLoopBound(self, eventLoop: eventLoop)
+        isOpening = true
         return NIOPipeBootstrap(group: eventLoop)
             .takingOwnershipOfDescriptors(input: ends[0], output: ends[1])
-            .flatMapThrowing { try $0.pipeline.syncOperations.addHandler(bound.value) }
+            .assumeIsolated()
+            .flatMapThrowing { [self] in
+                try $0.pipeline.syncOperations.addHandler(Reader(rest: self))
+                channel = $0
+                if isClosed { close() } else if work != nil { $0.writeAndFlush(byte, promise: nil) }
+            }
+            .always { [self] _ in
+                isOpening = false
+                if channel == nil { goOn() }
+            }
+            .nonisolated()
     }
 
-    /// What was put off is dropped.
-    func close() {
-        work = nil
+    /// From now on work goes on without a look.
+    package func close() {
+        isClosed = true
         channel?.close(promise: nil)
         channel = nil
+        goOn()
     }
 
     /// Replaces the work of a rest that has begun.
-    func take(then next: @escaping () -> Void) {
-        if work == nil { channel?.writeAndFlush(byte, promise: nil) }
+    package func take(then next: @escaping () -> Void) {
+        let hasBegun = work != nil
         work = next
+        guard !hasBegun else { return }
+        guard !isClosed else { return goOn() }
+        guard let channel else {
+            open()
+            return
+        }
+        channel.writeAndFlush(byte, promise: nil)
     }
 
-    func handlerAdded(context: ChannelHandlerContext) {
-        channel = context.channel
-        if work != nil { channel?.writeAndFlush(byte, promise: nil) }
+    /// Behind the other sockets of this look.
+    private func goOn() {
+        guard work != nil else { return }
+        eventLoop.assumeIsolated().execute { [self] in work.take()?() }
     }
 
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        // Behind the other sockets of this look.
-        context.eventLoop.assumeIsolated().execute { [self] in work.take()?() }
+    private final class Reader: ChannelInboundHandler {
+        typealias InboundIn = ByteBuffer
+        private let rest: LoopRest
+
+        init(rest: LoopRest) { self.rest = rest }
+
+        func channelRead(context: ChannelHandlerContext, data: NIOAny) { rest.goOn() }
     }
 }

@@ -183,8 +183,8 @@ extension ReplicaLoop {
     /// Binds the peers' port, dials the others, and begins to tick.
     fileprivate func listen(_ settings: NodeSettings) -> EventLoopFuture<Void> {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        return network.start(delegate: self).flatMap { [eventLoop] _ in
-            bound.value.rest.open(on: eventLoop)
+        return network.start(delegate: self).flatMap { _ in
+            bound.value.rest.open()
         }.map {
             let loop = bound.value
             loop.dialPeers()

@@ -51,7 +51,7 @@ final class ReplicaLoop {
     var isOutside = false
 
     var isTurnScheduled = false
-    let rest = LoopRest()
+    let rest: LoopRest
     /// A turn has left some of its applying for after the rest.
     private var isApplyResting = false
     var isFlushScheduled = false
@@ -117,6 +117,7 @@ final class ReplicaLoop {
         self.cluster = cluster
         storedPosition = Position(core.appliedIndex.rawValue)
         storeWatch = StoreWatch(patienceMilliseconds: limits.storePatienceMilliseconds)
+        rest = LoopRest(on: eventLoop)
         hearings = Gathering(on: eventLoop)
         leaderQuestions = Gathering(on: eventLoop)
         self.onHalt = onHalt

@@ -25,7 +25,7 @@ import Testing
         loop.submit {
             let listener = Listener()
             try channel.pipeline.syncOperations.addHandler(listener)
-            let rest = LoopRest()
+            let rest = LoopRest(on: loop)
             func slice(_ counts: [Int]) {
                 guard counts.count < 5 else {
                     rest.close()
@@ -36,11 +36,20 @@ import Testing
                 // A timer would be due by the end of this task, and go before the sockets.
                 loop.execute { usleep(1_000) }
             }
-            // The first rest begins before the pipe is there, as it may at a node's start.
             slice([])
-            rest.open(on: loop).cascadeFailure(to: heard)
         }.cascadeFailure(to: heard)
         #expect(try await heard.futureResult.get() == [1, 2, 3, 4, 5])
         try await channel.close()
+    }
+
+    @Test func `work goes on when it is closed, and after that`() async throws {
+        let loop = MultiThreadedEventLoopGroup.singleton.next()
+        let done = loop.makePromise(of: Void.self)
+        loop.execute {
+            let rest = LoopRest(on: loop)
+            rest.take { rest.take { done.succeed() } }
+            rest.close()
+        }
+        try await done.futureResult.get()
     }
 }

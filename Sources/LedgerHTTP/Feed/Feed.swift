@@ -81,11 +81,12 @@ final class Feed: Sendable {
 
     /// Follows no more; the hubs stay for the connections that they have.
     func stop(on eventLoop: any EventLoop) {
-        let source = parts.withLock { parts in
+        let (source, hubs) = parts.withLock { parts in
             parts.hasStopped = true
             defer { parts.source = nil }
-            return parts.source
+            return (parts.source, parts.hubs.values)
         }
+        for handle in hubs { handle.eventLoop.execute { handle.hub.value.loopRest.close() } }
         guard let source else { return }
         eventLoop.execute { source.bound.value.stop() }
     }

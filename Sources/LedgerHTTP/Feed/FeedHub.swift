@@ -16,6 +16,7 @@ final class FeedHub {
     let ring: FeedRing
     let metrics: FeedMetrics
     let wakeSource: () -> Void
+    let loopRest: LoopRest
 
     var index = WatcherIndex()
     /// All watchers, in tenths: each tenth is looked at once a bookmark's interval.
@@ -51,6 +52,7 @@ final class FeedHub {
         self.ring = ring
         self.metrics = metrics
         self.wakeSource = wakeSource
+        loopRest = LoopRest(on: eventLoop)
         let standing = ring.standing
         next = standing.next
         position = standing.position
@@ -119,12 +121,10 @@ final class FeedHub {
         touched.removeFirst(part.count)
         isFlushing = !touched.isEmpty
         guard isFlushing else { return }
-        let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        eventLoop.execute {
-            let hub = bound.value
-            hub.flushTouched()
+        loopRest.take { [self] in
+            flushTouched()
             // What came meanwhile.
-            if !hub.isFlushing { hub.run() }
+            run()
         }
     }
 

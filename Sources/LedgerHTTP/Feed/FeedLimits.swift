@@ -18,6 +18,8 @@ package struct FeedLimits: Sendable {
     package var rowsPerRead = 1_000
     /// The pause between two batches, so that a watcher takes several changes in one write.
     package var pace = TimeAmount.milliseconds(10)
+    /// How long the feed converts rows before its loop turns to its connections.
+    package var slice = TimeAmount.milliseconds(1)
     /// How soon the feed asks again for what it could not read.
     package var retry = TimeAmount.milliseconds(250)
     /// How often the feed looks how complete it is, when nothing changes.

@@ -35,19 +35,29 @@ extension FeedSource {
         return Array(unknown)
     }
 
-    /// Converts rows as long as everything they need is at hand.
+    /// Converts rows as long as everything they need is at hand, a slice of time at once.
     private func work() {
+        let end = NIODeadline.now() + limits.slice
         while let entry = rows.first {
             switch convert(entry) {
-            case .done:
-                rows.removeFirst()
-                items.forgetIfFull()
-            case .again: continue
+            case .done: leave(entry)
+            case .again: break
             case .waits: return
             }
+            if !rows.isEmpty, .now() >= end { return loopRest.take { [self] in goOn() } }
         }
         batchIsDone()
     }
+
+    /// An item's row has a record for each of its locations, so a batch may have more than the ring keeps: it is told in parts.
+    private func leave(_ entry: HistoryEntry) {
+        rows.removeFirst()
+        items.forgetIfFull()
+        guard records.count >= Self.recordsPerPart, let next = rows.first else { return }
+        if next.row.position > entry.row.position { publish(through: entry.row.position) }
+    }
+
+    private static let recordsPerPart = 256
 
     private func convert(_ entry: HistoryEntry) -> Conversion {
         let position = entry.row.position

@@ -24,6 +24,7 @@ final class FeedSource {
     let limits: FeedLimits
     let ring: FeedRing
     let logger: Logger
+    let loopRest: LoopRest
     private let rest: FeedRest
     private let notify: @Sendable () -> Void
     /// Asks which items are named by those who follow now; there is no answer when they are too many.
@@ -72,6 +73,7 @@ final class FeedSource {
         self.logger = logger
         self.watched = watched
         self.notify = notify
+        loopRest = LoopRest(on: eventLoop)
         items = FeedItems(countMax: limits.itemsKept, bytesMax: limits.itemBytesKept)
         cursor = .position(start)
     }
@@ -89,6 +91,7 @@ final class FeedSource {
 
     func stop() {
         isStopped = true
+        loopRest.close()
     }
 
     // MARK: - Asking
@@ -129,7 +132,7 @@ final class FeedSource {
             batchEnd = batch.position
             rows = batch.entries[...]
             guard !rows.isEmpty else {
-                publish()
+                publish(through: batchEnd)
                 wait(after: batch.next)
                 return
             }
@@ -195,12 +198,13 @@ final class FeedSource {
 
     /// All rows of the batch are records.
     func batchIsDone() {
-        publish()
+        publish(through: batchEnd)
         schedule(limits.pace)
     }
 
-    private func publish() {
-        ring.append(records, gaps: gaps, through: batchEnd)
+    /// Hands the records to the hubs; nothing up to `end` may be left to convert.
+    func publish(through end: Position) {
+        ring.append(records, gaps: gaps, through: end)
         records = []
         gaps = []
         let position = ring.standing.position
