@@ -35,9 +35,11 @@ import Testing
         _ skus: [SKU] = [],
         at places: [LocationID] = [],
         after cursor: UInt64,
-        _ mode: FeedMode = .log
+        _ mode: FeedMode = .log,
+        countMax: Int = .max
     ) -> FeedRing.Search {
-        ring.search(FeedFilter(skus: skus, places: places), after: Position(cursor), mode)
+        let filter = FeedFilter(skus: skus, places: places)
+        return ring.search(filter, after: Position(cursor), mode, countMax: countMax)
     }
 
     @Test func `keeps a number of records and knows what it has lost`() {
@@ -134,7 +136,7 @@ import Testing
         #expect(ring.news(from: 2)?.gaps.isEmpty == true)
     }
 
-    /// The search along keys finds what looking through all records finds.
+    /// The search along keys, and in parts, finds what looking through all records finds.
     @Test(arguments: 0..<40) func `a search finds what a naive one finds`(seed: UInt64) {
         var random = SplitMix(seed: seed)
         let ring = FeedRing(recordsMax: Int.random(in: 5...60, using: &random))
@@ -163,15 +165,22 @@ import Testing
                     && (wanted.isEmpty || record.sku.map(wanted.contains) == true)
                     && (at.isEmpty || record.location.map(at.contains) == true)
             }
-            let found = positions(search(ring, wanted, at: at, after: cursor))
-            #expect(found == naive.map(\.position.rawValue))
+            let countMax = [1, 3, 10, 100][Int.random(in: 0..<4, using: &random)]
+            func inParts(_ mode: FeedMode, after cursor: UInt64) -> [UInt64]? {
+                let result = search(ring, wanted, at: at, after: cursor, mode, countMax: countMax)
+                guard case .part(let events) = result else { return positions(result) }
+                let part = events.map(\.record.position.rawValue)
+                let last = part[countMax - 1]
+                #expect(part.last == last)
+                return inParts(mode, after: last).map { part + $0 }
+            }
+            #expect(inParts(.log, after: cursor) == naive.map(\.position.rawValue))
             var last: [String: UInt64] = [:]
             for record in naive {
                 let place = at.isEmpty ? "" : record.location?.text ?? ""
                 last["\(record.sku?.text ?? "")@\(place)"] = record.position.rawValue
             }
-            let latest = positions(search(ring, wanted, at: at, after: cursor, .latest))
-            #expect(latest == last.values.sorted())
+            #expect(inParts(.latest, after: cursor) == last.values.sorted())
         }
     }
 }

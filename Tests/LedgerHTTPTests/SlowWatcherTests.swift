@@ -2,6 +2,7 @@ import Ledger
 import NIOCore
 import NIOPosix
 import Replica
+import TestSupport
 import Testing
 
 @testable import LedgerHTTP
@@ -49,8 +50,9 @@ private struct HubFixture {
         )
     }
 
-    mutating func change(_ sku: String) {
-        position += 1
+    /// At the next position, unless it is `together` with the last change.
+    mutating func change(_ sku: String, together: Bool = false) {
+        if !together { position += 1 }
         let item = Item(
             sku: SKU(unchecked: sku),
             title: "T",
@@ -141,25 +143,124 @@ private struct HubFixture {
         }
     }
 
-    @Test func `that would need too much are reset, and others are not`() async throws {
-        try await onLoop { eventLoop in
+    /// Waits for a hub's rests: gives all that a client was sent, up to a position or a reset.
+    private func sent(
+        through position: Int,
+        _ begin: @escaping @Sendable (inout HubFixture, FakeClient) throws -> Watcher
+    ) async throws -> [StreamEvent] {
+        let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
+        let bound = try await eventLoop.submit {
             var limits = FeedLimits()
             limits.pendingMax = 8
             var fixture = HubFixture(limits, on: eventLoop)
+            let client = FakeClient()
+            let watcher = try begin(&fixture, client)
+            client.canTakeMore = true
+            fixture.hub.flush(watcher)
+            // It goes on while the watcher catches up.
+            fixture.change("last")
+            fixture.hub.run()
+            return NIOLoopBound(
+                (hub: fixture.hub, client: client, watcher: watcher),
+                eventLoop: eventLoop
+            )
+        }.get()
+        try await eventually("the last event is sent") {
+            try await eventLoop.submit {
+                bound.value.client.hasEnded || bound.value.client.events.last?.position == position
+            }.get()
+        }
+        return try await eventLoop.submit {
+            bound.value.hub.remove(bound.value.watcher)
+            bound.value.hub.loopRest.close()
+            return bound.value.client.events
+        }.get()
+    }
+
+    /// Seeded: positions with up to twelve changes, of which the watcher misses the first ones by being away or by being slow.
+    @Test(arguments: 0..<12, ["", "&location=x", "&sku=s1&sku=last"])
+    func `catch up on more than may wait for them`(seed: UInt64, filter: String) async throws {
+        var random = SplitMix(seed: seed)
+        let counts = (0..<40).map { _ in Int.random(in: 0...3, using: &random) == 0 ? 12 : 1 }
+        let away = Int.random(in: 0..<counts.count, using: &random)
+        let events = try await sent(through: 41) {
+            fixture,
+            client in
+            func change(_ counts: ArraySlice<Int>, then: () -> Void = {}) {
+                for count in counts {
+                    for index in 0..<count { fixture.change("s1", together: index > 0) }
+                    fixture.hub.run()
+                    then()
+                }
+            }
+            change(counts[..<away])
+            client.canTakeMore = false
+            let watcher = try fixture.follow("after=0&mode=log" + filter, client)
+            change(counts[away...]) { #expect(watcher.pending.count <= 13) }
+            return watcher
+        }
+        let positions = counts.enumerated().flatMap { repeatElement($0 + 1, count: $1) } + [41]
+        #expect(events.map(\.position) == positions)
+        #expect(events.map(\.prev) == [0] + positions.dropLast())
+        #expect(events.compactMap(\.id) == (1...41).map(String.init))
+    }
+
+    @Test func `are reset when what they lack is no longer kept`() async throws {
+        let events = try await sent(through: 10_011) { fixture, client in
+            let watcher = try fixture.follow("after=0&mode=log", client)
+            client.canTakeMore = false
+            for _ in 0..<10_010 {
+                fixture.change("s1")
+                fixture.hub.run()
+            }
+            return watcher
+        }
+        #expect(events.dropLast().map(\.position) == [1, 2])
+        #expect(events.last?.data.contains("COMPACTED") == true)
+    }
+
+    @Test func `that take nothing for long are reset, and others are not`() async throws {
+        let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
+        let bound = try await eventLoop.submit {
+            var limits = FeedLimits()
+            limits.pendingMax = 8
+            limits.stallMax = .milliseconds(20)
+            limits.bookmarkInterval = .milliseconds(20)
+            var fixture = HubFixture(limits, on: eventLoop)
             let (slow, quick) = (FakeClient(), FakeClient())
-            let watcher = try fixture.follow("after=0&mode=log", slow)
-            _ = try fixture.follow("after=0&mode=log", quick)
+            _ = try fixture.follow("after=0&mode=log", slow)
+            let other = try fixture.follow("after=0&mode=log", quick)
             slow.canTakeMore = false
             for _ in 0..<20 {
                 fixture.change("s1")
                 fixture.hub.run()
             }
-            #expect(slow.hasEnded)
-            #expect(watcher.state == .over && watcher.pending.isEmpty && watcher.client == nil)
-            #expect(slow.events.map(\.event) == ["reset"])
-            #expect(slow.events[0].data.contains("SLOW"))
+            return NIOLoopBound((fixture.hub, slow: slow, quick, other), eventLoop: eventLoop)
+        }.get()
+        try await eventually("it is sent away") {
+            try await eventLoop.submit { bound.value.slow.hasEnded }.get()
+        }
+        try await eventLoop.submit {
+            let (hub, slow, quick, other) = bound.value
+            #expect(slow.events.map { $0.data.contains("SLOW") } == [true])
             #expect(quick.events.count == 20)
-            #expect(fixture.metrics.watchers == 1)
+            #expect(hub.metrics.watchers == 1)
+            hub.remove(other)
+        }.get()
+    }
+
+    @Test func `get no bookmark while they are behind`() async throws {
+        try await onLoop { eventLoop in
+            var limits = FeedLimits()
+            limits.pendingMax = 8
+            var fixture = HubFixture(limits, on: eventLoop)
+            for _ in 0..<20 { fixture.change("s1") }
+            fixture.hub.run()
+            let client = FakeClient()
+            fixture.hub.end(try fixture.follow("after=0&mode=log", client))
+            fixture.hub.loopRest.close()
+            #expect(client.hasEnded && client.events.last?.id == "2")
+            #expect(!client.text.contains("bookmark"))
         }
     }
 

@@ -46,8 +46,7 @@ struct FeedFilter: Equatable, Sendable {
 
     /// How a record shows to a watcher; nil when it doesn't concern it.
     ///
-    /// Of a watcher that names SKUs it is asked with records of those only, or of locations: the
-    /// hub's index has found it by them.
+    /// Whether it is of one of the SKUs is not looked at: ``keys`` or the hub's index say that.
     func face(of record: FeedRecord) -> FeedRecord.Face? {
         switch record.content {
         case .price, .item: return skus.isEmpty && !locations.isEmpty ? nil : .whole

@@ -70,9 +70,10 @@ extension FeedHub {
         client?.answer(problem.reply)
     }
 
-    /// Puts a watcher behind its cursor, with everything that it has missed since.
+    /// Puts a watcher behind its cursor, with what it has missed since, or the first part of that.
     func resume(_ watcher: Watcher) {
-        switch ring.search(watcher.request.filter, after: watcher.cursor, watcher.request.mode) {
+        let (filter, mode) = (watcher.request.filter, watcher.request.mode)
+        switch ring.search(filter, after: watcher.cursor, mode, countMax: limits.partMax) {
         case .compacted(let standing):
             counts.refusedCursors += 1
             guard !watcher.hasBegun else { return reset(watcher, .compacted) }
@@ -89,6 +90,9 @@ extension FeedHub {
             // The feed, and not the node, is behind: it gets there soon, and then the cursor may prove
             // to be too old.
             if watcher.pending.isEmpty, watcher.cursor <= node.status.applied { return }
+        case .part(let events):
+            watcher.pending += events
+            watcher.fallBehind()
         case .found(let events, let standing):
             watcher.pending += events
             watcher.next = standing.next

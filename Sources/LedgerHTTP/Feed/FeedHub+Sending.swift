@@ -29,7 +29,11 @@ extension FeedHub {
         watcher.pending.removeFirst(sent)
         // Who takes something, however slowly, isn't stalled.
         if sent > 0 || watcher.pending.isEmpty { watcher.blockedSince = nil }
-        if !watcher.pending.isEmpty { hold(watcher) }
+        if !watcher.pending.isEmpty {
+            hold(watcher)
+        } else if watcher.state == .behind {
+            catchUp(watcher)
+        }
     }
 
     /// The id comes with the last event of its position: whoever comes back with it has them all.
@@ -49,21 +53,25 @@ extension FeedHub {
         if isLast { watcher.told = max(watcher.told, position) }
     }
 
-    /// A slow one: of each key the last change will do; when that is too much, it has to begin anew.
+    /// A slow one: of each key the last change will do; what is too much even so stays in the ring.
     private func hold(_ watcher: Watcher) {
         if watcher.blockedSince == nil { watcher.blockedSince = .now() }
-        guard watcher.pending.count > limits.pendingMax / 2 else { return }
+        guard watcher.state == .live, watcher.pending.count > limits.pendingMax / 2 else { return }
         if watcher.request.mode == .latest {
             let gone = watcher.conflate()
             counts.conflated += UInt64(gone)
             counts.conflatedSlow += UInt64(gone)
         }
-        if watcher.pending.count > limits.pendingMax { reset(watcher, .slow) }
+        guard watcher.pending.count > limits.pendingMax else { return }
+        let last = watcher.pending[limits.partMax - 1].record.position
+        watcher.pending = Array(watcher.pending.prefix { $0.record.position <= last })
+        index.remove(watcher)
+        watcher.fallBehind()
     }
 
-    /// Says how far this is.
+    /// Says how far this is; not to one who would take that for having been told everything.
     func bookmark(_ watcher: Watcher) {
-        guard let client = watcher.client, watcher.state != .over else { return }
+        guard let client = watcher.client, watcher.state != .behind else { return }
         guard client.canTakeMore else {
             if watcher.blockedSince == nil { watcher.blockedSince = .now() }
             return

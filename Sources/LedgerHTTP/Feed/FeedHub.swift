@@ -30,6 +30,8 @@ final class FeedHub {
     /// Those with something to send.
     private var touched: [Watcher] = []
     private var isFlushing = false
+    /// Those who are behind and have taken their last part.
+    private var catchingUp = CircularBuffer<Watcher>()
     /// The number of the next record, and how far that is.
     private(set) var next: UInt64
     private(set) var position: Position
@@ -120,9 +122,23 @@ final class FeedHub {
         }
         touched.removeFirst(part.count)
         isFlushing = !touched.isEmpty
-        guard isFlushing else { return }
+        goOnAfterRest()
+    }
+
+    func catchUp(_ watcher: Watcher) {
+        catchingUp.append(watcher)
+        goOnAfterRest()
+    }
+
+    private func goOnAfterRest() {
+        guard isFlushing || !catchingUp.isEmpty else { return }
         loopRest.take { [self] in
             flushTouched()
+            if let watcher = catchingUp.popFirst(), watcher.state == .behind,
+                watcher.pending.isEmpty
+            {
+                resume(watcher)
+            }
             // What came meanwhile.
             run()
         }

@@ -34,8 +34,10 @@ package struct FeedLimits: Sendable {
 
     /// Without anything else, a stream gets a bookmark so often.
     package var bookmarkInterval = TimeAmount.seconds(1)
-    /// Events that wait for a slow watcher, after those that a later one makes needless are gone.
+    /// Events that wait for a slow watcher, after those that a later one makes needless are gone; with more it falls behind.
     package var pendingMax = 4_096
+    /// Events that one who is behind takes from the ring at once; enough for a poll.
+    var partMax: Int { max(pendingMax / 4, 1) }
     /// Bytes of events that are handed to a connection at once.
     package var writeBytes = 32_768
     /// The socket's own buffer for a stream; the kernel takes twice of it.

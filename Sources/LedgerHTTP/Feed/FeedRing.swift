@@ -36,6 +36,9 @@ final class FeedRing: Sendable {
         /// The numbers of the records before with the same keys; 0 without any.
         var beforeWhole: UInt64
         var beforePlaced: UInt64
+        /// No later record has that key.
+        var wholeIsLast = true
+        var placedIsLast = true
     }
 
     private struct Content {
@@ -46,6 +49,11 @@ final class FeedRing: Sendable {
         /// In order, all behind the floor.
         var gaps: [FeedGap] = []
         var standing = Standing(position: Position(0), floor: Position(0), next: 1)
+
+        subscript(number: UInt64) -> Slot {
+            get { slots[offset: Int(number - first)] }
+            set { slots[offset: Int(number - first)] = newValue }
+        }
     }
 
     private let content = Mutex(Content())
@@ -116,9 +124,11 @@ final class FeedRing: Sendable {
         var slot = Slot(record: record, beforeWhole: 0, beforePlaced: 0)
         if let key = record.key(.whole) {
             slot.beforeWhole = content.last.updateValue(number, forKey: key) ?? 0
+            if slot.beforeWhole > 0 { content[slot.beforeWhole].wholeIsLast = false }
         }
         if let key = record.key(.placed) {
             slot.beforePlaced = content.last.updateValue(number, forKey: key) ?? 0
+            if slot.beforePlaced > 0 { content[slot.beforePlaced].placedIsLast = false }
         }
         if let location = record.location { content.places.add(number, .locations([location])) }
         content.slots.append(slot)
@@ -172,97 +182,109 @@ final class FeedRing: Sendable {
     }
 
     private func item(_ number: UInt64, _ content: Content) -> Item {
-        let record = slot(number, content).record
-        func isLast(_ face: FeedRecord.Face) -> Bool {
-            record.key(face).map { content.last[$0] == number } ?? true
-        }
+        let slot = content[number]
         return Item(
-            record: record,
+            record: slot.record,
             number: number,
-            wholeIsLast: isLast(.whole),
-            placedIsLast: isLast(.placed)
+            wholeIsLast: slot.wholeIsLast,
+            placedIsLast: slot.placedIsLast
         )
-    }
-
-    private func slot(_ number: UInt64, _ content: Content) -> Slot {
-        content.slots[
-            content.slots.index(content.slots.startIndex, offsetBy: Int(number - content.first))
-        ]
     }
 
     /// What a filter lets through behind a cursor, in order.
     enum Search: Sendable {
         case found([FeedEvent], Standing)
+        /// The first of more, ending with the last one of a position.
+        case part([FeedEvent])
         /// Something behind the cursor is gone.
         case compacted(Standing)
         /// The node has not got there.
         case ahead(Standing)
     }
 
-    func search(_ filter: FeedFilter, after cursor: Position, _ mode: FeedMode) -> Search {
+    /// Finds `countMax` events at most, and the rest of the last one's position.
+    func search(
+        _ filter: FeedFilter,
+        after cursor: Position,
+        _ mode: FeedMode,
+        countMax: Int
+    ) -> Search {
         content.withLock { content in
             let standing = Self.standing(for: filter, content)
             guard cursor >= standing.floor else { return .compacted(standing) }
             guard cursor <= standing.position else { return .ahead(standing) }
-            var found: [(number: UInt64, event: FeedEvent)] = []
-            if let keys = filter.keys {
-                for key in keys { follow(key, after: cursor, mode, content, &found) }
-                found.sort { $0.number < $1.number }
-            } else {
-                scan(filter, after: cursor, mode, content, &found)
+            let known = (0..<content.slots.count).beginning { offset in
+                content.slots[offset: offset].record.position > cursor
             }
-            return .found(found.map(\.event), standing)
+            let all = content.first + UInt64(known)..<standing.next
+            // More lie so close together that looking at all records finds the first of them sooner.
+            let most = max(countMax, all.count / 16)
+            let keys = filter.keys
+            let indexed =
+                keys.map { numbers(of: $0, from: all.lowerBound, mode, most, content) }
+                ?? numbers(at: filter.places, from: all.lowerBound, most, content)
+            let wanted = indexed == nil ? keys.map(Set.init) : nil
+
+            func search(_ candidates: some Sequence<UInt64>) -> Search {
+                var found: [FeedEvent] = []
+                for number in candidates {
+                    let slot = content[number]
+                    guard let face = filter.face(of: slot.record),
+                        mode == .log || (face == .whole ? slot.wholeIsLast : slot.placedIsLast)
+                    else { continue }
+                    if let wanted, slot.record.key(face).map(wanted.contains) != true { continue }
+                    if found.count >= countMax, found.last?.record.position != slot.record.position
+                    {
+                        return .part(found)
+                    }
+                    found.append(FeedEvent(record: slot.record, face: face))
+                }
+                return .found(found, standing)
+            }
+            return indexed.map { search($0.sorted()) } ?? search(all)
         }
     }
 
-    /// Walks back along the records of a key.
-    private func follow(
-        _ key: FeedKey,
-        after cursor: Position,
+    /// Walks back along the records of each key; nil when they are more than `countMax`.
+    private func numbers(
+        of keys: [FeedKey],
+        from first: UInt64,
         _ mode: FeedMode,
-        _ content: Content,
-        _ found: inout [(number: UInt64, event: FeedEvent)]
-    ) {
-        var number = content.last[key] ?? 0
-        while number >= content.first {
-            let slot = slot(number, content)
-            guard slot.record.position > cursor else { return }
-            let face = slot.record.key(.whole) == key ? FeedRecord.Face.whole : .placed
-            found.append((number, FeedEvent(record: slot.record, face: face)))
-            if mode == .latest { return }
-            number = face == .whole ? slot.beforeWhole : slot.beforePlaced
+        _ countMax: Int,
+        _ content: Content
+    ) -> [UInt64]? {
+        var numbers: [UInt64] = []
+        for key in keys {
+            var number = content.last[key] ?? 0
+            while number >= first {
+                guard numbers.count < countMax else { return nil }
+                numbers.append(number)
+                if mode == .latest { break }
+                let slot = content[number]
+                number = slot.record.key(.whole) == key ? slot.beforeWhole : slot.beforePlaced
+            }
         }
+        return numbers
     }
 
-    /// Looks at all records behind a cursor, or at those of some locations.
-    private func scan(
-        _ filter: FeedFilter,
-        after cursor: Position,
-        _ mode: FeedMode,
-        _ content: Content,
-        _ found: inout [(number: UInt64, event: FeedEvent)]
-    ) {
-        func consider(_ number: UInt64) {
-            let record = slot(number, content).record
-            guard let face = filter.face(of: record) else { return }
-            if mode == .latest, let key = record.key(face), content.last[key] != number { return }
-            found.append((number, FeedEvent(record: record, face: face)))
-        }
-        let known = (0..<content.slots.count).beginning { offset in
-            slot(content.first + UInt64(offset), content).record.position > cursor
-        }
-        let first = content.first + UInt64(known)
-        guard !filter.places.isEmpty else {
-            return (first..<content.standing.next).forEach(consider)
-        }
-        for place in filter.places {
+    /// The same for the records of locations; none stands for all.
+    private func numbers(
+        at places: [LocationID],
+        from first: UInt64,
+        _ countMax: Int,
+        _ content: Content
+    ) -> [UInt64]? {
+        guard !places.isEmpty else { return nil }
+        var numbers: [UInt64] = []
+        for place in places {
             var number = first - 1
             while let next = content.places.next(after: number, of: place) {
-                consider(next)
+                guard numbers.count < countMax else { return nil }
+                numbers.append(next)
                 number = next
             }
         }
-        found.sort { $0.number < $1.number }
+        return numbers
     }
 }
 

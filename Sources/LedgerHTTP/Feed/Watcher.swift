@@ -24,6 +24,8 @@ final class Watcher {
         case opening
         /// This node has not got to its cursor.
         case ahead
+        /// It has missed more than may wait for it, and takes that from the ring part by part.
+        case behind
         case live
         case over
     }
@@ -36,7 +38,7 @@ final class Watcher {
     var hasBegun = false
     /// How old its snapshot is.
     var snapshotFreshness: Freshness?
-    /// The client knows everything up to here by itself.
+    /// Nothing up to here is to be looked for: the client has it, or it is among `pending`.
     var cursor: Position
     /// The position of the event sent last; `prev` of the next.
     var previous: Position
@@ -64,6 +66,12 @@ final class Watcher {
     }
 
     var isPoll: Bool { request.form != .stream }
+
+    /// What comes after the events that wait is looked for once they are sent.
+    func fallBehind() {
+        state = .behind
+        if let last = pending.last { cursor = last.record.position }
+    }
 
     /// Leaves of each key the last event only, in order; how many went.
     func conflate() -> Int {
