@@ -36,9 +36,8 @@ package struct HTTPLimits: Sendable {
     /// So many for probes of the node's health, and as many again to be turned away; still further
     /// ones wait in the kernel's queue.
     package var spareConnectionsMax = 256
-    /// Connections that the kernel holds until they are accepted: a lost node's watchers come all at once, and whoever
-    /// finds no room is tried again only after seconds.
-    package var backlogMax = 4_096
+    /// Connections that the kernel holds until they are accepted; at a full node a probe waits for all ahead of it.
+    package var backlogMax = 512
     /// Bytes of a request's target; longer ones are answered 414.
     package var targetBytesMax = 16_384
     /// Bytes of one header field, and of the target before it is even looked at.
