@@ -49,13 +49,16 @@ import Testing
         let none = FeedItems.Known(view: nil, asOf: Position(1))
         items.set(none, for: "needed")
         items.set(none, for: "asked-about")
-        for number in 0..<20 {
-            items.set(none, for: SKU(unchecked: "\(number)"))
+        let others = (0..<20).map { SKU(unchecked: "\($0)") }
+        for sku in others {
+            items.set(none, for: sku)
             #expect(items["needed"] != nil)
             _ = items.contains("asked-about")
             items.forgetIfFull()
+            #expect((others + ["needed", "asked-about"]).count(where: items.contains) <= 4)
         }
-        #expect(!items.contains("asked-about"))
+        #expect(items.contains("needed"))
+        #expect(!items.contains("asked-about") && !items.contains("0"))
     }
 
     /// An item at one shop takes some 400 bytes, and one at 200 shops 23,000.

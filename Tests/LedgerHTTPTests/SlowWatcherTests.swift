@@ -228,20 +228,25 @@ private struct HubFixture {
             limits.bookmarkInterval = .milliseconds(20)
             var fixture = HubFixture(limits, on: eventLoop)
             let (slow, quick) = (FakeClient(), FakeClient())
-            _ = try fixture.follow("after=0&mode=log", slow)
+            let watcher = try fixture.follow("after=0&mode=log", slow)
             let other = try fixture.follow("after=0&mode=log", quick)
             slow.canTakeMore = false
             for _ in 0..<20 {
                 fixture.change("s1")
                 fixture.hub.run()
             }
-            return NIOLoopBound((fixture.hub, slow: slow, quick, other), eventLoop: eventLoop)
+            return NIOLoopBound(
+                (fixture.hub, slow: slow, quick, watcher, other),
+                eventLoop: eventLoop
+            )
         }.get()
         try await eventually("it is sent away") {
             try await eventLoop.submit { bound.value.slow.hasEnded }.get()
         }
         try await eventLoop.submit {
-            let (hub, slow, quick, other) = bound.value
+            let (hub, slow, quick, watcher, other) = bound.value
+            #expect(watcher.state == .over && watcher.pending.isEmpty && watcher.client == nil)
+            #expect(slow.events.map(\.event) == ["reset"])
             #expect(slow.events.map { $0.data.contains("SLOW") } == [true])
             #expect(quick.events.count == 20)
             #expect(hub.metrics.watchers == 1)
