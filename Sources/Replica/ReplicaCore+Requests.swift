@@ -23,9 +23,7 @@ extension ReplicaCore {
             refuseQueued()
         } else if status.role == .leader {
             // While leadership is on its way nothing can be proposed: what comes meanwhile goes to whoever leads then.
-            guard clocks.isConfirmed(now: now), status.transferTarget == nil, damage == nil else {
-                return
-            }
+            guard mayStamp, status.transferTarget == nil, damage == nil else { return }
             if queue.count >= fewest { proposeAsLeader(wallMicroseconds: wallMicroseconds) }
         } else if let leader = status.leader, leader != id {
             forwardAll(to: leader, now: now)
@@ -274,11 +272,9 @@ extension ReplicaCore {
     }
 
     /// Something is due and nothing flows that would carry the time: the leader moves it on.
-    mutating func proposeTickIfDue(wallMicroseconds: UInt64, now: NodeInstant) {
+    mutating func proposeTickIfDue(wallMicroseconds: UInt64) {
         guard let due = state.earliestExpiry, due.microseconds <= wallMicroseconds,
-            damage == nil, pending.isEmpty, queue.isEmpty, toApply.isEmpty,
-            isLeader,
-            clocks.isConfirmed(now: now)
+            damage == nil, pending.isEmpty, queue.isEmpty, toApply.isEmpty, isLeader, mayStamp
         else { return }
         var entry: [UInt8] = []
         LedgerEntry(stamp: LogTime(microseconds: wallMicroseconds), content: .tick)

@@ -94,6 +94,8 @@ package struct ReplicaCore<State: ReplicaState> {
     var logClock = LogClock()
     /// What the last turn's entries were stamped with, or would have been.
     var stamp: UInt64 = 0
+    /// Whether this node led then, and knew enough of clocks and log to write that.
+    var mayStamp = false
     /// By how many microseconds the log's time was ahead of the time that counts, in the last turn.
     var logTimeLead: UInt64 = 0
     /// Peers' messages that could not be understood.
@@ -257,7 +259,7 @@ package struct ReplicaCore<State: ReplicaState> {
             // Applying can make consensus say more (what became applied), and an expiry due.
             if applying { applyCommitted(until: isTimeUp) }
             noteLogTime(now: now)
-            proposeTickIfDue(wallMicroseconds: stamp, now: now)
+            proposeTickIfDue(wallMicroseconds: stamp)
             flushRaft()
             expireWaiting(now: now)
         }

@@ -27,6 +27,16 @@ private let days: Int64 = 3 * 86_400 * second
         }
     }
 
+    /// All nodes start again with the leader's log, and have applied none of it.
+    private func restartFromLog(_ cluster: inout TestCluster) throws {
+        let old = try #require(cluster.leader.flatMap { cluster.nodes[$0] })
+        let last = old.raftStatus.last.index.rawValue
+        let entries = (1...last).compactMap { old.raft.entry(at: LogIndex($0)) }
+        for id in cluster.ids {
+            try cluster.restart(id, entries: entries, term: old.raftStatus.term)
+        }
+    }
+
     /// Takes a hold of three seconds; says after how many ticks it had ended everywhere.
     private func ticksOfHold(_ hold: String, in cluster: inout TestCluster) throws -> Int {
         let leader = try #require(cluster.leader)
@@ -128,6 +138,43 @@ private let days: Int64 = 3 * 86_400 * second
         }
     }
 
+    /// Without a request it is the hold's end that the leader would stamp.
+    @Test(arguments: ["n1", "n2"] as [NodeID], [true, false])
+    func `in a dispute a log that is yet to be applied keeps its time`(
+        ahead: NodeID,
+        isAsked: Bool
+    ) throws {
+        var cluster = try stocked(3)
+        let hold = Command.reserve("long", 1, "tea", at: "s1", ttl: 60_000)
+        let first = try unwrap(cluster.execute(hold, id: "long", at: "n1")?.answer)
+        try restartFromLog(&cluster)
+        cluster.cut = ["n3"]
+        cluster.wallErrors[ahead] = days
+        let asked: [NodeID] = isAsked ? ["n1", "n2"] : []
+        let tokens = asked.map { cluster.submit(.item("cup"), id: "at-\($0)", at: $0) }
+        cluster.run(ticks: 200)
+        #expect(tokens.allSatisfy { cluster.verdicts[$0] != nil })
+        #expect(state("long", in: cluster) == [.held, .held])
+        let again = try unwrap(cluster.execute(hold, id: "long", at: "n1")?.answer)
+        #expect(again.replayed && again.position == first.position)
+    }
+
+    @Test func `a clock that steps while the first entry is under way moves nothing`() throws {
+        var cluster = try TestCluster(3)
+        let leader = try cluster.electLeader()
+        cluster.cut = [try #require(cluster.followers.last)]
+        cluster.pass(seconds: 601)
+        cluster.run(ticks: 150)
+        for id in cluster.followers { cluster.delays[id] = 100_000_000 }
+        let first = cluster.submit(.item("tea"), id: "first", at: leader)
+        cluster.run(ticks: 1)
+        cluster.wallErrors[leader] = days
+        #expect(cluster.verdicts[first] == nil)
+        let answer = try unwrap(cluster.execute(.item("cup"), id: "second", at: leader)?.answer)
+        #expect(cluster.nodes[leader]?.clocks.verdict.isDisputed == true)
+        #expect(abs(Int64(answer.logTime.microseconds) - Int64(cluster.wall)) < second)
+    }
+
     @Test(arguments: [days, -days])
     func `two that disagree go on by the log's time`(step: Int64) throws {
         var cluster = try stocked(2)
@@ -161,12 +208,7 @@ private let days: Int64 = 3 * 86_400 * second
 
     @Test func `a hold lasts that is taken as soon as all nodes are back`() throws {
         var cluster = try stocked(3)
-        let old = try #require(cluster.leader.flatMap { cluster.nodes[$0] })
-        let last = old.raftStatus.last.index.rawValue
-        let entries = (1...last).compactMap { old.raft.entry(at: LogIndex($0)) }
-        for id in cluster.ids {
-            try cluster.restart(id, entries: entries, term: old.raftStatus.term)
-        }
+        try restartFromLog(&cluster)
         cluster.pass(seconds: 3_600)
         cluster.losesTimes = true
         let leader = try cluster.electLeader()

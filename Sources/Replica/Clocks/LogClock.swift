@@ -25,6 +25,9 @@ struct LogClock {
     private var isSlowed = false
     private var lastApplied = LogTime(microseconds: 0)
 
+    /// Whether an entry with a time was applied.
+    var hasBegun: Bool { time > 0 }
+
     /// The time now, in microseconds: `shared` is the time that counts, and `own` where a new log begins when
     /// there is none.
     ///
@@ -36,7 +39,7 @@ struct LogClock {
         own: UInt64,
         isConfirmed: Bool = true
     ) -> UInt64 {
-        guard time > 0 else { return shared ?? own }
+        guard hasBegun else { return shared ?? own }
         let reached = reached(now)
         if let shared, shared >= reached {
             if isConfirmed { set(shared, now) }

@@ -14,11 +14,15 @@ extension ReplicaCore {
         if clocks.isDue(leadingIn: term, now: now) { askForTime(status, now) }
         let shared = clocks.time(wall: wallMicroseconds, now: now)
         logTimeLead = shared.map { logClock.lead(over: $0, now: now) } ?? 0
+        let isConfirmed = clocks.isConfirmed(now: now)
+        // A single clock may say where a log's time begins, but not in a log that has one further on.
+        let isTimeKnown = shared != nil || logClock.hasBegun || appliedIndex == status.last.index
+        mayStamp = isConfirmed && isTimeKnown
         stamp = logClock.reading(
             now: now,
             shared: shared,
             own: clocks.beginning(wall: wallMicroseconds, now: now),
-            isConfirmed: clocks.isConfirmed(now: now)
+            isConfirmed: isConfirmed
         )
         if settings.raft.has(.stampsOwnClock) { stamp = wallMicroseconds }
     }

@@ -19,6 +19,10 @@ import Testing
         check(SimulationOptions(seed: seed, steps: 60_000))
     }
 
+    @Test func `a leader with a wrong clock has yet to apply a young log`() {
+        check(SimulationOptions(seed: 1_798_541_675, nodes: 3, operations: 300))
+    }
+
     @Test(arguments: [3, 5])
     func `a cluster of so many`(nodes: Int) {
         check(SimulationOptions(seed: 77, nodes: nodes, operations: 120))

@@ -11,6 +11,7 @@ extension Checks {
         at now: WorldTime
     ) throws(Violation) {
         guard let request = wish.request else { return }
+        try times.note(answer.logTime, at: now)
         try answers.note(request.id, answer)
         try holds.answered(wish, answer, at: now)
         try reached(answer.position, wish, at: now)

@@ -17,6 +17,7 @@ struct Checks {
     var answers = AnswerBook()
     var acknowledged = AckTimeline()
     var holds: HoldBook
+    var times = TimeSpan()
 
     init(founding: Configuration, driftPPM: Int) {
         committed = CommittedLog(founding: founding)

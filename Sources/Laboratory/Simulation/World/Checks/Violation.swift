@@ -22,6 +22,7 @@ package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
         case realTime = "what was acknowledged before comes before"
         case freshness = "no state is older than it claims"
         case holds = "a hold lasts as long as it was asked for"
+        case noLeap = "no single clock makes the ledger's time leap"
         case history = "histories are linearizable"
         case noHalt = "no node halts without a failing disk"
         case liveness = "once faults have ended, everything is answered and all nodes converge"
