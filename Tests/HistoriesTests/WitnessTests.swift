@@ -25,6 +25,24 @@ import Testing
         #expect(kinds(wrong) == [.witnessDiffers])
     }
 
+    @Test(arguments: [true, false])
+    func `a kept line has a version more just where it moves`(moves: Bool) {
+        var play = Play()
+        play.call(.receive(5), 100...110)
+        play.call(.reserve("old", 2), 120...130)
+        var request = play.request(.reserve("new", [.line(2)], replaces: "old"))
+        request.movesKeptLines = moves
+        play.call(request, 140...150)
+        for version in [2, 3] as [UInt64] {
+            var read = play
+            read.read(Play.sku, .linearizable, 160...170) {
+                $0.value = .level(StockLevel(onHand: 5, reserved: 2, version: version))
+            }
+            let isRight = (version == 3) == moves
+            #expect(Set(kinds(read)) == (isRight ? [] : [.witnessDiffers, .notLinearizable]))
+        }
+    }
+
     @Test func `what was not told is not compared`() {
         var play = Play()
         play.call(.receive(5), 100...110)

@@ -14,14 +14,16 @@ extension Command {
     static func reserve(
         _ id: String,
         _ lines: [StockLine],
-        ttl: UInt64 = 3_600_000
+        ttl: UInt64 = 3_600_000,
+        replaces: String? = nil
     ) -> Command {
         .reserve(
             Reserve(
                 reservation: ReservationID(unchecked: id),
                 owner: Owner(kind: .customer, reference: Reference(unchecked: "c")),
                 lines: lines,
-                ttl: Milliseconds(ttl)
+                ttl: Milliseconds(ttl),
+                replaces: replaces.map { ReservationID(unchecked: $0) }
             )
         )
     }

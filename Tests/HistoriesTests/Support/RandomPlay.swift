@@ -101,11 +101,12 @@ struct RandomPlay {
     }
 
     private mutating func command(_ command: Command, isCertain: Bool) {
-        let request = Request(
+        var request = Request(
             id: RequestID(unchecked: "r\(requests.count)"),
             actor: Actor(unchecked: "tester"),
             command: command
         )
+        request.movesKeptLines = command.replacesHold && requests.count.isMultiple(of: 2)
         requests.append(request)
         if case .reserve(let reserve) = command { reservations.append(reserve.reservation) }
         if isCertain || !chance(shape.lost) { return ask(request) }

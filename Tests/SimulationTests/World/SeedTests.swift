@@ -23,6 +23,10 @@ import Testing
         check(SimulationOptions(seed: 1_798_541_675, nodes: 3, operations: 300))
     }
 
+    @Test func `a hold keeps a line of the one that it replaces`() {
+        check(SimulationOptions(seed: 600_056, nodes: 5, operations: 300))
+    }
+
     @Test(arguments: [3, 5])
     func `a cluster of so many`(nodes: Int) {
         check(SimulationOptions(seed: 77, nodes: nodes, operations: 120))

@@ -54,8 +54,8 @@ struct Evidence: Sendable {
 /// The ledger applies it at most once, so all its calls together are one operation. It takes effect
 /// after the first of them was invoked, and before the first of them returned with an answer.
 struct RequestEvidence: Sendable {
-    let id: RequestID
-    let command: Command
+    /// As its first call carried it, but from anyone.
+    let asked: Request
     /// All calls that may have reached the log.
     private(set) var calls: [CallID]
     /// When the first call was invoked.
@@ -69,9 +69,13 @@ struct RequestEvidence: Sendable {
     /// Calls with another answer than the first to come.
     private(set) var differing: [CallID] = []
 
+    var id: RequestID { asked.id }
+    var command: Command { asked.command }
+
     fileprivate init(_ request: Request, _ call: HistoryCall) {
-        id = request.id
-        command = request.command
+        var asked = request
+        asked.actor = Actor(unchecked: "anyone")
+        self.asked = asked
         calls = []
         begin = call.invokedAt
         add(call)

@@ -78,19 +78,16 @@ struct WitnessCheck {
     private var canBeSplit: Bool { evidence.requests.allSatisfy(\.command.isModelled) }
 
     private func sightings() -> [Sighting] {
-        let anyone = Actor(unchecked: "anyone")
         var sightings = evidence.requests.compactMap { request in
             request.answer.map { answer in
                 Sighting(
                     position: answer.position,
                     call: request.calls[0],
-                    content: .entry(
-                        Request(id: request.id, actor: anyone, command: request.command),
-                        answer
-                    )
+                    content: .entry(request.asked, answer)
                 )
             }
         }
+        let anyone = Actor(unchecked: "anyone")
         sightings += evidence.reuses.map { reuse in
             Sighting(
                 position: reuse.answer.position,

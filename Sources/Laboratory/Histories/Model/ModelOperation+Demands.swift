@@ -33,7 +33,7 @@ extension ModelCommand {
                     ? VersionDemand(slot: line.place.level, versionMax: view.level.version)
                     : VersionDemand(line.place.level, before: view.level.version)
             }
-        case (.reserve(let slot, _, _, _), .reservation(let told)),
+        case (.reserve(let slot, _, _, _, _), .reservation(let told)),
             (.extend(let slot, _), .reservation(let told)),
             (.confirm(let slot, _, _), .reservation(let told)),
             (.fulfill(let slot, _), .reservation(let told)),

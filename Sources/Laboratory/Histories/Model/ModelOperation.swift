@@ -49,7 +49,7 @@ enum ModelCommand: Sendable {
     case receive([ModelLine])
     case adjust([ModelLine], hasReason: Bool)
     case sell([ModelLine])
-    case reserve(Slot, Reserve, [ModelLine], replaces: Slot?)
+    case reserve(Slot, Reserve, [ModelLine], replaces: Slot?, movesKeptLines: Bool)
     case extend(Slot, Extend)
     case confirm(Slot, Confirm, places: [ModelPlace])
     case fulfill(Slot, Fulfill)

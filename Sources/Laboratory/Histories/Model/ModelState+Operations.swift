@@ -55,12 +55,13 @@ extension ModelState {
             guard hasReason else { return agrees(.refused(.reasonRequired), told) }
             return agrees(move(lines, sign: 1, for: .correct), told)
         case .sell(let lines): return agrees(move(lines, sign: -1, for: .take), told)
-        case .reserve(let slot, let command, let lines, let replaces):
+        case .reserve(let slot, let command, let lines, let replaces, let movesKeptLines):
             let outcome = reserve(
                 command,
                 at: slot,
                 lines,
                 replaces: replaces,
+                movesKeptLines: movesKeptLines,
                 logTime: moment.logTime,
                 earliestLogTime: moment.earliest,
                 by: number

@@ -25,6 +25,7 @@ extension ModelState {
         at slot: Slot,
         _ lines: [ModelLine],
         replaces: Slot?,
+        movesKeptLines: Bool,
         logTime: LogTime?,
         earliestLogTime: LogTime,
         by operation: Int
@@ -44,7 +45,10 @@ extension ModelState {
         }
         if let refusal = refusal(of: lines.map(\.place), for: .promise) { return .refused(refusal) }
         var deltas = ModelDeltas()
-        if let replaced { deltas.giveBack(replaced) }
+        if let replaced {
+            deltas.giveBack(replaced)
+            deltas.countsAsMoved = movesKeptLines
+        }
         if let refusal = shortage(of: lines, deltas) { return .refused(refusal) }
         for line in lines {
             deltas.addPromised(line.quantity, to: command.owner, at: line.place.level)

@@ -10,6 +10,8 @@ struct ModelDeltas {
     }
 
     private(set) var deltas: [Delta] = []
+    /// Whether a level gets a version more even where its deltas cancel out.
+    var countsAsMoved = false
 
     mutating func addOnHand(_ quantity: Quantity, at slot: Slot) {
         change(slot) { $0.onHand += quantity }
@@ -32,7 +34,9 @@ struct ModelDeltas {
         level.onHand += delta.onHand
         level.reserved += delta.reserved
         level.allotted += delta.allotted
-        if delta.onHand | delta.reserved | delta.allotted != 0 { level.version += 1 }
+        if countsAsMoved || delta.onHand | delta.reserved | delta.allotted != 0 {
+            level.version += 1
+        }
         return level
     }
 

@@ -185,7 +185,7 @@ extension ModelOperation {
         case .extend(let named, _), .confirm(let named, _, _), .fulfill(let named, _),
             .release(let named, _):
             named == slot
-        case .reserve(_, _, _, let replaces): replaces == slot
+        case .reserve(_, _, _, let replaces, _): replaces == slot
         case .upsertItem, .upsertLocation, .receive, .adjust, .sell, .malformed, .unmodelled: false
         }
     }

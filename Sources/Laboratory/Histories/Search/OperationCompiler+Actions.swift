@@ -7,12 +7,7 @@ extension OperationCompiler {
         _ interval: Interval,
         _ footprint: inout Footprint
     ) -> ModelCommand {
-        let whole = Request(
-            id: request.id,
-            actor: Actor(unchecked: "anyone"),
-            command: request.command
-        )
-        if let violation = whole.validate().first { return .malformed(violation) }
+        if let violation = request.asked.validate().first { return .malformed(violation) }
         guard request.command.isModelled else { return .unmodelled }
         switch request.command {
         case .upsertItem(let command):
@@ -32,7 +27,8 @@ extension OperationCompiler {
             let lines = lines(command.lines, interval, &footprint)
             return .adjust(lines, hasReason: command.reason != nil)
         case .sell(let command): return .sell(lines(command.lines, interval, &footprint))
-        case .reserve(let command): return reserve(command, interval, &footprint)
+        case .reserve(let command):
+            return reserve(command, request.asked.movesKeptLines, interval, &footprint)
         case .extend(let command):
             return .extend(reservation(command.reservation, &footprint), command)
         case .confirm(let command):
@@ -52,6 +48,7 @@ extension OperationCompiler {
 
     private mutating func reserve(
         _ command: Reserve,
+        _ movesKeptLines: Bool,
         _ interval: Interval,
         _ footprint: inout Footprint
     ) -> ModelCommand {
@@ -59,7 +56,7 @@ extension OperationCompiler {
         let slot = reservation(command.reservation, &footprint)
         var replaces: Slot?
         if let id = command.replaces { replaces = reservation(id, &footprint) }
-        return .reserve(slot, command, lines, replaces: replaces)
+        return .reserve(slot, command, lines, replaces: replaces, movesKeptLines: movesKeptLines)
     }
 
     /// A reservation, and all the stock that it may hold.
