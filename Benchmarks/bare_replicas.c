@@ -103,6 +103,7 @@ static void lead(int listener, struct pollfd *followers) {
 
 static int listen_at(struct sockaddr_in *address) {
     int listener = must(socket(AF_INET, SOCK_STREAM, 0), "socket");
+    must(setsockopt(listener, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int)), "setsockopt");
     must(bind(listener, (struct sockaddr *)address, sizeof *address), "bind");
     must(getsockname(listener, (struct sockaddr *)address, &(socklen_t){sizeof *address}), "getsockname");
     must(listen(listener, REQUESTS), "listen");

@@ -11,17 +11,20 @@ import urllib.request
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 ESTOQUE = os.environ.get("ESTOQUE", str(ROOT / ".build/release/estoque"))
+RESERVED = []
 
 
 def free_ports(count):
-    """Ports that nobody listens on, held until all are found so that no two are the same."""
+    """Ports that the kernel gives to nobody else while this script runs, though a server can listen on them.
+
+    Their sockets stay bound and never listen; both sides allow the reuse of the address.
+    """
     sockets = [socket.socket() for _ in range(count)]
     for one in sockets:
+        one.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         one.bind(("127.0.0.1", 0))
-    ports = [one.getsockname()[1] for one in sockets]
-    for one in sockets:
-        one.close()
-    return ports
+    RESERVED.extend(sockets)
+    return [one.getsockname()[1] for one in sockets]
 
 
 def issue_certificates(authority, nodes):
@@ -52,7 +55,9 @@ class Cluster:
         try:
             for name in founders:
                 self.start(name)
-            self.leader()
+            # Two have a leader as well, and would be measured as three.
+            for name in founders:
+                self.wait(lambda: self.status([name]).get("leader"), f"{name} knows a leader")
             self.cluster_id = self.status()["clusterID"]
         except BaseException:
             self.__exit__()
