@@ -1,4 +1,5 @@
 import ArgumentParser
+import CProgram
 import Replica
 
 /// The noun `node`.
@@ -41,6 +42,8 @@ struct NodeStart: AsyncParsableCommand {
     var exitWithParent = false
 
     func run() async throws {
+        // Before anything is read: a file of settings may be a pipe.
+        estoque_restart_with_allocator_caches()
         let configuration = try await options.resolve()
         if exitWithParent { ParentWatch.begin() }
         try await NodeProcess(configuration).run()

@@ -1,3 +1,4 @@
+import CProgram
 import Foundation
 
 /// The product and its laboratory are two programs, which find each other as git finds its commands.
@@ -23,10 +24,7 @@ package enum Sibling {
                     + "package, or build it as this one was built, with --product estoque-lab"
             )
         }
-        // The threads of Swift's pool block all signals, and a program inherits that.
-        var none = sigset_t()
-        pthread_sigmask(SIG_SETMASK, &none, nil)
-        execv(program, ([program] + arguments).map { strdup($0) } + [nil])
+        estoque_become(program, ([program] + arguments).map { strdup($0) } + [nil])
         throw CommandFailure("\(program) can't be started: \(String(cString: strerror(errno)))")
     }
 }

@@ -112,6 +112,16 @@ def a_reservation_costs_no_more_than_usual(cluster):
         assert 0 < counts(leader, backup).unsent_bytes_max < file.stat().st_size * 2 / 3, (counts(leader, backup), file.stat())
 
 
+@check
+def a_node_gives_its_allocator_larger_caches_unless_it_is_told_their_size(cluster):
+    ours, theirs, other = "glibc.malloc.tcache_count=1024", "glibc.malloc.tcache_count=7", "glibc.malloc.arena_max=4"
+    for number, (given, expected) in enumerate([("", [ours]), (other, [other, ours]), (theirs, [theirs])]):
+        with mock.patch.dict(os.environ, GLIBC_TUNABLES=given), cluster.alone(f"tuned{number}") as node:
+            process = pathlib.Path(f"/proc/{node.process.pid}")
+            assert re.findall(r"glibc\.[a-z_.]+=\d+", (process / "environ").read_text(errors="replace")) == expected
+            assert (process / "comm").read_text() == "estoque\n"
+
+
 def threads(process):
     """Their ids by name."""
     found = {}
