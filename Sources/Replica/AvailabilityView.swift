@@ -10,7 +10,7 @@ final class AvailabilityView: Sendable {
     /// What one batch changed, for an entry if there is one.
     enum Change {
         /// The item itself; a new one comes before its levels and offers.
-        case item(Item)
+        case item(Item, ItemKey)
         case level(SKU, LocatedLevel)
         case offer(SKU, LocatedOffer)
         /// It may stand in any entry.
@@ -27,12 +27,14 @@ final class AvailabilityView: Sendable {
 
         mutating func apply(_ change: Change) {
             switch change {
-            case .item(let item):
-                edit(item.sku) {
-                    $0 = ItemView(item: item, levels: $0?.levels ?? [], offers: $0?.offers ?? [])
+            case .item(let item, let key):
+                edit(item.sku) { entry in
+                    let (levels, offers) = (entry.view?.levels ?? [], entry.view?.offers ?? [])
+                    entry.view = ItemView(item: item, levels: levels, offers: offers)
+                    entry.key = key
                 }
-            case .level(let sku, let level): edit(sku) { $0?.set(level) }
-            case .offer(let sku, let offer): edit(sku) { $0?.set(offer) }
+            case .level(let sku, let level): edit(sku) { $0.view?.set(level) }
+            case .offer(let sku, let offer): edit(sku) { $0.view?.set(offer) }
             case .location(let location):
                 places[location.id] = Place(location)
                 placeChanges += 1
@@ -40,9 +42,9 @@ final class AvailabilityView: Sendable {
             }
         }
 
-        private mutating func edit(_ sku: SKU, _ change: (inout ItemView?) -> Void) {
+        private mutating func edit(_ sku: SKU, _ change: (inout ViewEntries.Entry) -> Void) {
             entries.edit(sku) { [position] entry in
-                change(&entry.view)
+                change(&entry)
                 entry.since = position
             }
         }
@@ -86,10 +88,16 @@ final class AvailabilityView: Sendable {
     }
 
     /// Puts in what the loop has fetched at the view's own position.
-    func insert(_ view: ItemView?, for sku: SKU) {
+    func insert(_ view: ItemView?, for sku: SKU, key: ItemKey?) {
         content.withLock {
             $0.entries.insert(
-                .init(sku: sku, view: view, since: $0.position, placeChanges: $0.placeChanges)
+                .init(
+                    sku: sku,
+                    key: key,
+                    view: view,
+                    since: $0.position,
+                    placeChanges: $0.placeChanges
+                )
             )
         }
     }
@@ -107,6 +115,9 @@ final class AvailabilityView: Sendable {
 
     /// The same, and it counts as read: what is fetched next doesn't take its place.
     func keep(_ sku: SKU) -> Bool { content.withLock { $0.entries.read(sku) { _ in } != nil } }
+
+    /// The name of an item that is in the view.
+    func sku(of key: ItemKey) -> SKU? { content.withLock { $0.entries.sku(of: key) } }
 
     var count: Int { content.withLock { $0.entries.count } }
 

@@ -5,9 +5,8 @@ import Raft
 
 /// The readers' view, built from the state and kept current.
 extension ReplicaLoop {
-    func itemView(_ sku: SKU) throws(SQLiteLedgerState.Failure) -> ItemView? {
-        guard let key = try core.state.itemKey(sku), let item = try core.state.item(key)
-        else { return nil }
+    func itemView(_ key: ItemKey?) throws(SQLiteLedgerState.Failure) -> ItemView? {
+        guard let key, let item = try core.state.item(key) else { return nil }
         let stored = try core.state.levels(ofItem: key)
         var levels: [LocatedLevel] = []
         levels.reserveCapacity(stored.count)
@@ -58,8 +57,18 @@ extension ReplicaLoop {
     /// Each says the newest of its row. Items come first, so that a new one gets its levels.
     private func viewChanges() throws(SQLiteLedgerState.Failure) -> [AvailabilityView.Change] {
         var changes: [AvailabilityView.Change] = []
+        // The view may have one of them as unknown, and so without its key.
+        var edited: [ItemKey: SKU] = [:]
         for key in Set(core.changes.items) {
-            if let item = try core.state.item(key) { changes.append(.item(item)) }
+            guard let item = try core.state.item(key), shared.view.contains(item.sku) else {
+                continue
+            }
+            changes.append(.item(item, key))
+            edited[key] = item.sku
+        }
+        // Never by the state: a sale doesn't read its item, and of a wide catalogue most are on disk only.
+        func skuInView(_ key: LevelKey) -> SKU? {
+            shared.view.sku(of: key.item) ?? edited[key.item]
         }
         for key in Set(core.changes.locations) {
             // Of a new one no item has a level, or the level is below.
@@ -68,22 +77,18 @@ extension ReplicaLoop {
             }
             changes.append(.location(location))
         }
-        for key in Set(core.changes.levels) {
-            guard let sku = try skuInView(key.item),
+        var told = Set<LevelKey>()
+        for key in core.changes.levels {
+            guard let sku = skuInView(key), told.insert(key).inserted,
                 let level = try locate(core.state.level(key), at: key.location)
             else { continue }
             changes.append(.level(sku, level))
         }
         for key in Set(core.changes.offers) {
-            guard let sku = try skuInView(key.item), let offer = try core.state.offer(key)
+            guard let sku = skuInView(key), let offer = try core.state.offer(key)
             else { continue }
             changes.append(.offer(sku, LocatedOffer(offer)))
         }
         return changes
-    }
-
-    private func skuInView(_ key: ItemKey) throws(SQLiteLedgerState.Failure) -> SKU? {
-        guard let sku = try core.state.item(key)?.sku, shared.view.contains(sku) else { return nil }
-        return sku
     }
 }

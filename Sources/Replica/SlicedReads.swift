@@ -110,7 +110,8 @@ extension ReplicaLoop {
     private func fetch(_ sku: SKU) -> Bool {
         guard !shared.view.keep(sku) else { return true }
         do {
-            shared.view.insert(try itemView(sku), for: sku)
+            let key = try core.state.itemKey(sku)
+            shared.view.insert(try itemView(key), for: sku, key: key)
             counters.itemsFetched += 1
             return true
         } catch {
@@ -124,8 +125,8 @@ extension ReplicaLoop {
         stamped { () throws(SQLiteLedgerState.Failure) in
             // Where more was asked for than the view holds, what it has lost is read in one go.
             try skus.map { sku throws(SQLiteLedgerState.Failure) -> ItemView? in
-                guard let kept = shared.view.read([sku]) else { return try itemView(sku) }
-                return kept.items[0]
+                if let kept = shared.view.read([sku]) { return kept.items[0] }
+                return try itemView(core.state.itemKey(sku))
             }
         }
     }

@@ -5,9 +5,11 @@ import LedgerStore
 ///
 /// When either is reached, what was not read for the longest goes.
 struct ViewEntries {
-    /// What is known of a SKU; `view` is nil when it names no item.
+    /// What is known of a SKU; `key` and `view` are nil when it names no item.
     struct Entry {
         let sku: SKU
+        /// The item's; the ledger names what has changed by it.
+        var key: ItemKey?
         var view: ItemView?
         /// It has been as it is from this position on, or longer.
         var since: Position
@@ -21,7 +23,8 @@ struct ViewEntries {
     }
 
     private var entries: [Entry] = []
-    private var index = SlotIndex()
+    private var bySKU = SlotIndex()
+    private var byKey = SlotIndex()
     private var order = UseOrder()
     private var unused: [Int] = []
     private(set) var bytes = 0
@@ -40,6 +43,10 @@ struct ViewEntries {
 
     func contains(_ sku: SKU) -> Bool { slot(of: sku) != nil }
 
+    func sku(of key: ItemKey) -> SKU? {
+        byKey.slot(key.slotHash) { entries[$0].key == key }.map { entries[$0].sku }
+    }
+
     /// Hands an entry to a reader, who leaves its size as it is; nil when there is none.
     mutating func read<Value>(_ sku: SKU, _ body: (inout Entry) -> Value) -> Value? {
         guard let slot = slot(of: sku) else { return nil }
@@ -51,9 +58,14 @@ struct ViewEntries {
     /// Changes an entry, if there is one.
     mutating func edit(_ sku: SKU, _ change: (inout Entry) -> Void) {
         guard let slot = slot(of: sku) else { return }
+        let key = entries[slot].key
         bytes -= entries[slot].bytes
         change(&entries[slot])
         bytes += entries[slot].bytes
+        if entries[slot].key != key {
+            if let key { byKey.remove(slot, hash: key.slotHash) }
+            if let key = entries[slot].key { byKey.insert(slot, hash: key.slotHash) }
+        }
         shrink()
     }
 
@@ -61,14 +73,15 @@ struct ViewEntries {
         guard !contains(entry.sku) else { return edit(entry.sku) { $0 = entry } }
         let slot = unused.popLast() ?? entries.count
         if slot == entries.count { entries.append(entry) } else { entries[slot] = entry }
-        index.insert(slot, hash: entry.sku.slotHash)
+        bySKU.insert(slot, hash: entry.sku.slotHash)
+        if let key = entry.key { byKey.insert(slot, hash: key.slotHash) }
         order.append(slot)
         bytes += entry.bytes
         shrink()
     }
 
     private func slot(of sku: SKU) -> Int? {
-        index.slot(sku.slotHash) { entries[$0].sku == sku }
+        bySKU.slot(sku.slotHash) { entries[$0].sku == sku }
     }
 
     private mutating func shrink() {
@@ -77,7 +90,8 @@ struct ViewEntries {
             order.remove(slot)
             bytes -= entries[slot].bytes
             entries[slot].view = nil
-            index.remove(slot, hash: entries[slot].sku.slotHash)
+            bySKU.remove(slot, hash: entries[slot].sku.slotHash)
+            if let key = entries[slot].key { byKey.remove(slot, hash: key.slotHash) }
             unused.append(slot)
         }
     }

@@ -164,6 +164,8 @@ import Testing
             try await eventually("it is in stock") {
                 node.itemsInView(skus)?.value[0]?.levels.map(\.level.onHand) == [1]
             }
+            try await cluster.commit(receive(["tea"]), at: cluster.leader())
+            #expect(node.itemsInView(skus)?.value[0]?.levels.map(\.level.onHand) == [2])
         }
     }
 

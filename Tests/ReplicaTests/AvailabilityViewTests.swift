@@ -54,7 +54,8 @@ import Testing
         }
         for number in 0...1 { insert(number) }
         let changes: [AvailabilityView.Change] = [
-            .level(name(1), level("l", onHand: 2)), .offer(name(1), offer), .item(item("s1")),
+            .level(name(1), level("l", onHand: 2)), .offer(name(1), offer),
+            .item(item("s1"), ItemKey(1)),
         ]
         for (position, change) in zip(UInt64(1)..., changes) {
             view.advance(to: Position(position), by: [change])
@@ -221,13 +222,34 @@ import Testing
         #expect(found.price(at: "l1") == Money(amount: 7, currency: "EUR"))
         #expect(found.price(at: "l2") == Money(amount: 100, currency: "EUR"))
         #expect(view.read(["b"]) == nil)
-        view.advance(to: Position(10), by: [.item(item("a", price: 5))])
+        view.advance(to: Position(10), by: [.item(item("a", price: 5), ItemKey(1))])
         let cheaper = ItemView(
             item: item("a", price: 5),
             levels: found.levels,
             offers: found.offers
         )
         #expect(try #require(view.read(["a"])).items == [cheaper])
+    }
+
+    @Test func `an item is found by its key for just as long as it is there`() {
+        let view = AvailabilityView(countMax: 20, bytesMax: .max)
+        var chance = SplitMix(seed: 1)
+        var found = 0
+        for step in 1...2_000 as ClosedRange<UInt64> {
+            let number = Int.random(in: 1...60, using: &chance)
+            let (item, key) = (item("s\(number)"), ItemKey(UInt32(number)))
+            switch Int.random(in: 0..<3, using: &chance) {
+            case 0: view.insert(ItemView(item: item, levels: []), for: item.sku, key: key)
+            case 1: view.insert(nil, for: item.sku, key: nil)
+            default: view.advance(to: Position(step), by: [.item(item, key)])
+            }
+            for number in 1...60 {
+                let sku = view.read([name(number)])?.items[0]?.item.sku
+                #expect(view.sku(of: ItemKey(UInt32(number))) == sku)
+                if sku != nil { found += 1 }
+            }
+        }
+        #expect(found > 10_000)
     }
 
     /// An empty view is told of no changes.
@@ -269,4 +291,9 @@ import Testing
         #expect(view.read(["a"]) == nil)
         #expect(view.bytes == 0)
     }
+}
+
+extension AvailabilityView {
+    /// For tests that name items by their SKUs alone.
+    fileprivate func insert(_ view: ItemView?, for sku: SKU) { insert(view, for: sku, key: nil) }
 }

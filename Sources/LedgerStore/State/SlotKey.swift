@@ -53,7 +53,7 @@ extension Owner: SlotKey {
 }
 
 extension ItemKey: SlotKey {
-    var slotHash: UInt64 { SlotHash.of(UInt64(rawValue)) }
+    package var slotHash: UInt64 { SlotHash.of(UInt64(rawValue)) }
 }
 
 extension LocationKey: SlotKey {
