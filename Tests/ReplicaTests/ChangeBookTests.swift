@@ -15,6 +15,7 @@ struct ChangeBookTests {
         let reader: StoreReader
         var now = NIODeadline.now()
         private var last: UInt64 = 0
+        var names = ChangedNames(skus: [ItemKey(1): "tea"])
         private let told = Told()
         private let directory: TemporaryDirectory
 
@@ -50,9 +51,22 @@ struct ChangeBookTests {
             let rows = locations.map { location in
                 last += 1
                 // The rows of one entry, or an entry each.
-                return JournalRow.sample(last, at: location, entries.map { UInt64($0) } ?? last)
+                var row = JournalRow.sample(last, at: location, entries.map(UInt64.init) ?? last)
+                // With a movement it is told by its beginning, without one by all of it.
+                if let location, !last.isMultiple(of: 3) {
+                    row.movements = [movement(at: location)]
+                }
+                return row
             }
             pass([AppendedRows(rows)], [])
+        }
+
+        private mutating func movement(at location: LocationID) -> Movement {
+            let known = names.locations.first { $0.value == location }?.key
+            let key = known ?? LocationKey(UInt32(names.locations.count + 1))
+            names.locations[key] = location
+            let level = LevelKey(location: key, item: ItemKey(1))
+            return Movement(key: level, onHand: -1, after: StockLevel())
         }
 
         mutating func wait(_ time: TimeAmount) {
@@ -60,8 +74,8 @@ struct ChangeBookTests {
             pass([], [])
         }
 
-        private mutating func pass(_ rows: [AppendedRows], _ questions: [ChangeQuestion]) {
-            let turn = ChangeBook.Turn(rows: rows, names: ChangedNames(), position: Position(last))
+        mutating func pass(_ rows: [AppendedRows], _ questions: [ChangeQuestion]) {
+            let turn = ChangeBook.Turn(rows: rows, names: names, position: Position(last))
             let news = ChangeBook.News(
                 turns: rows.isEmpty ? [] : [turn],
                 questions: questions,
@@ -142,6 +156,35 @@ struct ChangeBookTests {
         desk.ask("s1", after: .sequence(0), of: "s1", limit: 2)
         desk.ask("all", after: .sequence(0), limit: 2)
         #expect(desk.answers() == ["s1": [1, 3, 4], "all": [1, 2, 3, 4]])
+    }
+
+    /// Its item has no name here, so reading it whole fails.
+    @Test func `a sale is read whole only for those whom it concerns`() throws {
+        var desk = try Desk()
+        desk.names.skus = [:]
+        desk.ask("s1", after: .sequence(0), of: "s1")
+        desk.write(["s2", "s3"])
+        #expect(desk.answers() == [:])
+        desk.ask("s2", after: .sequence(0), of: "s2")
+        #expect(desk.answers() == ["s2": [0]])
+    }
+
+    @Test func `all who are told of a row share it, whatever was read between`() throws {
+        var desk = try Desk()
+        desk.write(["s1", "s2", "s1", "s1", "s2", "s2"])
+        let shared = Mutex<[UInt64: [SharedChange]]>([:])
+        let questions = (["s2", nil, "s1", nil] as [LocationID?]).map { location in
+            ChangeQuestion(cursor: .sequence(0), location: location, limit: 9, deadline: desk.now) {
+                for change in (try? $0.get())?.changes ?? [] {
+                    shared.withLock { $0[change.entry.row.sequence, default: []].append(change) }
+                }
+            }
+        }
+        desk.pass([], questions)
+        for sequence in 1...6 as ClosedRange<UInt64> {
+            let told = shared.withLock { $0[sequence] ?? [] }
+            #expect(told.count == 3 && told.allSatisfy { $0 === told[0] })
+        }
     }
 
     /// Counted, not timed: what one write costs must not grow with those whom it doesn't concern, nor with what

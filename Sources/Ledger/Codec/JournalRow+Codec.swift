@@ -103,19 +103,29 @@ extension JournalRow: LedgerRecord {
         }
     }
 
+    /// The location of a sale or of a first hold that is about no other; nil for every other row.
+    ///
+    /// Only the row's beginning is read, at a tenth of the cost of all: each line of such a row has moved its level.
+    public static func soleLocation(of bytes: RawSpan) throws(LedgerCodecError) -> LocationKey? {
+        var cursor = try ByteCursor(Self.self, bytes)
+        let kind = try cursor.rowHead(bytes).kind
+        guard kind == .sell || kind == .reserve else { return nil }
+        var sole: LocationKey?
+        for _ in 0..<(try cursor.count(ofAtLeast: 3, bytes)) {
+            let location = try cursor.movement(bytes).key.location
+            guard location == sole ?? location else { return nil }
+            sole = location
+        }
+        guard kind == .reserve else { return sole }
+        let _: Reference? = try cursor.identifierIfAny(bytes)
+        // Lines that were taken over from it need not have moved.
+        let replaced: Reference? = try cursor.identifierIfAny(bytes)
+        return replaced == nil ? sole : nil
+    }
+
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> JournalRow {
         var cursor = try ByteCursor(Self.self, bytes)
-        var flags = try cursor.byte(bytes)
-        var number = flags & ~RowFlag.all
-        if flags == RowFlag.all {
-            number = try cursor.byte(bytes)
-            flags = number == Kind.reopen.rawValue ? RowFlag.part : 0
-            guard number > RowFlag.kindMax else { throw .notCanonical }
-        }
-        guard let kind = Kind(rawValue: number) else { throw .unknownKind(number) }
-        let sequence = try cursor.varint(bytes)
-        let position = Position(try cursor.varint(bytes))
-        let time = LogTime(microseconds: try cursor.fixed64(bytes))
+        let (kind, flags, sequence, position, time) = try cursor.rowHead(bytes)
         let movements = try cursor.movements(bytes)
         let reason: Reference? = try cursor.identifierIfAny(bytes)
         let document: Reference? = try cursor.identifierIfAny(bytes)
@@ -164,6 +174,25 @@ extension FieldBytes {
 }
 
 extension ByteCursor {
+    fileprivate typealias RowHead = (
+        kind: JournalRow.Kind, flags: UInt8, sequence: UInt64, position: Position, time: LogTime
+    )
+
+    fileprivate mutating func rowHead(_ bytes: RawSpan) throws(LedgerCodecError) -> RowHead {
+        var flags = try byte(bytes)
+        var number = flags & ~RowFlag.all
+        if flags == RowFlag.all {
+            number = try byte(bytes)
+            flags = number == JournalRow.Kind.reopen.rawValue ? RowFlag.part : 0
+            guard number > RowFlag.kindMax else { throw .notCanonical }
+        }
+        guard let kind = JournalRow.Kind(rawValue: number) else { throw .unknownKind(number) }
+        return (
+            kind, flags, sequence: try varint(bytes), position: Position(try varint(bytes)),
+            time: LogTime(microseconds: try fixed64(bytes))
+        )
+    }
+
     fileprivate mutating func movements(
         _ bytes: RawSpan
     ) throws(LedgerCodecError) -> [Movement] {

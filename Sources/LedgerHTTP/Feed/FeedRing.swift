@@ -130,7 +130,7 @@ final class FeedRing: Sendable {
             slot.beforePlaced = content.last.updateValue(number, forKey: key) ?? 0
             if slot.beforePlaced > 0 { content[slot.beforePlaced].placedIsLast = false }
         }
-        if let location = record.location { content.places.add(number, .locations([location])) }
+        if let location = record.location { content.places.add(number, at: location) }
         content.slots.append(slot)
         if content.slots.count > recordsMax { dropFirst(&content) }
     }

@@ -45,9 +45,17 @@ package struct AppendedRows: Sendable {
 
     /// The row with a sequence that is here.
     package func row(_ sequence: UInt64) throws(StoreError) -> JournalRow {
+        try bytes.span.bytes.extracting(extent(sequence)).journalRow(sequence)
+    }
+
+    /// See ``JournalRow/soleLocation(of:)``; what is wrong with a row shows when it is read whole.
+    package func soleLocation(_ sequence: UInt64) -> LocationKey? {
+        try? JournalRow.soleLocation(of: bytes.span.bytes.extracting(extent(sequence)))
+    }
+
+    private func extent(_ sequence: UInt64) -> Range<Int> {
         let index = Int(sequence - firstSequence)
-        let start = index == 0 ? 0 : ends[index - 1]
-        return try bytes.span.bytes.extracting(start..<ends[index]).journalRow(sequence)
+        return (index == 0 ? 0 : ends[index - 1])..<ends[index]
     }
 }
 

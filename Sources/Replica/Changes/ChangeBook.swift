@@ -5,7 +5,7 @@ import NIOCore
 
 /// The newest changes, and who waits for others: what ``ChangeDesk`` knows.
 ///
-/// A change costs what it takes to read it once and to tell those whom it concerns, however many others follow
+/// A change costs at most what it takes to read it once and to tell those whom it concerns, however many others follow
 /// and however much is kept.
 struct ChangeBook: Sendable {
     /// What has come since the last pass.
@@ -49,16 +49,13 @@ struct ChangeBook: Sendable {
     /// Whom the rows through `routed` concern.
     private var rows = LocationRows()
     private var routed: UInt64
-    /// The newest that were read, without a gap.
-    private var recent = Deque<SharedChange>()
+    private var recent = RecentChanges()
     private var waiters = ChangeWaiters()
     /// Those whose next rows only SQLite has, in turns.
     private var distant = Deque<ChangeQuestion>()
     private var answers: [Answer] = []
     private let bytesKept: Int
     private var steps = 0
-
-    private static let recentMax = 2_048
 
     init(bytesKept: Int) {
         self.bytesKept = bytesKept
@@ -83,7 +80,7 @@ struct ChangeBook: Sendable {
             names = FreshNames()
             rows = LocationRows()
             routed = tail.last
-            recent = []
+            recent = RecentChanges()
             asked += waiters.takeAll()
         }
         let last = tail.last
@@ -137,15 +134,30 @@ struct ChangeBook: Sendable {
         var isForEverybody = false
         var locations = Set<LocationID>()
         while routed < tail.last {
-            let reach = try change(routed + 1, reader).entry.reach
-            routed += 1
-            rows.add(routed, reach)
-            switch reach {
-            case .everybody: isForEverybody = true
-            case .locations(let more): locations.formUnion(more)
+            let turn = tail.turn(of: routed + 1)
+            for sequence in routed + 1...turn.sequences.upperBound {
+                // Most rows are such, and concern nobody who follows here: they are never read whole.
+                if let key = turn.soleLocation(sequence), let location = try name(key, reader) {
+                    steps += 1
+                    rows.add(sequence, at: location)
+                    locations.insert(location)
+                } else {
+                    let reach = try change(sequence, reader).entry.reach
+                    rows.add(sequence, reach)
+                    switch reach {
+                    case .everybody: isForEverybody = true
+                    case .locations(let more): locations.formUnion(more)
+                    }
+                }
+                routed = sequence
             }
         }
         return isForEverybody ? .everybody : .locations(locations)
+    }
+
+    private func name(_ key: LocationKey, _ reader: StoreReader) throws(StoreError) -> LocationID? {
+        if let fresh = names.locations[key] { return fresh }
+        return try reader.locationID(key)
     }
 
     private mutating func change(
@@ -153,18 +165,12 @@ struct ChangeBook: Sendable {
         _ reader: StoreReader
     ) throws(StoreError) -> SharedChange {
         steps += 1
-        let next = recent.last.map { $0.entry.row.sequence + 1 } ?? sequence
-        let first = next - UInt64(recent.count)
-        if (first..<next).contains(sequence) { return recent[Int(sequence - first)] }
-        let row = try tail.row(sequence)
+        if let change = recent[sequence] { return change }
+        let row = try tail.turn(of: sequence).row(sequence)
         let change = SharedChange(
             try reader.entry(row, skus: names.skus, locations: names.locations)
         )
-        // Whoever reads older ones does so alone.
-        guard sequence >= next else { return change }
-        if sequence > next { recent = [] }
-        recent.append(change)
-        if recent.count > Self.recentMax { recent.removeFirst() }
+        recent.keep(change)
         return change
     }
 

@@ -42,10 +42,9 @@ struct ChangeTail: Sendable {
         }
     }
 
-    /// A row behind the floor.
-    func row(_ sequence: UInt64) throws(StoreError) -> JournalRow {
-        let index = turns.beginning { $0.sequences.upperBound >= sequence }
-        return try turns[index].row(sequence)
+    /// The neighbours of a row behind the floor.
+    func turn(of sequence: UInt64) -> AppendedRows {
+        turns[turns.beginning { $0.sequences.upperBound >= sequence }]
     }
 
     /// The cursor behind everything up to a position; nil when SQLite has to be asked.

@@ -15,12 +15,13 @@ package struct LocationRows: Sendable {
     /// Notes a row behind all others.
     package mutating func add(_ sequence: UInt64, _ reach: ChangeReach) {
         switch reach {
-        case .everybody: add(sequence, nil)
-        case .locations(let locations): for location in locations { add(sequence, location) }
+        case .everybody: add(sequence, at: nil)
+        case .locations(let locations): for location in locations { add(sequence, at: location) }
         }
     }
 
-    private mutating func add(_ sequence: UInt64, _ location: LocationID?) {
+    /// The same for one location; nil: for everybody.
+    package mutating func add(_ sequence: UInt64, at location: LocationID?) {
         rows[location, default: []].append(sequence)
         order.append((sequence, location))
     }
