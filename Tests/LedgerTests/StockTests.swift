@@ -82,9 +82,9 @@ import Testing
 
     @Test func `many lines are merged as few are`() throws {
         var scene = Scene.stocked()
-        let skus = (0..<40).map { SKU(unchecked: "item-\($0)") }
+        let skus = (0..<100).map { SKU(unchecked: "item-\($0)") }
         for sku in skus { scene.run(.item(sku)) }
-        let lines = (0..<120).map { StockLine.line(1, skus[$0 % 40]) }
+        let lines = (0..<300).map { StockLine.line(1, skus[$0 % 100]) }
         let answer = scene.send(.receive(Receive(lines: lines)))
         let levels = try #require(answer.outcome.levels)
         #expect(levels.map(\.sku) == skus)
@@ -96,8 +96,8 @@ import Testing
             ttl: Milliseconds(1_000)
         )
         let reservation = try #require(scene.send(.reserve(reserve)).outcome.reservation)
-        #expect(reservation.lines.map(\.requested) == [Quantity](repeating: 3, count: 40))
-        let parts = Array(lines.prefix(80).reversed())
+        #expect(reservation.lines.map(\.requested) == [Quantity](repeating: 3, count: 100))
+        let parts = Array(lines.prefix(200).reversed())
         scene.run(.fulfill(Fulfill(reservation: .first, lines: parts)))
         #expect(try scene.reservation(.first).lines.allSatisfy { $0.fulfilled == 2 })
         #expect(LedgerAudit.check(scene.state) == [])

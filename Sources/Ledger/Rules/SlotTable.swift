@@ -3,7 +3,7 @@
 /// The array only grows, its keys are unique, and the same array is passed every time.
 struct SlotTable<Key: Hashable> {
     /// Up to here a scan is faster than a table.
-    private static var scanMax: Int { 16 }
+    private static var scanMax: Int { 64 }
 
     private var table: [Key: Int] = [:]
 
@@ -16,6 +16,7 @@ struct SlotTable<Key: Hashable> {
         guard elements.count > Self.scanMax else {
             return elements.firstIndex { keyOf($0) == key }
         }
+        if table.isEmpty { table.reserveCapacity(2 * elements.count) }
         while table.count < elements.count {
             table[keyOf(elements[table.count])] = table.count
         }
