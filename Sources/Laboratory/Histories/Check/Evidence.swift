@@ -74,7 +74,7 @@ struct RequestEvidence: Sendable {
 
     fileprivate init(_ request: Request, _ call: HistoryCall) {
         var asked = request
-        asked.actor = Actor(unchecked: "anyone")
+        asked.actor = .anyone
         self.asked = asked
         calls = []
         begin = call.invokedAt
@@ -176,4 +176,9 @@ extension UInt64 {
         let (quotient, remainder) = rate.dividingFullWidth((high, low))
         return remainder == 0 || quotient == .max ? quotient : quotient + 1
     }
+}
+
+extension Ledger.Actor {
+    /// Who asks makes no difference to an answer.
+    static let anyone = Self(unchecked: "anyone")
 }

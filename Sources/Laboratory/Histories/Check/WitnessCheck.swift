@@ -87,13 +87,12 @@ struct WitnessCheck {
                 )
             }
         }
-        let anyone = Actor(unchecked: "anyone")
         sightings += evidence.reuses.map { reuse in
             Sighting(
                 position: reuse.answer.position,
                 call: reuse.call,
                 content: .entry(
-                    Request(id: reuse.id, actor: anyone, command: reuse.command),
+                    Request(id: reuse.id, actor: .anyone, command: reuse.command),
                     reuse.answer
                 )
             )

@@ -17,7 +17,7 @@ struct Checks {
     var answers = AnswerBook()
     var acknowledged = AckTimeline()
     var holds: HoldBook
-    var times = TimeSpan()
+    var times = AnswerTimes()
 
     init(founding: Configuration, driftPPM: Int) {
         committed = CommittedLog(founding: founding)
