@@ -34,6 +34,8 @@ void estoque_restart_with_allocator_caches(void) {
     const char *given = getenv("GLIBC_TUNABLES");
     // For a program with capabilities or a set user the loader drops the setting, and it would start anew for ever.
     if (getauxval(AT_SECURE) || (given && strstr(given, "glibc.malloc.tcache_count="))) return;
+    // Whoever has run the loader by hand may have told it where the libraries are.
+    if (!getauxval(AT_BASE)) return;
     char *tunables;
     if (asprintf(&tunables, "%s%sglibc.malloc.tcache_count=1024", given ? given : "", given && *given ? ":" : "") < 0) return;
     int failed = setenv("GLIBC_TUNABLES", tunables, 1);

@@ -105,7 +105,7 @@ extension JournalRow: LedgerRecord {
 
     /// The location of a sale or of a first hold that is about no other; nil for every other row.
     ///
-    /// Only the row's beginning is read, at a tenth of the cost of all: each line of such a row has moved its level.
+    /// Only the row's beginning is read: each line of such a row has moved its level.
     public static func soleLocation(of bytes: RawSpan) throws(LedgerCodecError) -> LocationKey? {
         var cursor = try ByteCursor(Self.self, bytes)
         let kind = try cursor.rowHead(bytes).kind
