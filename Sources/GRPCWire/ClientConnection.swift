@@ -82,14 +82,13 @@ final class ClientConnection: WireConnectionOwner {
         while wire.streams.count < concurrentStreamsMax, let call = queue.popFirst() {
             if call.isFinished { continue }
             let id = nextStreamID
+            // Before the call is written: that may close another stream, and lead here again.
+            let isLast = id == HTTP2StreamID.maxID
+            if !isLast { nextStreamID = id.advanced(by: 2) }
             wire.streams[id] = call
             call.open(as: id, head: head)
-            guard id < HTTP2StreamID.maxID else {
-                // No number is left for another stream; the owner must connect anew.
-                drain()
-                return
-            }
-            nextStreamID = id.advanced(by: 2)
+            // No number is left for another stream; the owner must connect anew.
+            if isLast { return drain() }
         }
     }
 

@@ -15,9 +15,10 @@ final class OutboundCoalescer: ChannelOutboundHandler {
 
     /// Nothing leaves before this ends, or the connection does.
     var isHeld = false {
-        didSet { if oldValue, !isHeld, let context { flush(context: context) } }
+        didSet { if oldValue, !isHeld { send() } }
     }
 
+    private var isGathering = false
     private var gathered = ByteBuffer()
     private var promise: EventLoopPromise<Void>?
     private var context: ChannelHandlerContext?
@@ -34,9 +35,22 @@ final class OutboundCoalescer: ChannelOutboundHandler {
     /// Sends a frame that the library is not to know of, behind all that it has written; leaves with the next flush.
     func write(frame: ByteBuffer) {
         gathered.writeImmutableBuffer(frame)
-        context?.eventLoop.assumeIsolated().execute {
-            if let context = self.context { self.flush(context: context) }
-        }
+        context?.eventLoop.assumeIsolated().execute { self.send() }
+    }
+
+    /// What is flushed meanwhile stays here until `send`.
+    func gather(_ body: () -> Void) {
+        let wasGathering = isGathering
+        isGathering = true
+        body()
+        isGathering = wasGathering
+    }
+
+    /// Hands all that is here to the socket.
+    func send() {
+        guard !isHeld, let context else { return }
+        passOn(context: context)
+        context.flush()
     }
 
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
@@ -52,9 +66,7 @@ final class OutboundCoalescer: ChannelOutboundHandler {
     }
 
     func flush(context: ChannelHandlerContext) {
-        guard !isHeld else { return }
-        passOn(context: context)
-        context.flush()
+        if !isGathering { send() }
     }
 
     func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {

@@ -183,7 +183,7 @@ extension WireConnection {
     func close(because reason: GRPCStatus) {
         guard let context else { return }
         if closeReason == nil { closeReason = reason }
-        context.flush()
+        flush()
         context.close(promise: nil)
     }
 
@@ -191,7 +191,7 @@ extension WireConnection {
     func closeGently(linger: TimeAmount) {
         guard let context else { return }
         if closeReason == nil { closeReason = GRPCStatus(.unavailable, "connection closed") }
-        context.flush()
+        flush()
         let isolated = eventLoop.assumeIsolated()
         let closed = context.eventLoop.makePromise(of: Void.self)
         context.close(mode: .output, promise: closed)

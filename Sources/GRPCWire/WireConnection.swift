@@ -112,11 +112,13 @@ final class WireConnection: ChannelInboundHandler {
 
     func write(headers: HPACKHeaders, on id: HTTP2StreamID, endStream: Bool) {
         write(.headers(.init(headers: headers, endStream: endStream)), on: id)
+        if endStream { encodeWritten() }
     }
 
     func write(data: ByteBuffer, on id: HTTP2StreamID, endStream: Bool) {
         pendingOutputBytes += data.readableBytes
         write(.data(.init(data: .byteBuffer(data), endStream: endStream)), on: id)
+        if endStream { encodeWritten() }
         if pendingOutputBytes > limits.pendingOutputBytesMax && !isOverflowing {
             isOverflowing = true
             scheduleTurn()
@@ -140,6 +142,14 @@ final class WireConnection: ChannelInboundHandler {
         guard !isDirty else { return }
         isDirty = true
         if !isInReadBatch { scheduleTurn() }
+    }
+
+    /// Has the library turn what it holds into bytes, which wait for the flush.
+    ///
+    /// Left to one flush, it takes its streams in no order; and a stream that closes before older ones costs each end of the
+    /// connection a step for every open one.
+    private func encodeWritten() {
+        coalescer.gather { context?.flush() }
     }
 
     /// Whatever is written until the loop comes round again leaves in one flush.
@@ -167,10 +177,11 @@ final class WireConnection: ChannelInboundHandler {
         flush()
     }
 
-    private func flush() {
+    func flush() {
         guard isDirty else { return }
         isDirty = false
-        context?.flush()
+        encodeWritten()
+        coalescer.send()
     }
 
     // MARK: Reading

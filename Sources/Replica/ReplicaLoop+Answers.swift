@@ -1,3 +1,4 @@
+import DequeModule
 import NIOCore
 
 /// What goes to those who have asked.
@@ -5,7 +6,10 @@ extension ReplicaLoop {
     /// Answers leave after the view shows what they say, so that a client that has its answer
     /// reads it back from this node.
     func answer() {
-        if !effects.verdicts.isEmpty { tell(effects.verdicts[...]) }
+        if !effects.verdicts.isEmpty {
+            untold.append(effects.verdicts[...])
+            if untold.count == 1 { tellSlice() }
+        }
         // Who is told that a change has begun finds it in the status.
         if !effects.admin.isEmpty { publishStatus() }
         for (token, result) in effects.admin { admins.removeValue(forKey: token)?(result) }
@@ -23,19 +27,23 @@ extension ReplicaLoop {
     static let callsPerSlice = 16
 
     /// Connections flush between the slices, so the first callers go on while the last are answered.
-    private func tell(_ verdicts: ArraySlice<(token: SubmitToken, verdict: SubmitVerdict)>) {
+    private func tellSlice() {
         let now = SystemClock.monotonic()
         var calls = 0
-        for place in verdicts.indices {
-            guard calls < Self.callsPerSlice else {
-                return eventLoop.assumeIsolated().execute { [self] in tell(verdicts[place...]) }
+        while let verdicts = untold.first {
+            for place in verdicts.indices {
+                guard calls < Self.callsPerSlice else {
+                    untold[0] = verdicts[place...]
+                    return eventLoop.assumeIsolated().execute { [self] in tellSlice() }
+                }
+                let (token, verdict) = verdicts[place]
+                counters.count(verdict)
+                guard let submission = submissions.remove(token) else { continue }
+                counters.durations.record(nanoseconds: now.nanoseconds(since: submission.begunAt))
+                submission.done(submission.index, verdict)
+                if submission.index == 0 { calls += 1 }
             }
-            let (token, verdict) = verdicts[place]
-            counters.count(verdict)
-            guard let submission = submissions.remove(token) else { continue }
-            counters.durations.record(nanoseconds: now.nanoseconds(since: submission.begunAt))
-            submission.done(submission.index, verdict)
-            if submission.index == 0 { calls += 1 }
+            untold.removeFirst()
         }
     }
 }

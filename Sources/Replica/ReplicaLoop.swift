@@ -1,3 +1,4 @@
+import DequeModule
 import Ledger
 import LedgerStore
 import Logging
@@ -28,6 +29,8 @@ final class ReplicaLoop {
     var effects = ReplicaEffects()
     var pace = SendPace()
     var submissions = Submissions()
+    /// What is left of each turn's verdicts, the oldest first; while there is any, a slice is due.
+    var untold = Deque<ArraySlice<(token: SubmitToken, verdict: SubmitVerdict)>>()
     var readers: [ReadTicket: (ReadFailure?) -> Void] = [:]
     var lastTicket: UInt64 = 0
     var admins: [AdminToken: (AdminResult) -> Void] = [:]

@@ -19,6 +19,32 @@ struct FairnessTests {
         }
     }
 
+    /// HTTP/2's tables close the oldest stream at once, and any other in a step for each that is open.
+    @Test
+    func `calls that are made and answered in one go end in their order, at both ends`()
+        async throws
+    {
+        let handled = Probe<Int?>()
+        let answered = Probe<Int>()
+        var router = GRPCRouter()
+        router.unary(EchoServer.unary) { request, call in
+            handled.note(Int(String(buffer: request)))
+            call.respond(request)
+        }
+        try await EchoServer.run(router: router) { _, client in
+            client.eventLoop.execute {
+                for number in 0..<Self.calls {
+                    client.startUnary(EchoServer.unary, ByteBuffer(string: "\(number)")) { _ in
+                        answered.note(number)
+                    }
+                }
+            }
+            try await answered.wait { $0.count == Self.calls }
+            #expect(answered.elements == Array(0..<Self.calls))
+            #expect(handled.elements == Array(0..<Self.calls))
+        }
+    }
+
     @Test
     func `connections with many calls take turns, a little of each at a time`() async throws {
         let handled = Probe<String>()

@@ -37,6 +37,31 @@ import Testing
         }
     }
 
+    @Test func `answers of a later turn wait for those of an earlier one`() async throws {
+        try await NodeCluster.run(1) { cluster in
+            let node = try await cluster.node(cluster.leader())
+            let answered = Mutex<[Int]>([])
+            node.onLoop { loop in
+                for calls in [0..<40, 40..<41, 41..<90] {
+                    loop.effects.removeAll()
+                    for call in calls {
+                        let waiting = Submission(index: 0, begunAt: SystemClock.monotonic()) {
+                            _,
+                            _ in
+                            answered.withLock { $0.append(call) }
+                        }
+                        loop.effects.verdicts.append(
+                            (loop.submissions.add(waiting), .result(.noLeader))
+                        )
+                    }
+                    loop.answer()
+                }
+            }
+            try await eventually("all are answered") { answered.withLock { $0.count >= 90 } }
+            #expect(answered.withLock { $0 } == Array(0..<90))
+        }
+    }
+
     @Test(arguments: [false, true])
     func `the loop goes on between requests that take longer than a slice`(
         onlyAsks: Bool
