@@ -63,7 +63,8 @@ struct IdentityTests {
     @Test func `an identity is found once, however many came after it`() {
         var pending = PendingIdentities()
         var generator = SplitMix(seed: 9)
-        let hashes = (0..<600).map { _ in generator.next() >> 1 }
+        // Of so few bins that some get theirs meanwhile.
+        let hashes = (0..<600).map { _ in generator.next() >> 5 }
         for (index, hash) in hashes.enumerated() {
             pending.insert(IdentityEntry(hash: hash, sequence: UInt64(index)))
             for earlier in [0, index / 2, index] {

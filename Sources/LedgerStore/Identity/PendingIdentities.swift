@@ -17,14 +17,15 @@ struct PendingIdentities {
 
     private static let binBits = 10
     private static let binCount = 1 << binBits
+    private static let groupBits = 5
     /// About as many as a bin holds, since each search reads them too.
     private static let unbinnedMax = 256
 
     private var bins = [[IdentityEntry]](repeating: [], count: binCount)
-    /// The newest, not in their bins yet.
+    /// The newest, not in their bins yet, by groups of neighbouring bins.
     ///
-    /// A bin is seldom in the processor's cache: filled in one go, many are fetched at the same time.
-    private var unbinned: [IdentityEntry] = []
+    /// A bin is seldom in the processor's cache: so it gets several entries each time that it is fetched.
+    private var unbinned = [[IdentityEntry]](repeating: [], count: 1 << groupBits)
     private(set) var count = 0
     /// The next bin that a merge takes.
     private var hand = 0
@@ -32,22 +33,26 @@ struct PendingIdentities {
     private var sweepCovers: UInt64 = 0
 
     mutating func insert(_ entry: IdentityEntry) {
-        unbinned.append(entry)
+        let group = Self.group(ofBin: Self.bin(entry.hash))
+        unbinned[group].append(entry)
         count += 1
-        if unbinned.count == Self.unbinnedMax { fillBins() }
+        if unbinned[group].count == Self.unbinnedMax { fillBins(of: group) }
     }
 
-    private mutating func fillBins() {
-        for entry in unbinned { bins[Self.bin(entry.hash)].append(entry) }
-        unbinned.removeAll(keepingCapacity: true)
+    private mutating func fillBins(of group: Int) {
+        for entry in unbinned[group] { bins[Self.bin(entry.hash)].append(entry) }
+        unbinned[group].removeAll(keepingCapacity: true)
     }
 
     /// Appends the sequences that wait under a hash.
     func find(_ hash: UInt64, into sequences: inout [UInt64]) {
-        for entry in bins[Self.bin(hash)] where entry.hash == hash {
+        let bin = Self.bin(hash)
+        for entry in bins[bin] where entry.hash == hash {
             sequences.append(entry.sequence)
         }
-        for entry in unbinned where entry.hash == hash { sequences.append(entry.sequence) }
+        for entry in unbinned[Self.group(ofBin: bin)] where entry.hash == hash {
+            sequences.append(entry.sequence)
+        }
     }
 
     /// The same for what was taken and is being merged.
@@ -65,12 +70,12 @@ struct PendingIdentities {
     /// `pendingRow` is the last row of `identity_pending` that holds anything inserted so far.
     mutating func take(keeping: Int, limit: Int, pendingRow: UInt64) -> Slice? {
         guard count > keeping else { return nil }
-        fillBins()
         if hand == 0 { sweepCovers = pendingRow }
         let firstBin = hand
         var taken: [[IdentityEntry]] = []
         var takenCount = 0
         while hand < Self.binCount, count > keeping, takenCount < limit {
+            fillBins(of: Self.group(ofBin: hand))
             let bin = bins[hand]
             // An emptied bin keeps the room that it will need again.
             bins[hand] = []
@@ -93,4 +98,6 @@ struct PendingIdentities {
     private static func bin(_ hash: UInt64) -> Int {
         Int(truncatingIfNeeded: hash >> UInt64(63 - binBits))
     }
+
+    private static func group(ofBin bin: Int) -> Int { bin >> (binBits - groupBits) }
 }
