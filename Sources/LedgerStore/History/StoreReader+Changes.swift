@@ -53,9 +53,7 @@ extension StoreReader {
             let key = movement.key
             var sku = skus[key.item]
             if sku == nil { sku = try self.sku(key.item) }
-            var location = locations[key.location]
-            if location == nil { location = try locationID(key.location) }
-            guard let sku, let location else {
+            guard let sku, let location = try locationID(key.location, fresh: locations) else {
                 throw StoreError(
                     .corrupt,
                     "the journal's row \(row.sequence) moves a level of an item or location "
@@ -65,6 +63,15 @@ extension StoreReader {
             movements.append(NamedMovement(sku: sku, location: location, movement: movement))
         }
         return HistoryEntry(row: row, movements: movements)
+    }
+
+    /// The id of a location that SQLite may not have yet.
+    package func locationID(
+        _ key: LocationKey,
+        fresh: [LocationKey: LocationID]
+    ) throws(StoreError) -> LocationID? {
+        if let id = fresh[key] { return id }
+        return try locationID(key)
     }
 
     /// A row with the names of what moved.

@@ -93,7 +93,7 @@ package final class StoreReader {
     }
 
     /// The id of a location, which never changes either.
-    package func locationID(_ key: LocationKey) throws(StoreError) -> LocationID? {
+    func locationID(_ key: LocationKey) throws(StoreError) -> LocationID? {
         if let id = locationIDs[key] { return id }
         guard let id = try rows.location(key)?.id else { return nil }
         if locationIDs.count >= Self.namesMax { locationIDs = [:] }

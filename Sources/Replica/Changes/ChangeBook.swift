@@ -117,10 +117,9 @@ struct ChangeBook: Sendable {
         var woken = waiters.take(nil)
         guard waiters.followLocations else { return woken }
         do throws(StoreError) {
-            switch try route(reader) {
-            case .everybody: woken += waiters.takeAll()
-            case .locations(let locations): for id in locations { woken += waiters.take(id) }
-            }
+            let concerned = try route(reader)
+            if concerned.contains(nil) { return woken + waiters.takeAll() }
+            for location in concerned { woken += waiters.take(location) }
         } catch {
             // They are told, since they are asked for the same rows again.
             woken += waiters.takeAll()
@@ -130,34 +129,40 @@ struct ChangeBook: Sendable {
 
     /// Learns whom the newest rows concern; nobody asks as long as nobody follows a location.
     @discardableResult
-    private mutating func route(_ reader: StoreReader) throws(StoreError) -> ChangeReach {
-        var isForEverybody = false
-        var locations = Set<LocationID>()
+    private mutating func route(_ reader: StoreReader) throws(StoreError) -> Set<LocationID?> {
+        // Nil is everybody.
+        var concerned = Set<LocationID?>()
         while routed < tail.last {
             let turn = tail.turn(of: routed + 1)
             for sequence in routed + 1...turn.sequences.upperBound {
-                // Most rows are such, and concern nobody who follows here: they are never read whole.
-                if let key = turn.soleLocation(sequence), let location = try name(key, reader) {
-                    steps += 1
-                    rows.add(sequence, at: location)
-                    locations.insert(location)
-                } else {
-                    let reach = try change(sequence, reader).entry.reach
-                    rows.add(sequence, reach)
-                    switch reach {
-                    case .everybody: isForEverybody = true
-                    case .locations(let more): locations.formUnion(more)
-                    }
-                }
+                try route(sequence, of: turn, reader, adding: &concerned)
                 routed = sequence
             }
         }
-        return isForEverybody ? .everybody : .locations(locations)
+        return concerned
     }
 
-    private func name(_ key: LocationKey, _ reader: StoreReader) throws(StoreError) -> LocationID? {
-        if let fresh = names.locations[key] { return fresh }
-        return try reader.locationID(key)
+    private mutating func route(
+        _ sequence: UInt64,
+        of turn: AppendedRows,
+        _ reader: StoreReader,
+        adding concerned: inout Set<LocationID?>
+    ) throws(StoreError) {
+        func concerns(_ location: LocationID?) {
+            rows.add(sequence, at: location)
+            concerned.insert(location)
+        }
+        // Most rows are such, and concern nobody who follows here: they are never read whole.
+        if let key = turn.soleLocation(sequence),
+            let location = try reader.locationID(key, fresh: names.locations)
+        {
+            steps += 1
+            return concerns(location)
+        }
+        switch try change(sequence, reader).entry.reach {
+        case .everybody: concerns(nil)
+        case .locations(let locations): for location in locations { concerns(location) }
+        }
     }
 
     private mutating func change(

@@ -12,15 +12,7 @@ package struct LocationRows: Sendable {
 
     package init() {}
 
-    /// Notes a row behind all others.
-    package mutating func add(_ sequence: UInt64, _ reach: ChangeReach) {
-        switch reach {
-        case .everybody: add(sequence, at: nil)
-        case .locations(let locations): for location in locations { add(sequence, at: location) }
-        }
-    }
-
-    /// The same for one location; nil: for everybody.
+    /// Notes a row behind all others, for a location; nil: for everybody.
     package mutating func add(_ sequence: UInt64, at location: LocationID?) {
         rows[location, default: []].append(sequence)
         order.append((sequence, location))
