@@ -112,10 +112,10 @@ class Cluster:
         with self.open(path, name or self.members[0]) as answer:
             return json.load(answer)
 
-    def bench(self, *words):
+    def bench(self, *words, program=ESTOQUE):
         """Starts a load, whose report comes as JSON on its standard output."""
         self.processes["bench"] = subprocess.Popen(
-            [ESTOQUE, "bench", *words, "--node", self.rpc(self.members), "--output", "json"], stdout=subprocess.PIPE)
+            [program, "bench", *words, "--node", self.rpc(self.members), "--output", "json"], stdout=subprocess.PIPE)
         return self.processes["bench"]
 
     def run(self, *words, names=None, seconds=120):
