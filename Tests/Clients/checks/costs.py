@@ -4,6 +4,7 @@ import contextlib
 import os
 import pathlib
 import re
+import shlex
 import struct
 import subprocess
 import time
@@ -120,6 +121,16 @@ def a_node_gives_its_allocator_larger_caches_unless_it_is_told_their_size(cluste
             process = pathlib.Path(f"/proc/{node.process.pid}")
             assert re.findall(r"glibc\.[a-z_.]+=\d+", (process / "environ").read_text(errors="replace")) == expected
             assert (process / "comm").read_text() == "estoque\n"
+
+
+@check
+def a_node_that_was_started_through_the_loader_stays_as_it_is(cluster):
+    loader = re.search(r"/\S+/ld-linux\S+", pathlib.Path(f"/proc/{cluster.nodes[0].process.pid}/maps").read_text())[0]
+    script = cluster.nodes[0].directory / "through-the-loader"
+    script.write_text(f'#!/bin/sh\nexec {shlex.join([loader, str(cluster.binary)])} "$@"\n')
+    script.chmod(0o755)
+    with mock.patch.object(cluster, "binary", str(script)), cluster.alone("loaded") as node:
+        assert os.path.samefile(f"/proc/{node.process.pid}/exe", loader)
 
 
 def threads(process):
