@@ -29,10 +29,10 @@ struct FeedItems {
     }
 
     /// Asking this doesn't count as needing the item.
-    func contains(_ sku: SKU) -> Bool { young[sku] != nil || old[sku] != nil }
+    func contains(_ sku: SKU) -> Bool { young.keys.contains(sku) || old.keys.contains(sku) }
 
     subscript(sku: SKU) -> Known? {
-        mutating get { promote(sku) ? young[sku] : nil }
+        mutating get { promote(sku).map { young.values[$0] } }
     }
 
     mutating func set(_ known: Known, for sku: SKU) {
@@ -57,7 +57,7 @@ struct FeedItems {
         at location: LocationID,
         _ position: Position
     ) -> Bool {
-        guard promote(sku), let index = young.index(forKey: sku) else { return false }
+        guard let index = promote(sku) else { return false }
         // It had that already when it was read.
         if young.values[index].asOf >= position { return true }
         guard let place = young.values[index].view?.level(at: location)?.place else { return false }
@@ -66,11 +66,11 @@ struct FeedItems {
         return true
     }
 
-    /// Moves an item to the young generation; false when it isn't known.
-    private mutating func promote(_ sku: SKU) -> Bool {
-        if young[sku] != nil { return true }
-        guard let known = old.removeValue(forKey: sku) else { return false }
+    /// Moves an item to the young generation, and says where it is there; nil when it isn't known.
+    private mutating func promote(_ sku: SKU) -> [SKU: Known].Index? {
+        if let index = young.index(forKey: sku) { return index }
+        guard let known = old.removeValue(forKey: sku) else { return nil }
         set(known, for: sku)
-        return true
+        return young.index(forKey: sku)
     }
 }

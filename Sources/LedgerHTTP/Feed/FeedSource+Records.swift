@@ -28,8 +28,8 @@ extension FeedSource {
     /// The unknown items of the next row, and of some behind it, so that few questions fetch them.
     private func unknownAhead() -> [SKU] {
         var unknown = Set<SKU>()
-        for entry in rows {
-            unknown.formUnion(entry.skus.lazy.filter { !self.items.contains($0) })
+        for change in rows {
+            unknown.formUnion(change.entry.skus.lazy.filter { !self.items.contains($0) })
             if unknown.count >= Self.itemsPerFetch { break }
         }
         return Array(unknown)
@@ -38,9 +38,9 @@ extension FeedSource {
     /// Converts rows as long as everything they need is at hand, a slice of time at once.
     private func work() {
         let end = NIODeadline.now() + limits.slice
-        while let entry = rows.first {
-            switch convert(entry) {
-            case .done: leave(entry)
+        while let change = rows.first {
+            switch convert(change.entry) {
+            case .done: leave(change.entry)
             case .again: break
             case .waits: return
             }
@@ -53,7 +53,7 @@ extension FeedSource {
     private func leave(_ entry: HistoryEntry) {
         rows.removeFirst()
         items.forgetIfFull()
-        guard records.count >= Self.recordsPerPart, let next = rows.first else { return }
+        guard records.count >= Self.recordsPerPart, let next = rows.first?.entry else { return }
         if next.row.position > entry.row.position { publish(through: entry.row.position) }
     }
 

@@ -39,7 +39,7 @@ final class FeedSource {
 
     var items: FeedItems
     /// The rows of the batch that are not converted yet, and what the others have become.
-    var rows: ArraySlice<HistoryEntry> = []
+    var rows: ArraySlice<SharedChange> = []
     var records: [FeedRecord] = []
     var gaps: [FeedGap] = []
     private var batchEnd = Position(0)
@@ -130,7 +130,7 @@ final class FeedSource {
             }
             cursor = .sequence(batch.next)
             batchEnd = batch.position
-            rows = batch.entries[...]
+            rows = batch.changes[...]
             guard !rows.isEmpty else {
                 publish(through: batchEnd)
                 wait(after: batch.next)
