@@ -82,13 +82,11 @@ final class ClientConnection: WireConnectionOwner {
         while wire.streams.count < concurrentStreamsMax, let call = queue.popFirst() {
             if call.isFinished { continue }
             let id = nextStreamID
-            // Before the call is written: that may close another stream, and lead here again.
-            let isLast = id == HTTP2StreamID.maxID
-            if !isLast { nextStreamID = id.advanced(by: 2) }
             wire.streams[id] = call
+            // With no number left for another stream, the owner must connect anew.
+            if id < HTTP2StreamID.maxID { nextStreamID = id.advanced(by: 2) } else { drain() }
+            // Last: writing may close another stream, and lead here again.
             call.open(as: id, head: head)
-            // No number is left for another stream; the owner must connect anew.
-            if isLast { return drain() }
         }
     }
 

@@ -161,7 +161,7 @@ final class WireConnection: ChannelInboundHandler {
 
     private func turn() {
         isTurnScheduled = false
-        flush()
+        if isDirty { flush() }
         while let id = endedEarly.popLast() {
             guard let stream = streams[id], !stream.isRemoteEnded else { continue }
             reset(id, code: .noError)
@@ -174,11 +174,10 @@ final class WireConnection: ChannelInboundHandler {
             if isOverflowing { owner?.wireOutputOverflowed(self) }
             isOverflowing = false
         }
-        flush()
+        if isDirty { flush() }
     }
 
     func flush() {
-        guard isDirty else { return }
         isDirty = false
         encodeWritten()
         coalescer.send()
@@ -242,7 +241,7 @@ final class WireConnection: ChannelInboundHandler {
 
     func channelReadComplete(context: ChannelHandlerContext) {
         isInReadBatch = false
-        flush()
+        if isDirty { flush() }
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {

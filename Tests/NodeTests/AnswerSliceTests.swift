@@ -45,14 +45,13 @@ import Testing
                 for calls in [0..<40, 40..<41, 41..<90] {
                     loop.effects.removeAll()
                     for call in calls {
-                        let waiting = Submission(index: 0, begunAt: SystemClock.monotonic()) {
-                            _,
-                            _ in
+                        let done = { (_: Int, _: SubmitVerdict) in
                             answered.withLock { $0.append(call) }
                         }
-                        loop.effects.verdicts.append(
-                            (loop.submissions.add(waiting), .result(.noLeader))
+                        let token = loop.submissions.add(
+                            Submission(index: 0, begunAt: SystemClock.monotonic(), done: done)
                         )
+                        loop.effects.verdicts.append((token, .result(.noLeader)))
                     }
                     loop.answer()
                 }
