@@ -152,10 +152,15 @@ import Testing
         } _: { cluster in
             try await cluster.fill(50, at: "n1")
             try disk.fill()
-            let acknowledged = try await fillUntilRefused(cluster, "n1")
-            let refusal = try await cluster.node("n1").status.writeRefusal
-            #expect(refusal == "the database's disk is full (\(disk.path)/n1/ledger.sqlite)")
-            #expect(try await cluster.submit(.item("coffee"), at: "n1") == .overloaded)
+            var acknowledged = 0
+            // SQLite writes over its log once a checkpoint has emptied it, so a refusal need not last.
+            try await eventually("a write is refused, and the status says why") {
+                acknowledged += try await fillUntilRefused(cluster, "n1")
+                let result = try await cluster.submit(.item("coffee"), at: "n1")
+                let refusal = try await cluster.node("n1").status.writeRefusal
+                return result == .overloaded
+                    && refusal == "the database's disk is full (\(disk.path)/n1/ledger.sqlite)"
+            }
             #expect(try await onHand(cluster, "n1") >= 50 + acknowledged)
             try disk.free()
             try await eventually("writes are taken again") {
