@@ -153,13 +153,15 @@ import Testing
             try await cluster.fill(50, at: "n1")
             try disk.fill()
             var acknowledged = 0
-            // SQLite writes over its log once a checkpoint has emptied it, so a refusal need not last.
-            try await eventually("a write is refused, and the status says why") {
+            // SQLite writes over its log once a checkpoint has emptied it, so the first refusal need not last.
+            try await eventually("writes stay refused, and the status says why") {
                 acknowledged += try await fillUntilRefused(cluster, "n1")
-                let result = try await cluster.submit(.item("coffee"), at: "n1")
+                for _ in 0..<50 {
+                    let result = try await cluster.submit(.item("coffee"), at: "n1")
+                    guard result == .overloaded else { return false }
+                }
                 let refusal = try await cluster.node("n1").status.writeRefusal
-                return result == .overloaded
-                    && refusal == "the database's disk is full (\(disk.path)/n1/ledger.sqlite)"
+                return refusal == "the database's disk is full (\(disk.path)/n1/ledger.sqlite)"
             }
             #expect(try await onHand(cluster, "n1") >= 50 + acknowledged)
             try disk.free()
