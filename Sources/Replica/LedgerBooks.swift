@@ -44,8 +44,6 @@ package struct ChangeBatch: Sendable {
         self.position = position
         self.applied = applied
     }
-
-    package var entries: [HistoryEntry] { changes.map(\.entry) }
 }
 
 /// A verification under way.

@@ -260,3 +260,7 @@ extension NodeCluster {
         }.get().value.rows
     }
 }
+
+extension ChangeBatch {
+    fileprivate var entries: [HistoryEntry] { changes.map(\.entry) }
+}

@@ -92,7 +92,7 @@ struct ChangeBookTests {
         private let rows = Mutex<[String: [UInt64]]>([:])
 
         func add(_ name: String, _ result: ChangeQuestion.Result) {
-            let found = (try? result.get())?.entries.map(\.row.sequence)
+            let found = (try? result.get())?.changes.map(\.entry.row.sequence)
             rows.withLock { rows in
                 #expect(rows[name] == nil, "one answer to \(name)")
                 rows[name] = found ?? [0]
