@@ -33,7 +33,9 @@ import Testing
         let position = try #require(base)
         #expect(position.index > 0 && position.index.rawValue <= through)
         #expect(position.term == (position.index < 20 ? 1 : 2))
-        #expect(used - fixture.disk.usedBytes == (segments - log.reader.segmentCount) * 1024)
+        let (ended, spares) = (segments - log.reader.segmentCount, fixture.spares.count)
+        #expect(spares == min(ended, 2))
+        #expect(used - fixture.disk.usedBytes == (ended - spares) * 1024)
         for isReopened in [false, true] {
             let log = isReopened ? try fixture.reopen(after: .everything) : log
             #expect(log.base == position)
@@ -105,17 +107,6 @@ import Testing
             #expect(try copy.open().contents() == rest)
         }
         #expect(log.reader.firstIndex > 25)
-    }
-
-    @Test func `rule 24: a reader goes on with a segment that is deleted under it`() throws {
-        let fixture = LogFixture()
-        let log = try filled(fixture)
-        let reader = log.reader
-        #expect(try reader.entries(from: 1, through: 5, payloadBytesMax: .max).count == 5)
-        _ = try log.compact(through: 50)
-        let first = reader.firstIndex.rawValue
-        let rest = try reader.entries(from: LogIndex(first), through: 60, payloadBytesMax: .max)
-        #expect(rest == expected(first...60))
     }
 
     @Test func `a frame larger than a segment on a full disk waits for space, too`() throws {

@@ -40,6 +40,8 @@ struct LogFixture {
         return try open()
     }
 
+    var spares: [String] { disk.image().keys.filter { $0.hasSuffix(".spare") }.sorted() }
+
     static func path(_ name: String) -> String { directory + "/" + name }
 
     static func segment(_ number: Int) -> String {

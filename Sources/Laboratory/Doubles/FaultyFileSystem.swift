@@ -12,6 +12,7 @@ package final class FaultyFileSystem: FileSystem {
     let disk: Mutex<SimulatedDisk>
     /// The part of paths whose syncs don't return for now.
     private let stalled = Monitor<String?>(nil)
+    fileprivate let dueBeforeRead = Mutex<(@Sendable () -> Void)?>(nil)
 
     /// A disk holding `image` durably, as ``image()`` gave it; empty by default.
     package init(image: [String: [UInt8]] = [:]) {
@@ -142,6 +143,11 @@ extension FaultyFileSystem {
         }
     }
 
+    /// Lets something happen once a reader knows what to read, and before it has it.
+    package func beforeNextRead(_ body: @escaping @Sendable () -> Void) {
+        dueBeforeRead.withLock { $0 = body }
+    }
+
     /// Limits what all files may hold together; `nil` for no limit.
     package func setCapacity(_ bytes: Int?) { disk.withLock { $0.capacityBytes = bytes } }
 
@@ -198,7 +204,8 @@ private final class SimulatedFile: LogFile {
     }
 
     func read(at offset: Int, count: Int) throws(FileSystemError) -> [UInt8] {
-        try live(.read) { disk throws(FileSystemError) in
+        system.dueBeforeRead.withLock { $0.take() }?()
+        return try live(.read) { disk throws(FileSystemError) in
             Array(disk.contents(of: node).dropFirst(offset).prefix(count))
         }
     }

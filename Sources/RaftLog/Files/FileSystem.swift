@@ -33,8 +33,7 @@ package protocol FileSystem: Sendable {
 
 /// An open file: reads and writes at explicit offsets, so that it can be shared between threads.
 ///
-/// It closes when the last reference goes. A reader may thus finish with a file that compaction
-/// has removed meanwhile.
+/// It closes when the last reference goes, so a reader never finds it closed.
 package protocol LogFile: AnyObject, Sendable {
     /// The path it was opened with, for messages.
     var path: String { get }

@@ -3,8 +3,16 @@ import Raft
 /// The files of one log and their names.
 ///
 /// `identity` says whose it is, `lock` keeps a second process out, `synced` is the
-/// ``SyncedMark``, and each `NUMBER.segment` is a piece of the log.
+/// ``SyncedMark``, and each `NUMBER.segment` is a piece of the log. A `NUMBER.spare` was one: its
+/// contents mean nothing, and its room is for a segment to come.
 struct LogDirectory: Sendable {
+    /// So many are kept; under the highest load one compaction ends no more segments.
+    static let sparesMax = 2
+
+    private static let segmentSuffix = ".segment"
+    private static let spareSuffix = ".spare"
+    private static let digitCount = 20
+
     let fileSystem: any FileSystem
     let path: String
 
@@ -13,40 +21,73 @@ struct LogDirectory: Sendable {
     var lockPath: String { path + "/lock" }
     var markPath: String { path + "/synced" }
 
-    func segmentPath(_ number: UInt64) -> String {
-        let digits = String(number)
-        return path + "/" + String(repeating: "0", count: 20 - digits.count) + digits + ".segment"
-    }
+    func segmentPath(_ number: UInt64) -> String { path(number, Self.segmentSuffix) }
 
     /// The numbers of all segment files, rising.
-    func segmentNumbers() throws(FileSystemError) -> [UInt64] {
-        try fileSystem.list(path).filter { $0.hasSuffix(".segment") && $0.utf8.count == 28 }
-            .compactMap { UInt64($0.dropLast(8)) }.sorted()
+    func segmentNumbers() throws(FileSystemError) -> [UInt64] { try numbers(Self.segmentSuffix) }
+
+    private func path(_ number: UInt64, _ suffix: String) -> String {
+        let digits = String(number)
+        return path + "/" + String(repeating: "0", count: Self.digitCount - digits.count) + digits
+            + suffix
     }
 
-    /// Makes a segment of real zeros and its name durable.
-    ///
-    /// Each chunk is synced before the next, so that the disk is never busy with it for long while
-    /// the log waits for its own sync.
+    private func numbers(_ suffix: String) throws(FileSystemError) -> [UInt64] {
+        try fileSystem.list(path)
+            .filter { $0.hasSuffix(suffix) && $0.utf8.count == Self.digitCount + suffix.utf8.count }
+            .compactMap { UInt64($0.prefix(Self.digitCount)) }.sorted()
+    }
+
+    /// Makes a segment of real zeros and its name durable; out of a spare, if there is one.
     func createSegment(_ number: UInt64, bytes: Int) throws(FileSystemError) -> any LogFile {
-        let path = segmentPath(number)
-        let file = try fileSystem.open(path, create: true)
+        let segment = segmentPath(number)
+        let spare = try numbers(Self.spareSuffix).first.map { path($0, Self.spareSuffix) }
         do {
-            try file.truncate(to: 0)
-            var offset = 0
-            while offset < bytes {
-                let end = min(bytes, offset + 256 << 10)
-                try file.writeZeros(from: offset, to: end)
-                try file.sync()
-                offset = end
+            if let spare {
+                // A power cut must not give it its old name back once it is being wiped.
+                try fileSystem.syncDirectory(path)
+                try fill(spare, withZeros: bytes)
+                try fileSystem.rename(spare, to: segment)
+            } else {
+                try fill(segment, withZeros: bytes)
             }
-            try fileSystem.syncDirectory(self.path)
-            return file
+            try fileSystem.syncDirectory(path)
+            return try fileSystem.open(segment, create: false)
         } catch {
             // Half a segment helps nobody and takes the space that may be what is missing.
-            try? fileSystem.remove(path)
+            try? fileSystem.remove(spare ?? segment)
             throw error
         }
+    }
+
+    /// Each chunk is synced before the next, so that the disk is never busy with it for long while
+    /// the log waits for its own sync.
+    private func fill(_ name: String, withZeros bytes: Int) throws(FileSystemError) {
+        let file = try fileSystem.open(name, create: true)
+        if try file.size() > bytes { try file.truncate(to: bytes) }
+        let chunkBytes = 256 << 10
+        for offset in stride(from: 0, to: bytes, by: chunkBytes) {
+            try file.writeZeros(from: offset, to: min(bytes, offset + chunkBytes))
+            try file.sync()
+        }
+    }
+
+    /// Ends segments that the log no longer has, oldest first: as spares while those are few.
+    ///
+    /// To give room back and take it anew costs more than to write it again, and can hold up all syncs of a disk.
+    func retireSegments(_ retired: Range<UInt64>) throws(FileSystemError) {
+        guard !retired.isEmpty else { return }
+        var spares = try numbers(Self.spareSuffix).count
+        for number in retired {
+            let (segment, spare) = (segmentPath(number), path(number, Self.spareSuffix))
+            // A full disk may have no room for a new name.
+            if spares < Self.sparesMax, (try? fileSystem.rename(segment, to: spare)) != nil {
+                spares += 1
+            } else {
+                try fileSystem.remove(segment)
+            }
+        }
+        try fileSystem.syncDirectory(path)
     }
 
     /// Removes segments, oldest first; a crash in between leaves some to be removed on the next start.

@@ -77,8 +77,18 @@ package final class LogReader: Sendable {
         guard first >= start else { throw .compacted(first: start) }
         var entries: [Entry] = []
         entries.reserveCapacity(stretches.reduce(0) { $0 + $1.places.count })
-        for stretch in stretches { try read(stretch, into: &entries) }
+        for stretch in stretches {
+            let outcome = Result { () throws(LogError) in try read(stretch, into: &entries) }
+            try checkStillKept(stretch.segment)
+            try outcome.get()
+        }
         return entries
+    }
+
+    /// What was read of a segment that has been retired meanwhile may be of its file's next use.
+    private func checkStillKept(_ segment: UInt64) throws(LogError) {
+        let (oldest, first) = index.withLock { ($0.segments[0].number, $0.firstIndex) }
+        guard segment >= oldest else { throw .compacted(first: first) }
     }
 
     private func read(

@@ -170,7 +170,7 @@ package final class LogStore {
         try makeRoom(for: builder.frameBytes, reserve: 0)
         try write()
         try sync()
-        try removeSegments(below: plan.oldestSegment)
+        try retireSegments(below: plan.oldestSegment)
         return plan.base
     }
 
@@ -186,7 +186,7 @@ package final class LogStore {
         builder.pad()
         try write()
         try sync()
-        try removeSegments(below: frames.segment)
+        try retireSegments(below: frames.segment)
     }
 
     /// Writes a batch that lets the log begin after a snapshot, in one frame with all else it has.
@@ -216,12 +216,12 @@ package final class LogStore {
         precondition(builder.frameBytes <= size, "room was made for the frame")
         try write()
         try sync()
-        try removeSegments(below: oldest)
+        try retireSegments(below: oldest)
     }
 
-    private func removeSegments(below oldest: UInt64) throws(LogError) {
+    private func retireSegments(below oldest: UInt64) throws(LogError) {
         do {
-            try directory.removeSegments(oldestSegment..<oldest)
+            try directory.retireSegments(oldestSegment..<oldest)
         } catch {
             throw frames.fail(LogError(error))
         }
