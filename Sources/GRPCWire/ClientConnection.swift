@@ -9,7 +9,7 @@ final class ClientConnection: WireConnectionOwner {
     /// What goes with every call.
     private let metadata: GRPCMetadata
     private let onStateChange: (@Sendable (GRPCConnectionState) -> Void)?
-    private var nextStreamID = HTTP2StreamID(1)
+    private var nextStreamID: HTTP2StreamID
     private var queue = CircularBuffer<GRPCClientCall>()
     private var concurrentStreamsMax = 0
     private(set) var state = GRPCConnectionState.connecting
@@ -26,6 +26,7 @@ final class ClientConnection: WireConnectionOwner {
         self.wire = wire
         self.metadata = metadata
         self.onStateChange = onStateChange
+        nextStreamID = HTTP2StreamID(wire.limits.firstStream)
         readyPromise = ready
         head = [":method": "POST", ":scheme": isSecure ? "https" : "http", ":authority": authority]
     }

@@ -27,6 +27,8 @@ package struct GRPCLimits: Sendable {
     package var streamOutputHighWaterBytes = 256 * 1_024
     /// Calls that wait in a client for a free stream.
     package var queuedCallsMax = 10_000
+    /// The number of a client's first stream, an odd one; tests begin near the last, which a busy client reaches in a day.
+    package var firstStream: Int32 = 1
 
     /// From the start of a connection to the peer's settings.
     package var handshakeTimeout = TimeAmount.seconds(10)

@@ -2,6 +2,7 @@ import GRPCWire
 import NIOCore
 import NIOPosix
 import Synchronization
+import TestSupport
 import Testing
 
 /// Deadlines, cancellation, lost connections and shutdown.
@@ -95,6 +96,30 @@ struct EndingTests {
             }
             #expect(code == .cancelled)
             try await cancellations.wait { $0 == [.cancelled] }
+        }
+    }
+
+    @Test
+    func `a connection that is out of streams' numbers answers what it has begun, and closes`()
+        async throws
+    {
+        var limits = GRPCLimits()
+        limits.firstStream = .max - 4
+        try await EchoServer.run(clientLimits: limits) { server, client in
+            let ends = Probe<String>()
+            try await client.eventLoop.submit {
+                for call in 1...4 {
+                    client.startUnary(EchoServer.unary, ByteBuffer(string: "\(call)")) { result in
+                        switch result {
+                        case .success(let reply): ends.note(String(buffer: reply.message))
+                        case .failure(let end): ends.note("\(call) may have run: \(end.mayHaveRun)")
+                        }
+                    }
+                }
+            }.get()
+            let seen = try await ends.wait { $0.count == 4 }
+            #expect(seen == ["4 may have run: false", "1", "2", "3"])
+            try await eventually("the connection is closed") { server.connectionCount == 0 }
         }
     }
 
