@@ -32,7 +32,7 @@ import Testing
         (["--mode", "batch", "--batch", "8192", "--clients", "100"], "--clients times --batch"),
         (["--locations", "1001"], "--locations"),
         (["--skus", "100000", "--locations", "10"], "--skus times --locations"),
-        (["--connections", "17"], "--connections"), (["--duration", "0s"], "--duration"),
+        (["--connections", "4001"], "--connections"), (["--duration", "0s"], "--duration"),
         (["--duration", "301s"], "--duration"), (["--local", "0"], "--local"),
         (["--local", "6"], "--local"), (["--local", "3", "--node", "a:1"], "not both"),
         (["--node", "a"], "HOST:PORT"), (["--node", "a:1,"], "HOST:PORT"),

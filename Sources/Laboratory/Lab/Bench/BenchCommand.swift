@@ -25,6 +25,7 @@ struct BenchCommand: AsyncParsableCommand {
             Examples:
               estoque bench
               estoque bench --mode session --clients 256 --duration 10s
+              estoque bench --clients 500 --connections 500 --rate 2000
               estoque bench --mode batch --batch 64 --clients 4 --hot --output json
               estoque bench --node 10.0.0.1:7001,10.0.0.2:7001,10.0.0.3:7001
 

@@ -49,7 +49,8 @@ struct BenchPlan: Equatable, Sendable {
         static let skus = 1...100_000
         static let locations = 1...1_000
         static let levels = 1...200_000
-        static let connections = 1...16
+        /// A node takes 4,096 unless it is told otherwise.
+        static let connections = 1...4_000
         static let rate = 1...1_000_000
         /// Each agent is a thread, some files and a connection of this process.
         static let stores = 0...2_000

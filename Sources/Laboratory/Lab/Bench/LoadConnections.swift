@@ -29,6 +29,7 @@ struct LoadConnections: Sendable {
             }
             nodes = [leader.node]
         }
+        _ = FileLimit.raise()
         var connections: [GRPCClientConnection] = []
         for index in 0..<plan.connections * nodes.count {
             do {

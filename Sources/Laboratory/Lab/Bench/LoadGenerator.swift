@@ -44,7 +44,7 @@ final class LoadGenerator {
             let path: any LoadPath =
                 switch plan.mode {
                 case .unary: UnaryPath(self)
-                case .session: SessionPath(self, callers: plan.clients)
+                case .session: SessionPath(self)
                 case .batch: BatchPath(self)
                 }
             path.connection = connection

@@ -10,8 +10,8 @@ final class SessionPath: LoadPath {
     private var call: GRPCClientCall?
     private var callCount = 0
     private var waiting: [Int] = []
-    /// By caller: the message that its command went in, from 1; 0 when none is under way.
-    private var sentIn: [UInt64]
+    /// By caller: the message in which its command is under way.
+    private var sentIn: [Int: UInt64] = [:]
     private var messagesSent: UInt64 = 0
     /// No message up to this one is waited for.
     private var messagesAnswered: UInt64 = 0
@@ -22,10 +22,7 @@ final class SessionPath: LoadPath {
     /// Commands in one message.
     private static let commandsMax = 1_024
 
-    init(_ generator: LoadGenerator, callers: Int) {
-        self.generator = generator
-        sentIn = Array(repeating: 0, count: callers)
-    }
+    init(_ generator: LoadGenerator) { self.generator = generator }
 
     func send(_ caller: Int) {
         guard connection != nil else {
@@ -94,11 +91,10 @@ final class SessionPath: LoadPath {
 
     private func receive(_ message: ByteBuffer) {
         let isRead = AnswerScan.entries(message.readableBytesSpan) { tag, end in
-            guard let caller = ReserveTemplate.index(ofTag: tag), caller < sentIn.count,
-                sentIn[caller] > 0
+            guard let caller = ReserveTemplate.index(ofTag: tag),
+                let message = sentIn.removeValue(forKey: caller)
             else { return }
-            messagesAnswered = max(messagesAnswered, sentIn[caller])
-            sentIn[caller] = 0
+            messagesAnswered = max(messagesAnswered, message)
             generator.settle(caller, end)
         }
         if !isRead { call?.cancel() }
@@ -108,12 +104,8 @@ final class SessionPath: LoadPath {
     /// The stream is over: nothing that it carried will be answered.
     private func fail(_ end: CommandEnd) {
         messagesAnswered = messagesSent
-        var lost = waiting
-        waiting = []
-        for caller in sentIn.indices where sentIn[caller] > 0 {
-            sentIn[caller] = 0
-            lost.append(caller)
-        }
+        let lost = waiting + sentIn.keys.sorted()
+        (waiting, sentIn) = ([], [:])
         for caller in lost { generator.settle(caller, end) }
     }
 }
