@@ -109,6 +109,17 @@ import Testing
         #expect(log.reader.firstIndex > 25)
     }
 
+    @Test func `rule 24: a reader goes on with what compaction has left`() throws {
+        let fixture = LogFixture()
+        let log = try filled(fixture)
+        let reader = log.reader
+        #expect(try reader.entries(from: 1, through: 5, payloadBytesMax: .max).count == 5)
+        _ = try log.compact(through: 50)
+        let first = reader.firstIndex.rawValue
+        let rest = try reader.entries(from: LogIndex(first), through: 60, payloadBytesMax: .max)
+        #expect(rest == expected(first...60))
+    }
+
     @Test func `a frame larger than a segment on a full disk waits for space, too`() throws {
         let fixture = LogFixture()
         let log = try fixture.open()

@@ -50,6 +50,16 @@ import Testing
         #expect(try reopened.reader.extents().allSatisfy { $0.byteCount == 1024 })
     }
 
+    @Test func `are removed where the disk is too full to rename them`() throws {
+        let fixture = LogFixture(disk: FaultyFileSystem(image: try Self.filled()))
+        let log = try fixture.open()
+        let used = fixture.disk.usedBytes
+        fixture.disk.refuseRenames()
+        #expect(try log.compact(through: 10) != nil)
+        #expect(fixture.spares == [] && fixture.disk.usedBytes == used - 1024)
+        try log.write(each: 61...70)
+    }
+
     @Test func `cost nothing that was durable, whenever the power goes`() throws {
         let image = try Self.filled()
         for calls in 0... {

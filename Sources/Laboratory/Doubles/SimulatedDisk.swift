@@ -38,6 +38,7 @@ struct SimulatedDisk: Sendable {
     var powerFault: DiskFault?
     var hasLostPower = false
     var capacityBytes: Int?
+    var hasRoomForNames = true
 
     init(image: [String: [UInt8]]) {
         for (path, bytes) in image.sorted(by: { $0.key < $1.key }) {

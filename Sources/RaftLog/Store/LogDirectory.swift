@@ -6,7 +6,7 @@ import Raft
 /// ``SyncedMark``, and each `NUMBER.segment` is a piece of the log. A `NUMBER.spare` was one: its
 /// contents mean nothing, and its room is for a segment to come.
 struct LogDirectory: Sendable {
-    /// So many are kept; under the highest load one compaction ends no more segments.
+    /// Enough for a steady load; of a log that was kept long, the rest is removed.
     static let sparesMax = 2
 
     private static let segmentSuffix = ".segment"

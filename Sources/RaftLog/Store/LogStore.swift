@@ -155,11 +155,11 @@ package final class LogStore {
 
     // MARK: Moving the beginning
 
-    /// Deletes the segments whose entries are all at or below `index`, except the one being written.
+    /// Retires the segments whose entries are all at or below `index`, except the one being written.
     ///
-    /// Durable when it returns. The deleted entries must not be needed for anything any more.
+    /// Durable when it returns. Their entries must not be needed for anything any more.
     ///
-    /// - Returns: The position after which the log begins now; `nil` if nothing could be deleted.
+    /// - Returns: The position after which the log begins now; `nil` if nothing could go.
     /// - Throws: As ``appendGroup(of:startingAt:)`` does.
     package func compact(through index: LogIndex) throws(LogError) -> LogPosition? {
         try frames.checkAlive()
