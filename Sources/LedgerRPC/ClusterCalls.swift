@@ -34,7 +34,7 @@ extension LedgerServices {
                     var response = ProtoGetDigestResponse()
                     response.position = digest.position.rawValue
                     response.digest = digest.description
-                    return .success(response)
+                    return response
                 }
             )
         }

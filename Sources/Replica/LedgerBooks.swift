@@ -12,7 +12,7 @@ package enum BookFailure: Error, Equatable, Sendable {
     case locationNotFound(LocationID)
     /// Asked about a position that this node has not reached.
     case ahead(applied: Position)
-    /// Asked about a time whose rows were dropped, or for changes that have left the database.
+    /// Asked about a time whose rows were dropped, or for changes or a digest that the node doesn't have any more.
     case notKept(String)
     /// The database could not be read: the node's log says more.
     case store(String)

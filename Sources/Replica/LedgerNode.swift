@@ -164,10 +164,12 @@ package protocol LedgerNode: AnyObject, Sendable {
 
     /// Has the cluster write a boundary entry, and answers with this node's digest of the whole
     /// ledger exactly at it. Ask each node for the same position to compare them.
+    ///
+    /// ``BookFailure/notKept(_:)`` where it has none of that position, and will have none.
     func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
     )
 }
 

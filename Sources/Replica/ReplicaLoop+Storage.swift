@@ -89,8 +89,10 @@ extension ReplicaLoop {
     private func writeSealed() {
         for (generation, boundary) in core.takeSealed() {
             noteSealed(generation.position)
+            if let boundary { digests.begin(boundary) }
             store.write(generation, boundary: boundary)
         }
+        digests.pass(Position(withCore { $0.appliedIndex.rawValue }))
     }
 
     /// Puts off further applying for as long as ``ApplyBrake`` says.
@@ -158,16 +160,6 @@ extension ReplicaLoop {
                 eventLoop.execute { bound.value.stopAfter(ReplicaHalt(error)) }
             }
         )
-    }
-
-    // MARK: - Digests
-
-    func whenDigested(
-        _ position: Position,
-        deadline: NIODeadline,
-        _ completion: @escaping BoundaryDigests.Completion
-    ) {
-        digests.wait(for: position, deadline: deadline, completion)
     }
 
     // MARK: - The end

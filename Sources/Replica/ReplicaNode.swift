@@ -188,19 +188,24 @@ package final class ReplicaNode: LedgerNode {
     package func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
     ) {
-        onLoop { loop in
+        onLoop { [self] loop in
             if let position {
-                loop.whenDigested(position, deadline: deadline, completion)
-                return
+                return loop.digests.wait(for: position, deadline: deadline, completion)
+            }
+            // One is computed at a time: a boundary that came meanwhile would hold up the writer, and get none.
+            if let earlier = loop.digests.underWay.last {
+                return loop.digests.wait(for: earlier, deadline: deadline) { [self] result in
+                    if case .failure(.read) = result { return completion(result) }
+                    eventLoop.execute { [self] in
+                        digest(at: nil, deadline: deadline, completion: completion)
+                    }
+                }
             }
             loop.submitBoundary(deadline: deadline) { position in
-                guard let position else {
-                    completion(.failure(.noQuorum))
-                    return
-                }
-                loop.whenDigested(position, deadline: deadline, completion)
+                guard let position else { return completion(.failure(.read(.noQuorum))) }
+                loop.digests.wait(for: position, deadline: deadline, completion)
             }
         }
     }

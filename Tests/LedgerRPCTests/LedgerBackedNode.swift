@@ -192,9 +192,9 @@ final class LedgerBackedNode: LedgerNode {
     func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, Replica.ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
     ) {
-        completion(.failure(.notReady))
+        completion(.failure(.read(.notReady)))
     }
 }
 

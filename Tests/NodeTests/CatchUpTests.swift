@@ -220,7 +220,7 @@ import Testing
                 }
             }
             #expect(reads > 1)
-            #expect(await failure == .failure(.notReady))
+            #expect(await failure == .failure(.read(.notReady)))
             try await cluster.expectEqualDigests()
             #expect(cluster.halts.all.isEmpty)
         }

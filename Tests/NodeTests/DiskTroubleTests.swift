@@ -245,9 +245,7 @@ import Testing
             let node = try await cluster.node("n1")
             let isOver = DispatchSemaphore(value: 0)
             node.store.readers.submit { _ in isOver.wait() }
-            await #expect(throws: ReadFailure.overloaded) {
-                try await cluster.digest("n1", at: nil)
-            }
+            #expect(try await cluster.lacksDigest("n1", at: nil))
             try await cluster.fill(10, at: "n1")
             let applied = node.status.applied
             try await eventually("all is written") { node.status.stored >= applied }

@@ -116,9 +116,9 @@ extension TillNode {
     package func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
     ) {
-        eventLoop.execute { completion(.failure(.noQuorum)) }
+        eventLoop.execute { completion(.failure(.read(.noQuorum))) }
     }
 }
 

@@ -221,9 +221,9 @@ final class FakeNode: LedgerNode {
     func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
     ) {
-        eventLoop.execute { completion(.failure(.notReady)) }
+        eventLoop.execute { completion(.failure(.read(.notReady))) }
     }
 }
 

@@ -191,6 +191,16 @@ actor NodeCluster {
         }.get()
     }
 
+    /// Whether the node says that it has no such digest, and will have none.
+    func lacksDigest(_ id: NodeID, at position: Position?) async throws -> Bool {
+        do {
+            _ = try await digest(id, at: position)
+            return false
+        } catch BookFailure.notKept {
+            return true
+        }
+    }
+
     /// Expects all running nodes to have the same ledger at one position.
     func expectEqualDigests(_ sourceLocation: SourceLocation = #_sourceLocation) async throws {
         let leader = try await leader()

@@ -166,7 +166,8 @@ struct DemoCheck: Sendable {
             let comparison = try await DigestComparison.take(
                 cluster.probe,
                 startingWith: leader.node,
-                within: .seconds(30)
+                within: .seconds(30),
+                patience: .seconds(30)
             )
             finding.complaints = comparison.complaints
             let digest = comparison.digests[leader.node] ?? ""

@@ -9,9 +9,6 @@ struct ClusterCheck {
     /// How long a node may be silent before it is left out; what it does may take as long as it takes.
     let patience: Duration
 
-    /// A digest reads the whole database.
-    private static let digestLimit = Duration.seconds(3_600)
-
     /// Runs on one node after the other, so that the others go on serving at full speed.
     func run(
         onProgress: @escaping @Sendable (NodeAddress, ProtoVerifyProgress) -> Void
@@ -53,7 +50,7 @@ struct ClusterCheck {
                 probe,
                 startingWith: first,
                 among: answering,
-                within: Self.digestLimit,
+                within: ClusterProbe.digestLimit,
                 patience: patience
             )
             result.digestPosition = comparison.position

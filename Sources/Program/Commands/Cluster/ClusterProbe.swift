@@ -13,6 +13,8 @@ package final class ClusterProbe: Sendable {
 
     /// How long a node may take to tell its state; one that is down doesn't hold up the others.
     private static let statusLimit = Duration.milliseconds(500)
+    /// A digest reads the whole database.
+    static let digestLimit = Duration.seconds(3_600)
 
     package init(
         _ addresses: [NodeAddress],
@@ -23,8 +25,8 @@ package final class ClusterProbe: Sendable {
         self.certificates = certificates
         var options = ClientOptions()
         options.connectTimeout = Self.statusLimit
-        // A digest may take long; what waits for one says how long itself.
-        options.attemptTimeout = .seconds(60)
+        // A second attempt at a digest would begin anew, so the first has all the time that there is.
+        options.attemptTimeout = Self.digestLimit
         options.backoffMax = .milliseconds(100)
         options.certificates = certificates
         options.token = token
