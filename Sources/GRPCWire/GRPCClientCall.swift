@@ -32,8 +32,10 @@ package struct GRPCCallEnd: Error, Hashable, Sendable, CustomStringConvertible {
 package final class GRPCClientCall: WireStream {
     /// The method's path, `/package.Service/Method`.
     package let path: String
-    /// When we stop waiting.
+    /// When the server is to end it, and we stop waiting unless there is `overtime`.
     package let deadline: NIODeadline?
+    var overtime: GRPCOvertime?
+    private var givesUpAt: NIODeadline?
     private let metadata: GRPCMetadata
     private var onEvent: ((GRPCClientCallEvent) -> Void)?
 
@@ -56,6 +58,7 @@ package final class GRPCClientCall: WireStream {
         self.path = path
         self.metadata = metadata
         self.deadline = deadline
+        givesUpAt = deadline
         self.onEvent = onEvent
         super.init(wire: wire)
     }
@@ -198,9 +201,16 @@ package final class GRPCClientCall: WireStream {
         onEvent?(.writable)
     }
 
-    override var activeDeadline: NIODeadline? { isFinished ? nil : deadline }
+    override var activeDeadline: NIODeadline? { isFinished ? nil : givesUpAt }
 
     override func deadlinePassed() {
+        if let overtime {
+            let later = min(overtime.end, wire.liveness.readAt + overtime.silenceMax)
+            if later > .now() {
+                givesUpAt = later
+                return wire.watch(deadline: later)
+            }
+        }
         abandon(GRPCStatus(.deadlineExceeded, "no answer before the deadline"))
     }
 

@@ -123,6 +123,7 @@ package final class GRPCClientConnection: Sendable {
         _ message: ByteBuffer,
         metadata: GRPCMetadata = [:],
         deadline: NIODeadline? = nil,
+        overtime: GRPCOvertime? = nil,
         completion: @escaping (Result<GRPCReply, GRPCCallEnd>) -> Void
     ) -> GRPCClientCall {
         var reply = GRPCReply(message: ByteBuffer(), initialMetadata: [:], trailers: [:])
@@ -151,6 +152,7 @@ package final class GRPCClientConnection: Sendable {
                 completion(.success(reply))
             }
         }
+        call.overtime = overtime
         if !call.send(message, end: true) {
             call.abandon(GRPCStatus(.resourceExhausted, "too much waits to be sent already"))
         }
@@ -182,12 +184,19 @@ package final class GRPCClientConnection: Sendable {
         _ path: String,
         _ message: ByteBuffer,
         metadata: GRPCMetadata = [:],
-        deadline: NIODeadline? = nil
+        deadline: NIODeadline? = nil,
+        overtime: GRPCOvertime? = nil
     ) async throws(GRPCCallEnd) -> GRPCReply {
         let promise = eventLoop.makePromise(of: Result<GRPCReply, GRPCCallEnd>.self)
         let started = eventLoop.makePromise(of: GRPCClientCallHandle.self)
         onLoop { this in
-            let call = this.startUnary(path, message, metadata: metadata, deadline: deadline) {
+            let call = this.startUnary(
+                path,
+                message,
+                metadata: metadata,
+                deadline: deadline,
+                overtime: overtime
+            ) {
                 promise.succeed($0)
             }
             started.succeed(call.handle)

@@ -11,6 +11,8 @@ import Darwin
 struct Liveness {
     /// Something came since the last tick.
     var isHeard = false
+    /// When a client's socket last had bytes: on a slow line a whole frame takes seconds.
+    var readAt = NIODeadline.distantPast
     /// The peer's preface is complete.
     var hasSettings = false
     var isPingOutstanding = false

@@ -24,6 +24,16 @@ import Testing
         #expect(pace.step != .gentle)
     }
 
+    @Test func `sends as many lines at once as have gone through in a second`() {
+        var pace = pace()
+        pace.see(Position(10), now: later)
+        #expect(pace.step.requestsPerCallMax == 25)
+        for _ in 0..<6 { pace.note(pace.step.requestsPerCallMax, took: .milliseconds(50)) }
+        #expect(pace.step.requestsPerCallMax == 1_000)
+        pace.note(1_000, took: .seconds(4))
+        #expect(pace.step.requestsPerCallMax == 250)
+    }
+
     @Test func `stays gentle for as long as no answer shows that it is alone`() {
         var pace = pace()
         pace.end(pace.begin(), at: [], now: later + .seconds(60))

@@ -7,6 +7,8 @@ public struct ClientOptions: Sendable {
     /// How long a call may take in all, with every attempt.
     public var timeout: Duration = .seconds(10)
     /// How long one attempt at one node may take before another is asked; three times as long with a store's facts.
+    ///
+    /// An answer that is arriving over a slow line is waited for beyond it, within ``timeout``; not in a session.
     public var attemptTimeout: Duration = .seconds(2)
     /// A call isn't begun again with less time than this left: cut off in its middle, it would turn a clear refusal
     /// into an unknown outcome.
@@ -31,6 +33,8 @@ public struct ClientOptions: Sendable {
     /// By what the cluster knows who asks, beside a certificate.
     public var token: BearerToken?
 
+    /// Whether an answer that is arriving is waited for even beyond the time of its call.
+    package var waitsForArrivingAnswer = false
     /// After so long connections to nodes that aren't preferred any more end with their last call.
     package var settleTime: Duration = .seconds(5)
     /// About so long a client that spreads stays away from its own node before it looks there again.

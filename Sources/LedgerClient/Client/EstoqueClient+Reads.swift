@@ -123,12 +123,13 @@ extension EstoqueClient {
             timeout: timeout,
             at: node,
             isRepeatable: isRepeatable
-        ) { link, deadline in
+        ) { link, time in
             do throws(GRPCCallEnd) {
                 let reply = try await link.connection.call(
                     path,
                     ByteBuffer(bytes: bytes),
-                    deadline: deadline
+                    deadline: time.deadline,
+                    overtime: time.overtime
                 )
                 let message = reply.message.readableBytesSpan.withUnsafeBytes { [UInt8]($0) }
                 guard let answer = try? Answer(serializedBytes: message) else {

@@ -11,8 +11,8 @@ public import NIOPosix
 /// the same id until it is answered or its time is over. A call that ends with
 /// ``EstoqueError/isOutcomeUnknown`` can be repeated by the caller in the same way.
 ///
-/// Cancelling the caller's task stops further attempts. The one that is under way is waited for, at
-/// most ``ClientOptions/attemptTimeout``: a command may be applied whether its caller waits or not.
+/// Cancelling the caller's task stops further attempts. The one that is under way is waited for, as
+/// ``ClientOptions/attemptTimeout`` says: a command may be applied whether its caller waits or not.
 public final class EstoqueClient: CommandSender {
     /// Who asks, in the journal.
     public let actor: Ledger.Actor
@@ -49,10 +49,10 @@ public final class EstoqueClient: CommandSender {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Answer {
         try request.checkIsCommand()
-        return try await failover.send(request.id, timeout: timeout) { link, deadline in
+        return try await failover.send(request.id, timeout: timeout) { link, time in
             await withCheckedContinuation { continuation in
                 link.connection.onLoop { _ in
-                    link.unary.call(request, deadline: deadline) {
+                    link.unary.call(request, within: time) {
                         continuation.resume(returning: $0)
                     }
                 }
@@ -69,10 +69,10 @@ public final class EstoqueClient: CommandSender {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Answer {
         try request.checkIsCommand()
-        return try await failover.send(request.id, timeout: timeout) { link, deadline in
+        return try await failover.send(request.id, timeout: timeout) { link, time in
             await withCheckedContinuation { continuation in
                 link.connection.onLoop { _ in
-                    link.unary.validate(request, deadline: deadline) {
+                    link.unary.validate(request, within: time) {
                         continuation.resume(returning: $0)
                     }
                 }
@@ -91,10 +91,10 @@ public final class EstoqueClient: CommandSender {
         for request in requests { try request.checkIsCommon() }
         let results: [CommandResult]
         do throws(Failover.Failure) {
-            results = try await failover.run(timeout: timeout) { link, deadline in
+            results = try await failover.run(timeout: timeout) { link, time in
                 await withCheckedContinuation { continuation in
                     link.connection.onLoop { _ in
-                        link.unary.batch(requests, deadline: deadline) { results in
+                        link.unary.batch(requests, within: time) { results in
                             continuation.resume(returning: Failover.Attempt(results))
                         }
                     }
@@ -114,12 +114,12 @@ extension Failover {
     func send(
         _ id: RequestID,
         timeout: Duration?,
-        _ attempt: (NodeLink, NIODeadline) async -> CommandResult
+        _ attempt: (NodeLink, AttemptTime) async -> CommandResult
     ) async throws(EstoqueError) -> Answer {
         let answer: Answer
         do throws(Failure) {
-            answer = try await run(timeout: timeout) { link, deadline in
-                switch await attempt(link, deadline) {
+            answer = try await run(timeout: timeout) { link, time in
+                switch await attempt(link, time) {
                 case .answered(let answer): .done(answer)
                 case .failed(let problem): .failed(problem)
                 }

@@ -21,9 +21,9 @@ public final class Session: CommandSender {
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Answer {
         try request.checkIsCommon()
-        return try await failover.send(request.id, timeout: timeout) { link, deadline in
+        return try await failover.send(request.id, timeout: timeout) { link, time in
             await withCheckedContinuation { continuation in
-                link.session.enqueue(request, deadline: deadline) {
+                link.session.enqueue(request, deadline: time.deadline) {
                     continuation.resume(returning: $0)
                 }
             }

@@ -10,7 +10,7 @@ package final class NodeLink: Sendable {
     /// What carries it.
     package let connection: GRPCClientConnection
     /// Calls for one command each.
-    package let unary: UnaryConnection
+    let unary: UnaryConnection
     /// The stream for many.
     package let session: SessionConnection
     private let state: LinkState
@@ -59,7 +59,7 @@ package final class NodeLink: Sendable {
         self.connection = connection
         self.session = session
         self.state = state
-        unary = UnaryConnection(on: connection)
+        unary = UnaryConnection(connection: connection)
     }
 
     /// Whether new calls may begin: false once the node said goodbye or the connection broke.

@@ -1,30 +1,27 @@
-package import GRPCWire
-package import Ledger
-package import LedgerAPI
-package import NIOCore
+import GRPCWire
+import Ledger
+import LedgerAPI
+import NIOCore
 
 /// Unary calls at one node, a command each.
 ///
 /// It makes one attempt and tells how that went: asking again is its owner's to do.
-package struct UnaryConnection: Sendable {
+struct UnaryConnection: Sendable {
     /// What carries the calls.
-    package let connection: GRPCClientConnection
-
-    /// Calls on a connection.
-    package init(on connection: GRPCClientConnection) { self.connection = connection }
+    let connection: GRPCClientConnection
 
     /// Sends a command; only on the connection's loop.
     ///
     /// `completion` runs once, on the loop.
-    package func call(
+    func call(
         _ request: Request,
-        deadline: NIODeadline,
+        within time: AttemptTime,
         completion: @escaping (CommandResult) -> Void
     ) {
         call(
             CommandMethod(request.command),
             request.methodBytes,
-            deadline: deadline,
+            within: time,
             completion: completion
         )
     }
@@ -32,27 +29,32 @@ package struct UnaryConnection: Sendable {
     /// Asks what the answer to a command would be; only on the connection's loop.
     ///
     /// `completion` runs once, on the loop.
-    package func validate(
+    func validate(
         _ request: Request,
-        deadline: NIODeadline,
+        within time: AttemptTime,
         completion: @escaping (CommandResult) -> Void
     ) {
         call(
             CommandMethod(request.command),
             request.validationBytes,
-            deadline: deadline,
+            within: time,
             completion: completion
         )
     }
 
     /// Submits facts; the completion is told the credit too.
-    package func submit(
+    func submit(
         _ request: Request,
-        deadline: NIODeadline,
+        within time: AttemptTime,
         completion: @escaping (CommandResult, _ credit: UInt32) -> Void
     ) {
         let bytes = ByteBuffer(bytes: request.methodBytes)
-        connection.startUnary(CommandMethod.submitFacts.path, bytes, deadline: deadline) { reply in
+        connection.startUnary(
+            CommandMethod.submitFacts.path,
+            bytes,
+            deadline: time.deadline,
+            overtime: time.overtime
+        ) { reply in
             switch reply {
             case .failure(let end): completion(CommandResult(end), 0)
             case .success(let reply):
@@ -63,16 +65,17 @@ package struct UnaryConnection: Sendable {
     }
 
     /// Sends a method's message as it is.
-    package func call(
+    func call(
         _ method: CommandMethod,
         _ bytes: [UInt8],
-        deadline: NIODeadline,
+        within time: AttemptTime,
         completion: @escaping (CommandResult) -> Void
     ) {
         connection.startUnary(
             method.path,
             ByteBuffer(bytes: bytes),
-            deadline: deadline
+            deadline: time.deadline,
+            overtime: time.overtime
         ) { reply in
             completion(Self.result(reply))
         }
@@ -82,9 +85,9 @@ package struct UnaryConnection: Sendable {
     ///
     /// `completion` runs once, on the loop, with a result for each command in their order, or with
     /// the problem that all of them have.
-    package func batch(
+    func batch(
         _ requests: [Request],
-        deadline: NIODeadline,
+        within time: AttemptTime,
         completion: @escaping (Result<[CommandResult], Problem>) -> Void
     ) {
         var bytes: [UInt8] = []
@@ -93,7 +96,8 @@ package struct UnaryConnection: Sendable {
         connection.startUnary(
             ServicePath.batch,
             ByteBuffer(bytes: bytes),
-            deadline: deadline
+            deadline: time.deadline,
+            overtime: time.overtime
         ) { reply in
             completion(Self.results(reply, count: requests.count))
         }

@@ -1,6 +1,13 @@
+import GRPCWire
 import Ledger
 import LedgerAPI
 import NIOCore
+
+/// The time of one attempt at one node.
+struct AttemptTime: Sendable {
+    var deadline: NIODeadline
+    var overtime: GRPCOvertime
+}
 
 /// Asks node after node until one answers, within one deadline.
 ///
@@ -16,6 +23,11 @@ struct Failover: Sendable {
         var patient = self
         patient.options.attemptTimeout *= 3
         return patient
+    }
+
+    /// Less than an attempt, so that a node which stops is left no later for having spoken just before the call.
+    private var overtimeSilenceMax: TimeAmount {
+        TimeAmount(min(options.attemptTimeout / 2, .seconds(1)))
     }
 
     /// How one attempt went.
@@ -52,7 +64,7 @@ struct Failover: Sendable {
         timeout: Duration?,
         at only: NodeAddress? = nil,
         isRepeatable: Bool = true,
-        _ attempt: (NodeLink, NIODeadline) async -> Attempt<Value>
+        _ attempt: (NodeLink, AttemptTime) async -> Attempt<Value>
     ) async throws(Failure) -> Value {
         let timeout = timeout ?? options.timeout
         let deadline = NIODeadline.now() + TimeAmount(timeout)
@@ -115,14 +127,20 @@ struct Failover: Sendable {
     }
 
     private func run<Value: Sendable>(
-        _ attempt: (NodeLink, NIODeadline) async -> Attempt<Value>,
+        _ attempt: (NodeLink, AttemptTime) async -> Attempt<Value>,
         at node: Int,
         by deadline: NIODeadline
     ) async -> Attempt<Value> {
         do {
             let link = try await nodes.link(to: node, by: deadline)
-            let attemptDeadline = NIODeadline.now() + TimeAmount(options.attemptTimeout)
-            return await attempt(link, min(deadline, attemptDeadline))
+            let time = AttemptTime(
+                deadline: min(deadline, .now() + TimeAmount(options.attemptTimeout)),
+                overtime: GRPCOvertime(
+                    silenceMax: overtimeSilenceMax,
+                    end: options.waitsForArrivingAnswer ? .distantFuture : deadline
+                )
+            )
+            return await attempt(link, time)
         } catch {
             return .failed(error)
         }

@@ -24,11 +24,11 @@ extension EstoqueClient {
         let request = Request(id: id, actor: actor, command: .submitFacts(submission.command))
         var credit: UInt32 = 0
         let failover = submission.facts.isEmpty ? failover : failover.patient
-        let answer = try await failover.send(id, timeout: timeout) { link, deadline in
+        let answer = try await failover.send(id, timeout: timeout) { link, time in
             let (result, granted) = await withCheckedContinuation {
                 (continuation: CheckedContinuation<(CommandResult, UInt32), Never>) in
                 link.connection.onLoop { _ in
-                    link.unary.submit(request, deadline: deadline) {
+                    link.unary.submit(request, within: time) {
                         continuation.resume(returning: ($0, $1))
                     }
                 }
@@ -89,10 +89,10 @@ extension EstoqueClient {
     ) async throws(EstoqueError) -> Applied<FactsReceipt> {
         let message = ProtoReplayFactRequest(mark, drop: drop, reason: reason, id, actor)
         let bytes = message.wireBytes
-        let answer = try await failover.send(id, timeout: timeout) { link, deadline in
+        let answer = try await failover.send(id, timeout: timeout) { link, time in
             await withCheckedContinuation { continuation in
                 link.connection.onLoop { _ in
-                    link.unary.call(.replayFact, bytes, deadline: deadline) {
+                    link.unary.call(.replayFact, bytes, within: time) {
                         continuation.resume(returning: $0)
                     }
                 }

@@ -1,6 +1,7 @@
 import Ledger
+import LedgerClient
 
-/// How fast an import goes: with all that the nodes can do while nobody else writes, and gently while somebody does.
+/// How fast an import goes: with all that line and nodes can do while nobody else writes, and gently while somebody does.
 ///
 /// Positions between those of its own answers are other people's.
 struct ImportPace: Sendable {
@@ -23,6 +24,7 @@ struct ImportPace: Sendable {
     }
 
     private let limits: ImportLimits
+    private var portion: Portion
     private var gentleUntil: ContinuousClock.Instant
     /// Only answers tell of others, so the time since the last one says nothing.
     private var answeredAt: ContinuousClock.Instant
@@ -37,6 +39,8 @@ struct ImportPace: Sendable {
 
     init(after start: Position, limits: ImportLimits, now: ContinuousClock.Instant) {
         self.limits = limits
+        let fewest = Step.gentle.requestsPerCallMax
+        portion = Portion(fewest...max(fewest, limits.entriesPerBatchMax), in: .seconds(1))
         seen = start
         judged = start
         answeredAt = now
@@ -48,7 +52,7 @@ struct ImportPace: Sendable {
         guard answeredAt >= gentleUntil else { return .gentle }
         return Step(
             batchesInFlightMax: limits.batchesInFlightMax,
-            requestsPerCallMax: .max,
+            requestsPerCallMax: portion.rows,
             readsAtOnce: 64,
             rests: false
         )
@@ -69,6 +73,9 @@ struct ImportPace: Sendable {
         own += positions.filter { $0 > judged }
         if let last = positions.max() { see(last, now: now) }
     }
+
+    /// A call with so many commands has taken so long.
+    mutating func note(_ count: Int, took: Duration) { portion.note(count, took: took) }
 
     /// An answer says that the ledger has come so far.
     mutating func see(_ position: Position, now: ContinuousClock.Instant) {

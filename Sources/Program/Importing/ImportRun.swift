@@ -159,6 +159,7 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             shared.pace.withLock { $0.end(floor, at: [], now: .now) }
             throw error
         }
+        shared.pace.withLock { $0.note(requests.count, took: .now - sent) }
         let positions = results.compactMap { result in
             switch result {
             case .success(let answer): answer.position

@@ -6,11 +6,12 @@ import Synchronization
 
 /// The cluster behind a client of its own, which is made anew when the connection is torn down.
 package final class LedgerClientCentre: StoreCentre {
-    private static let pageSize = 500
     private static let feedPatience = Duration.seconds(30)
     private let makeClient: @Sendable () -> EstoqueClient
     private let current: Mutex<EstoqueClient>
     private let known = Mutex(KnownCluster())
+    /// Facts and tills wait behind a page for as long as it takes the line.
+    private let pageSize = Mutex(Portion(64...500, in: .seconds(1)))
     private let location: LocationID
     private let timeout: Duration
 
@@ -71,13 +72,7 @@ package final class LedgerClientCentre: StoreCentre {
                 return .applied(try await client.send(request, timeout: timeout))
             case .submit(let submission): return try await submit(submission)
             case .page(let book, let token, atLeast: let position):
-                let page = PageRequest(
-                    size: Self.pageSize,
-                    token: token,
-                    minPosition: position,
-                    timeout: timeout
-                )
-                return .page(try await self.page(book, page))
+                return .page(try await page(book, token, position))
             case .item(let sku, atLeast: let position):
                 return .item(try await item(sku, position))
             }
@@ -129,6 +124,31 @@ package final class LedgerClientCentre: StoreCentre {
         } catch {
             guard error.reason == .itemNotFound else { throw error }
             return nil
+        }
+    }
+
+    private func page(
+        _ book: CopyBook,
+        _ token: String?,
+        _ position: Position
+    ) async throws(EstoqueError) -> CopyPage {
+        let size = pageSize.withLock { $0.rows }
+        let asked = ContinuousClock.now
+        func noteTime() { pageSize.withLock { $0.note(size, took: .now - asked) } }
+        do {
+            let request = PageRequest(
+                size: size,
+                token: token,
+                minPosition: position,
+                timeout: timeout
+            )
+            let found = try await page(book, request)
+            // The last one may have hardly any rows.
+            if found.nextToken != nil { noteTime() }
+            return found
+        } catch {
+            if error.code == .deadlineExceeded { noteTime() }
+            throw error
         }
     }
 

@@ -54,6 +54,38 @@ struct LedgerClientCentreTests {
         func add(_ cursor: UInt64) { list.withLock { $0.append(cursor) } }
     }
 
+    @Test func `pages grow while they come quickly, and shrink when one doesn't come`() async throws
+    {
+        let sizes = Cursors()
+        var router = GRPCRouter()
+        router.unary(ServicePath.searchItems) { bytes, call in
+            let asked = try? ProtoSearchItemsRequest(serializedBytes: [UInt8](buffer: bytes))
+            sizes.add(UInt64(asked?.pageSize ?? 0))
+            guard asked?.pageToken != "slow" else { return }
+            call.respond(ProtoSearchItemsResponse.with { $0.nextPageToken = "more" }.wireBytes)
+        }
+        let server = try await GRPCServer.start(
+            on: MultiThreadedEventLoopGroup.singleton,
+            host: "127.0.0.1",
+            port: 0,
+            router: router
+        )
+        let node = NodeAddress(host: "127.0.0.1", port: server.localAddress.port ?? 0)
+        let centre = LedgerClientCentre(at: LocationID(unchecked: "s1"), timeout: .seconds(2)) {
+            EstoqueClient(nodes: [node], actor: Actor(unchecked: "s1"))
+        }
+        for token in Array(repeating: "more", count: 6) + ["slow", "more"] {
+            _ = await centre.answer(
+                CentreCall(id: 1, question: .page(.items, token: token, atLeast: Position(0)))
+            )
+        }
+        await centre.close()
+        await server.shutdown(within: .zero)
+        #expect(sizes.all.first == 64)
+        #expect(sizes.all.dropLast().last == 500)
+        #expect((64...250).contains(try #require(sizes.all.last)))
+    }
+
     /// A loss would make the agent register anew, which is a write; and all who were at the node would do it at once.
     @Test func `a feed goes on at another node, and nothing is lost with the first`() async throws {
         let nodes = [try await Node.start(1...3), try await Node.start(1...5)]

@@ -25,7 +25,8 @@ struct ConnectionOptions: ParsableArguments {
         help: ArgumentHelp(
             "How long to try, such as 500ms or 1m.",
             discussion:
-                "Default: 5s; for imports 30s without any answer; for changes of the cluster 10m.",
+                "Default: 5s, and for as long as an answer is arriving; for imports 30s without any answer; "
+                + "for changes of the cluster 10m.",
             valueName: "duration"
         ),
         transform: Arguments.positiveDuration
@@ -73,6 +74,7 @@ struct ConnectionOptions: ParsableArguments {
     ) async throws -> Value {
         var options = ClientOptions()
         options.timeout = timeout
+        options.waitsForArrivingAnswer = chosenTimeout == nil
         options.attemptTimeout = min(attemptTimeout, timeout)
         options.connectTimeout = min(options.connectTimeout, timeout)
         options.certificates = try certificates.read()

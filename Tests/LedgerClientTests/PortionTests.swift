@@ -1,0 +1,29 @@
+import LedgerClient
+import Testing
+
+struct PortionTests {
+    /// The rows of ten calls over a line that carries so many a second.
+    private func rows(of portion: inout Portion, perSecond: Int) -> [Int] {
+        (0..<10).map { _ in
+            let rows = portion.rows
+            portion.note(rows, took: .seconds(rows) / perSecond)
+            return rows
+        }
+    }
+
+    @Test func `it doubles until it fills its time, and follows the line at once when that slows`()
+    {
+        var portion = Portion(25...1_000, in: .seconds(1))
+        #expect(rows(of: &portion, perSecond: 256).prefix(6) == [25, 50, 100, 200, 256, 256])
+        #expect(rows(of: &portion, perSecond: 50_000).prefix(4) == [256, 512, 1_000, 1_000])
+        #expect(rows(of: &portion, perSecond: 125).prefix(3) == [1_000, 125, 125])
+        #expect(rows(of: &portion, perSecond: 1).prefix(3) == [125, 25, 25])
+    }
+
+    @Test func `a short call that was quick changes nothing`() {
+        var portion = Portion(25...1_000, in: .seconds(1))
+        _ = rows(of: &portion, perSecond: 50_000)
+        portion.note(3, took: .zero)
+        #expect(portion.rows == 1_000)
+    }
+}
