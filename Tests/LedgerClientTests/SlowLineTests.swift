@@ -1,13 +1,19 @@
 import GRPCWire
+import Ledger
 import LedgerAPI
 import LedgerClient
 import NIOCore
 import NIOPosix
+import TestSupport
 import Testing
 
 /// An answer that takes a line longer than an attempt may last.
 struct SlowLineTests {
-    private static let text = String(repeating: "a", count: 60_000)
+    private static var answer: ProtoGetDigestResponse {
+        var answer = ProtoGetDigestResponse()
+        answer.digest = String(repeating: "a", count: 60_000)
+        return answer
+    }
 
     /// Passes questions on at once and answers at 20 kB a second, of which it loses all beyond `bytesMax`.
     private final class Line: ChannelInboundHandler {
@@ -62,16 +68,14 @@ struct SlowLineTests {
         }
     }
 
-    /// Asks a node behind such a line, and then one beside it; gives how often each was asked.
-    private func ask(
-        timeout: Duration,
-        waitsForArrivingAnswer: Bool = false,
-        bytesMax: Int = .max
-    ) async throws -> (isAnswered: Bool, asked: [Int]) {
-        var answer = ProtoGetDigestResponse()
-        answer.digest = Self.text
+    /// Gives `body` a client of a node behind such a line, and then of one beside it; says how often each was asked.
+    private func withLine(
+        bytesMax: Int = .max,
+        change: (inout ClientOptions) -> Void = { _ in },
+        _ body: (EstoqueClient, _ slow: FakeNode) async throws -> Void
+    ) async throws -> [Int] {
         let reads: [String: @Sendable (Int) -> Result<[UInt8], GRPCStatus>] = [
-            ServicePath.getDigest: { [bytes = answer.wireBytes] _ in .success(bytes) }
+            ServicePath.getDigest: { _ in .success(Self.answer.wireBytes) }
         ]
         let nodes = [
             try await FakeNode.start(reads: reads), try await FakeNode.start(reads: reads),
@@ -80,29 +84,51 @@ struct SlowLineTests {
         defer { line.close(promise: nil) }
         let slow = NodeAddress(host: "127.0.0.1", port: try #require(line.localAddress?.port))
         var options = ClientOptions()
-        options.waitsForArrivingAnswer = waitsForArrivingAnswer
-        var found: ProtoGetDigestResponse?
+        change(&options)
         try await withClient(of: nodes, knowing: [slow, nodes[1].address], options: options) {
-            found = try? await $0.ask(
-                ServicePath.getDigest,
-                ProtoGetDigestRequest(),
-                timeout: timeout
-            )
+            try await body($0, nodes[0])
         }
-        return (found == answer, nodes.map(\.reads.count))
+        return nodes.map(\.reads.count)
+    }
+
+    private func isAnswered(_ client: EstoqueClient, within timeout: Duration) async -> Bool {
+        let question = ProtoGetDigestRequest()
+        return (try? await client.ask(ServicePath.getDigest, question, timeout: timeout))
+            == Self.answer
     }
 
     @Test func `is waited for while it arrives`() async throws {
-        #expect(try await ask(timeout: .seconds(30)) == (true, [1, 0]))
+        let asked = try await withLine { client, _ in
+            #expect(await isAnswered(client, within: .seconds(30)))
+        }
+        #expect(asked == [1, 0])
     }
 
     @Test func `is asked for elsewhere when it stops arriving`() async throws {
-        #expect(try await ask(timeout: .seconds(10), bytesMax: 30_000) == (true, [1, 1]))
+        let asked = try await withLine(bytesMax: 30_000) { client, _ in
+            #expect(await isAnswered(client, within: .seconds(10)))
+        }
+        #expect(asked == [1, 1])
     }
 
     @Test(arguments: [false, true])
     func `outlasts the time of its call only where that is wanted`(isWanted: Bool) async throws {
-        let found = try await ask(timeout: .seconds(2), waitsForArrivingAnswer: isWanted)
-        #expect(found == (isWanted, [1, 0]))
+        let asked = try await withLine {
+            $0.waitsForArrivingAnswer = isWanted
+        } _: { client, _ in
+            #expect(await isAnswered(client, within: .seconds(2)) == isWanted)
+        }
+        #expect(asked == [1, 0])
+    }
+
+    @Test func `is overtaken by a later one where little of it may be ahead`() async throws {
+        _ = try await withLine {
+            $0.aheadBytesMax = 8 << 10
+        } _: { client, slow in
+            async let isLongAnswered = isAnswered(client, within: .seconds(30))
+            try await eventually("it is on its way") { slow.reads.count == 1 }
+            _ = try await client.send(Sample.sell, timeout: .seconds(2))
+            #expect(await isLongAnswered)
+        }
     }
 }

@@ -35,6 +35,8 @@ public struct ClientOptions: Sendable {
 
     /// Whether an answer that is arriving is waited for even beyond the time of its call.
     package var waitsForArrivingAnswer = false
+    /// So much of one answer or stream may be on the line, ahead of the answers to later calls.
+    package var aheadBytesMax = GRPCLimits().streamWindowBytes
     /// After so long connections to nodes that aren't preferred any more end with their last call.
     package var settleTime: Duration = .seconds(5)
     /// About so long a client that spreads stays away from its own node before it looks there again.
@@ -47,6 +49,7 @@ public struct ClientOptions: Sendable {
     package var wireLimits: GRPCLimits {
         var limits = GRPCLimits()
         limits.handshakeTimeout = TimeAmount(connectTimeout)
+        limits.streamWindowBytes = aheadBytesMax
         limits.keepaliveInterval = .seconds(10)
         limits.keepaliveTimeout = .seconds(5)
         return limits

@@ -49,6 +49,8 @@ struct StoreProcess {
         options.spreadBy = configuration.location.text
         options.certificates = configuration.wire.map { ClientCertificates($0) }
         options.token = configuration.token
+        // Two seconds of a line of 128 kbit/s: behind a long feed every call would else time out.
+        options.aheadBytesMax = 32 << 10
         let centre = LedgerClientCentre(at: configuration.location, timeout: callTimeout) {
             [options] in
             EstoqueClient(nodes: nodes, actor: actor, options: options)
