@@ -4,7 +4,7 @@ import NIOHTTP2
 
 /// A client's end of one connection: gives calls their streams, and keeps those that must wait in order.
 final class ClientConnection: WireConnectionOwner {
-    private let wire: WireConnection
+    let wire: WireConnection
     private let head: HPACKHeaders
     /// What goes with every call.
     private let metadata: GRPCMetadata

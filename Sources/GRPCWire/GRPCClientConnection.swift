@@ -214,6 +214,15 @@ package final class GRPCClientConnection: Sendable {
         return try result.get()
     }
 
+    /// For how long no byte has come.
+    package func silence() async -> TimeAmount {
+        await withCheckedContinuation { continuation in
+            onLoop {
+                continuation.resume(returning: .now() - $0.connection.value.wire.liveness.readAt)
+            }
+        }
+    }
+
     /// Runs `body` on the event loop: now, if we are there already.
     package func onLoop(_ body: @escaping @Sendable (GRPCClientConnection) -> Void) {
         if eventLoop.inEventLoop { body(self) } else { eventLoop.execute { body(self) } }

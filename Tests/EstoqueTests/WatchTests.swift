@@ -84,6 +84,24 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(asked.withLock { $0 } == ["a", "b"])
     }
 
+    @Test func `a node whose message is still arriving is not`() async throws {
+        let asked = Mutex<[String]>([])
+        let only = try row(1)
+        var follower = WatchFollower(after: nil, limit: 1) { _ in
+        } counts: { _ in
+            true
+        } notes: { _ in
+        }
+        follower.silenceMax = .milliseconds(30)
+        follower.silenceOnLine = { _ in .milliseconds(1) }
+        try await follower.follow(nodes, patience: .seconds(60)) { node, _, take in
+            asked.withLock { $0.append(node.host) }
+            if node.host == "a" { try await Task.sleep(for: .milliseconds(200)) }
+            _ = take([only], only.position)
+        }
+        #expect(asked.withLock { $0 } == ["a"])
+    }
+
     @Test func `when no node has anything for long, it ends with the reason`() async throws {
         var follower = WatchFollower(after: nil, limit: nil) { _ in
         } counts: { _ in

@@ -58,6 +58,21 @@ struct ServiceTests {
         #expect(await centre.violations.isEmpty)
     }
 
+    @Test("A feed that is followed anew ends the one before, though that has told nothing since")
+    func followsOnce() async throws {
+        let folder = Folder()
+        let centre = TestCentre()
+        try await with(folder, centre) { service in
+            try await eventually("ready") { try await isReady(service) }
+            try await eventually("it follows") { await centre.openFeeds == 1 }
+            let first = await centre.lastBell
+            await centre.clog()
+            _ = try await sell(1, "a", service)
+            try await eventually("it follows anew") { await centre.lastBell > first }
+            try await eventually("the first has ended") { await centre.openFeeds == 1 }
+        }
+    }
+
     @Test("Cut off it sells what it has; stopped and started again it tells all of it, once")
     func survivesStops() async throws {
         let folder = Folder()

@@ -14,7 +14,9 @@ actor TestCentre: StoreCentre {
     private var centre = Centre()
     private var isReachable = true
     private var bells: [Int: AsyncStream<Void>.Continuation] = [:]
-    private var lastBell = 0
+    private(set) var lastBell = 0
+    private var failsNextCall = false
+    private var areFeedsStuck = false
     private(set) var redials = 0
 
     init() {
@@ -40,7 +42,8 @@ actor TestCentre: StoreCentre {
     }
 
     func answer(_ call: CentreCall) -> CentreAnswer {
-        guard isReachable else { return .failed }
+        defer { failsNextCall = false }
+        guard isReachable, !failsNextCall else { return .failed }
         let answer = centre.answer(call.question)
         for bell in bells.values { bell.yield() }
         return answer
@@ -60,7 +63,7 @@ actor TestCentre: StoreCentre {
         for await _ in rings {
             guard isReachable else { return .broken }
             let end = centre.state.header.position
-            guard told < end else { continue }
+            guard told < end, !areFeedsStuck else { continue }
             let rows = centre.feed(of: Self.location, after: told, through: end)
             told = end
             guard onChanges(rows, end) else { return .broken }
@@ -74,6 +77,14 @@ actor TestCentre: StoreCentre {
         self.isReachable = isReachable
         for bell in bells.values { bell.yield() }
     }
+
+    /// As a line does that is full: no message of a feed gets through, nor the next answer.
+    func clog() {
+        areFeedsStuck = true
+        failsNextCall = true
+    }
+
+    var openFeeds: Int { bells.count }
 
     func apply(_ command: Command) -> Outcome {
         let outcome = centre.apply(command)

@@ -64,6 +64,12 @@ extension EstoqueClient {
         }
     }
 
+    /// For how long no byte has come from a node; nil without a connection.
+    package func silence(of node: NodeAddress) async -> Duration? {
+        guard let link = failover.nodes.existingLink(to: node) else { return nil }
+        return .nanoseconds(await link.connection.silence().nanoseconds)
+    }
+
     /// Has a node check its whole ledger.
     package func verify(
         at node: NodeAddress,

@@ -85,6 +85,13 @@ final class NodeDirectory: Sendable {
         return state.nodes.count - 1
     }
 
+    /// The link that there is to an address.
+    func existingLink(to address: NodeAddress) -> NodeLink? {
+        state.withLock { state in
+            state.nodes.firstIndex(of: address).flatMap { state.slots[$0].link }
+        }
+    }
+
     /// The link to a node, made if need be.
     func link(to node: Int, by deadline: NIODeadline) async throws(Problem) -> NodeLink {
         enum Step {

@@ -67,7 +67,7 @@ struct WatchCommand: AsyncParsableCommand {
         )
         if let header = printer.header { Terminal.out(header) }
         let nodes = try connection.nodes()
-        let follower = WatchFollower(after: after, limit: limit) { entries in
+        var follower = WatchFollower(after: after, limit: limit) { entries in
             for entry in entries {
                 if let entry = filter.part(of: entry) { Terminal.out(printer.text(entry)) }
             }
@@ -77,6 +77,7 @@ struct WatchCommand: AsyncParsableCommand {
             Terminal.err("estoque: \($0)")
         }
         try await connection.streaming { client in
+            follower.silenceOnLine = { await client.silence(of: $0) }
             try await follower.follow(nodes, patience: connection.timeout) { node, position, take in
                 try await client.watch(after: position, at: node, onChanges: take)
             }

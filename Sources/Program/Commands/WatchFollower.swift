@@ -31,6 +31,8 @@ struct WatchFollower: Sendable {
     private let notes: @Sendable (String) -> Void
     /// A node that is silent for longer is given up.
     var silenceMax = Duration.seconds(5)
+    /// For how long no byte has come from a node: on a slow line one message may take longer than that.
+    var silenceOnLine: @Sendable (NodeAddress) async -> Duration? = { _ in nil }
 
     /// Follows from a position on, for `limit` rows that count.
     init(
@@ -80,7 +82,7 @@ struct WatchFollower: Sendable {
                     return error
                 }
             }
-            group.addTask { await silence() }
+            group.addTask { await silence(of: node) }
             let first = await group.next() ?? nil
             group.cancelAll()
             return first
@@ -110,11 +112,12 @@ struct WatchFollower: Sendable {
     }
 
     /// Returns once nothing was heard for too long.
-    private func silence() async -> (any Error)? {
+    private func silence(of node: NodeAddress) async -> (any Error)? {
         let begun = ContinuousClock.now
         while !Task.isCancelled {
             let heardAt = max(progress.value.withLock { $0.heardAt }, begun)
-            let left = heardAt + silenceMax - ContinuousClock.now
+            let silence = ContinuousClock.now - heardAt
+            let left = silenceMax - min(silence, await silenceOnLine(node) ?? silence)
             guard left > .zero else { return CommandFailure("nothing was heard of it") }
             try? await Task.sleep(for: left)
         }

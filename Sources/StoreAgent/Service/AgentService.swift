@@ -78,6 +78,7 @@ package final class AgentService<Codec: FactCodec>: Sendable {
         await withTaskCancellationHandler {
             await withDiscardingTaskGroup { group in
                 group.addTask { await self.keepFinding() }
+                var following: Task<Void, Never>?
                 for await effect in effects {
                     switch effect {
                     case .call(let call): group.addTask { await self.carry(call) }
@@ -86,13 +87,17 @@ package final class AgentService<Codec: FactCodec>: Sendable {
                             number += 1
                             return number
                         }
-                        group.addTask { await self.follow(after: position, number) }
+                        // Left to end with its next message, it would share a slow line with the new one.
+                        following?.cancel()
+                        let task = Task { await self.follow(after: position, number) }
+                        following = task
+                        group.addTask { await task.value }
                     case .redial: group.addTask { await self.centre.redial() }
                     case .answer, .wake: break
                     }
                 }
-                // Feeds that are still followed end with their tasks.
                 feed.withLock { $0 += 1 }
+                following?.cancel()
                 group.cancelAll()
             }
         } onCancel: {
