@@ -82,6 +82,10 @@ package final class GRPCClientConnection: Sendable {
                         onStateChange: onStateChange
                     )
                     try prepareChannel?(channel)
+                    try channel.pipeline.syncOperations.addHandler(
+                        ArrivalHandler(for: wire),
+                        position: .first
+                    )
                     try channel.pipeline.syncOperations.addHandlers(
                         WirePipeline.handlers(for: wire)
                     )

@@ -11,7 +11,7 @@ import Darwin
 struct Liveness {
     /// Something came since the last tick.
     var isHeard = false
-    /// When a client's socket last had bytes: on a slow line a whole frame takes seconds.
+    /// When a client's socket last had bytes.
     var readAt = NIODeadline.distantPast
     /// The peer's preface is complete.
     var hasSettings = false

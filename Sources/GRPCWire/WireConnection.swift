@@ -241,7 +241,6 @@ final class WireConnection: ChannelInboundHandler {
 
     func channelReadComplete(context: ChannelHandlerContext) {
         isInReadBatch = false
-        if role == .client { liveness.readAt = .now() }
         if isDirty { flush() }
     }
 
