@@ -67,15 +67,20 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(asked.withLock { $0 } == ["a:1 1", "b:2 3"])
     }
 
-    @Test func `a node that says nothing is given up`() async throws {
-        let asked = Mutex<[String]>([])
-        let only = try row(1)
-        var follower = WatchFollower(after: nil, limit: 1) { _ in
+    private func impatientFollower(limit: Int?) -> WatchFollower {
+        var follower = WatchFollower(after: nil, limit: limit) { _ in
         } counts: { _ in
             true
         } notes: { _ in
         }
         follower.silenceMax = .milliseconds(30)
+        return follower
+    }
+
+    @Test func `a node that says nothing is given up`() async throws {
+        let asked = Mutex<[String]>([])
+        let only = try row(1)
+        let follower = impatientFollower(limit: 1)
         try await follower.follow(nodes, patience: .seconds(60)) { node, _, take in
             asked.withLock { $0.append(node.host) }
             if node.host == "a" { try await Task.sleep(for: .seconds(3_600)) }
@@ -84,15 +89,10 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(asked.withLock { $0 } == ["a", "b"])
     }
 
-    @Test func `a node whose message is still arriving is not`() async throws {
+    @Test func `a node whose message is still arriving is waited for`() async throws {
         let asked = Mutex<[String]>([])
         let only = try row(1)
-        var follower = WatchFollower(after: nil, limit: 1) { _ in
-        } counts: { _ in
-            true
-        } notes: { _ in
-        }
-        follower.silenceMax = .milliseconds(30)
+        var follower = impatientFollower(limit: 1)
         follower.silenceOnLine = { _ in .milliseconds(1) }
         try await follower.follow(nodes, patience: .seconds(60)) { node, _, take in
             asked.withLock { $0.append(node.host) }
@@ -103,12 +103,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
     }
 
     @Test func `when no node has anything for long, it ends with the reason`() async throws {
-        var follower = WatchFollower(after: nil, limit: nil) { _ in
-        } counts: { _ in
-            true
-        } notes: { _ in
-        }
-        follower.silenceMax = .milliseconds(30)
+        let follower = impatientFollower(limit: nil)
         await #expect(throws: Broken.self) {
             try await follower.follow(nodes, patience: .milliseconds(50)) { _, _, _ in
                 throw Broken()
