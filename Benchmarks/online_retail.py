@@ -5,9 +5,10 @@ Shares nothing with Estoque but the rules, said again here in other words:
 * Each line with a positive quantity is sold. A negative one came back when the invoice's number begins
   with C, and is a loss otherwise.
 * Each country receives of each item what it sells and loses, in whole boxes of a hundred.
-* Lines are left out when the stock code or invoice is not 1 to 64 printable ASCII characters without
-  spaces, the quantity is 0, no whole number or beyond a billion, the price no decimal number, or the
-  country without a letter or digit.
+* Lines are left out when the stock code or invoice is not 1 to 64 printable ASCII characters, the
+  quantity is 0, no whole number or beyond a billion, the price no decimal number, or the country without
+  a letter or digit. Only a stock code may have spaces, single ones inside. The data set has none with
+  letters beyond ASCII, which Estoque would take too.
 """
 
 import collections
@@ -19,7 +20,8 @@ import re
 BOX = 100
 QUANTITY_MAX = 1_000_000_000
 PRICE_MAX = 1_000_000_000_000
-IDENTIFIER = re.compile(r"[!-~]{1,64}\Z")
+STOCK_CODE = re.compile(r"(?=.{1,64}\Z)[!-~]+( [!-~]+)*\Z")
+INVOICE = re.compile(r"[!-~]{1,64}\Z")
 WHOLE = re.compile(r"[+-]?[0-9]+\Z")
 DECIMAL = re.compile(r"-?[0-9]+(\.[0-9]+)?\Z")
 
@@ -63,8 +65,8 @@ class Books:
         place = place_of(country)
         if not (
             place
-            and IDENTIFIER.match(code)
-            and IDENTIFIER.match(invoice)
+            and STOCK_CODE.match(code)
+            and INVOICE.match(invoice)
             and WHOLE.match(amount)
             and 0 < abs(int(amount)) <= QUANTITY_MAX
             and DECIMAL.match(price)
