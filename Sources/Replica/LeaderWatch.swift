@@ -1,17 +1,23 @@
 import Raft
 
 /// How long the leader takes to answer, by the questions that are asked of it for freshness all the time.
+///
+/// One that can't be reached is late at once, so that nobody waits out an election timeout for a process that has ended.
 struct LeaderWatch {
     private var leader: NodeID?
     private var term: Term = 0
     /// The newest question that it has answered was asked then, and the log ended there.
     private var answeredAsOf = NodeInstant(nanoseconds: 0)
     private var lastIndex: LogIndex = 0
+    /// How often the way to it has failed since then.
+    private var failures = 0
     /// When consensus was told that the leader is late; nil while it isn't.
     private var toldAt: NodeInstant?
 
     /// So many entries in that time come through no poor line: the leader answers late since it is busy.
     private static let busyEntries = 100
+    /// A connection that broke, and the attempt at the next: the first alone may be anybody's fault.
+    private static let failuresMax = 2
     /// What can't be changed is asked for again so often.
     private static let repeatNanoseconds: UInt64 = 10_000_000_000
 
@@ -19,6 +25,11 @@ struct LeaderWatch {
         guard askedAt > answeredAsOf else { return }
         answeredAsOf = askedAt
         lastIndex = last
+        failures = 0
+    }
+
+    mutating func failedToReach(_ peer: NodeID) {
+        if peer == leader { failures += 1 }
     }
 
     /// Gives what consensus is to be told now, if anything: whether the leader is late.
@@ -29,11 +40,12 @@ struct LeaderWatch {
             term = status.term
             answeredAsOf = now
             lastIndex = status.last.index
+            failures = 0
             toldAt = nil
         }
         let isBusy = lastIndex.distance(to: status.last.index) >= Self.busyEntries
-        let isLate = now.nanoseconds(since: answeredAsOf) >= patience && !isBusy
-        guard isLate else {
+        let isSlow = now.nanoseconds(since: answeredAsOf) >= patience && !isBusy
+        guard isSlow || failures >= Self.failuresMax else {
             defer { toldAt = nil }
             return toldAt == nil ? nil : false
         }

@@ -100,7 +100,7 @@ struct ReadRounds {
 
 extension ReplicaCore {
     /// Begins a round for what has gathered, or for freshness alone when none began lately.
-    mutating func beginReadRounds(now: NodeInstant) {
+    mutating func beginReadRounds(asking leader: NodeID?, now: NodeInstant) {
         let freshnessIsDue =
             reads.lastBegunAt.map { now.nanoseconds(since: $0) >= settings.freshnessNanoseconds }
             ?? true
@@ -112,24 +112,24 @@ extension ReplicaCore {
             reads.queries.removeAll(keepingCapacity: true)
         }
         guard isAsked || freshnessIsDue, reads.rounds.count < settings.readRoundsMax,
-            isLeader || raft.leader != nil
+            isLeader || leader != nil
         else { return }
 
         reads.lastRound &+= 1
         reads.lastBegunAt = now
         let round = ReadRounds.Round(
             askedAt: now,
-            leader: isLeader ? nil : raft.leader,
+            leader: leader,
             reads: reads.gathered,
             queries: reads.queries
         )
         reads.gathered.removeAll(keepingCapacity: true)
         reads.queries.removeAll(keepingCapacity: true)
         reads.rounds[reads.lastRound] = round
-        if isLeader {
-            stepRaft(.read(ReadToken(rawValue: reads.lastRound)))
-        } else if let leader = raft.leader {
+        if let leader {
             peerMessages.append((leader, .readIndexQuery(id: reads.lastRound)))
+        } else {
+            stepRaft(.read(ReadToken(rawValue: reads.lastRound)))
         }
     }
 
@@ -164,14 +164,17 @@ extension ReplicaCore {
     }
 
     mutating func expireReads(now: NodeInstant) {
+        let patience = settings.readRoundNanoseconds
+        abandonRounds { now.nanoseconds(since: $0.askedAt) >= patience }
+        reads.expire(now: now)
+    }
+
+    /// No answer to them is waited for any more: their reads join the next round.
+    mutating func abandonRounds(where isLost: (ReadRounds.Round) -> Bool) {
         var lost: [(id: UInt64, leader: NodeID?)] = []
-        for (id, round) in reads.rounds
-        where now.nanoseconds(since: round.askedAt) >= settings.readRoundNanoseconds {
-            lost.append((id, round.leader))
-        }
+        for (id, round) in reads.rounds where isLost(round) { lost.append((id, round.leader)) }
         for (id, leader) in lost.sorted(by: { $0.id < $1.id }) {
             finishRound(id, from: leader, index: nil)
         }
-        reads.expire(now: now)
     }
 }

@@ -39,14 +39,13 @@ extension ReplicaCore {
     }
 
     /// Asks the core on a leader, forwards on a follower, and otherwise goes on waiting.
-    mutating func settleAdmin(now: NodeInstant) {
+    mutating func settleAdmin(asking leader: NodeID?, now: NodeInstant) {
         guard admin.count > 0 else { return }
-        let status = raft.status
-        if status.role == .leader {
+        if isLeader {
             let waiting = admin.waiting
             admin.waiting = []
             for entry in waiting { ask(entry.request, for: .local(entry.token)) }
-        } else if let leader = status.leader {
+        } else if let leader {
             for entry in admin.waiting {
                 if case .change(.raise(let level), _) = entry.request,
                     let version = versions[leader], version < PeerMessage.version(of: level)

@@ -16,7 +16,11 @@ extension ReplicaCore {
     }
 
     /// Everything that waits becomes one proposal on a leader, or is forwarded by a follower.
-    mutating func proposeQueued(atLeast fewest: Int, wallMicroseconds: UInt64, now: NodeInstant) {
+    mutating func proposeQueued(
+        atLeast fewest: Int,
+        orAsk leader: NodeID?,
+        wallMicroseconds: UInt64
+    ) {
         guard !queue.isEmpty else { return }
         let status = raft.status
         if status.role == .leader, isApplyPaused, applyWatch.isDiskBlocked {
@@ -25,8 +29,8 @@ extension ReplicaCore {
             // While leadership is on its way nothing can be proposed: what comes meanwhile goes to whoever leads then.
             guard mayStamp, status.transferTarget == nil, damage == nil else { return }
             if queue.count >= fewest { proposeAsLeader(wallMicroseconds: wallMicroseconds) }
-        } else if let leader = status.leader, leader != id {
-            forwardAll(to: leader, now: now)
+        } else if let leader {
+            forwardAll(to: leader)
         } else {
             refusePeersRequests()
         }
@@ -105,7 +109,7 @@ extension ReplicaCore {
         }
     }
 
-    private mutating func forwardAll(to leader: NodeID, now: NodeInstant) {
+    private mutating func forwardAll(to leader: NodeID) {
         while let request = queue.popFirst() {
             queuedBytes -= request.entry.count
             guard case .local(let token) = request.origin else {
@@ -180,10 +184,11 @@ extension ReplicaCore {
         }
     }
 
-    /// A question or its answer may be lost, and nothing here asks twice: callers do, with the ids they had.
+    /// A question or its answer may be lost. Only reads are asked for again here; the rest by callers, with the ids they had.
     mutating func abandonQuestions(to peer: NodeID) {
         abandonForwarded(to: peer)
         abandonAdmin(to: peer)
+        abandonRounds { $0.leader == peer }
     }
 
     /// The peer (or any, for nil) won't answer what was forwarded to it.
@@ -237,7 +242,7 @@ extension ReplicaCore {
             let askedAt = NodeInstant(nanoseconds: id)
             clocks.hear(from: sender, wall: wall, askedAt: askedAt, now: now)
         case .snapshotRequest(let position, let offset):
-            receiveRequest(for: position, offset: offset, from: sender)
+            receiveRequest(for: position, offset: offset, from: sender, now: now)
         case .snapshotChunk(let position, let chunk):
             receive(chunk, of: position, from: sender)
         case .stateWanted(let index):

@@ -25,13 +25,15 @@ struct SnapshotTraffic {
 
     var fetch: Fetch?
     /// Pieces that were asked of this node, waiting for their turn.
-    var requests = Deque<(peer: NodeID, position: LogPosition, offset: UInt64)>()
+    var requests = Deque<PieceRead>()
+    /// For each peer that is amid a state.
+    var lengths: [NodeID: PieceLength] = [:]
     /// Bytes that may be sent now, and when that was counted.
     var allowance: UInt64 = 0
     var countedAt: NodeInstant?
     /// Copies that are wanted, pieces to be read and written: for the driver.
     var takes: [NodeID] = []
-    var reads: [(peer: NodeID, position: LogPosition, offset: UInt64)] = []
+    var reads: [PieceRead] = []
     var begin: SnapshotFetch?
     var writes: [(position: LogPosition, chunk: SnapshotChunk)] = []
 
@@ -50,9 +52,6 @@ extension ReplicaCore {
 
     /// Up to here the log may go as far as peers are concerned (rule 24); nil if nobody needs it.
     package var neededByPeers: LogIndex? { raft.neededByPeers }
-
-    /// The longest piece of a state that is asked for at once.
-    package var snapshotChunkBytes: UInt64 { settings.snapshotChunkBytes }
 
     /// What the driver must know to take a copy at the applied position.
     package var appliedPosition: LogPosition { LogPosition(index: applied, term: appliedTerm) }
@@ -135,19 +134,30 @@ extension ReplicaCore {
     mutating func receiveRequest(
         for position: LogPosition,
         offset: UInt64,
-        from peer: NodeID
+        from peer: NodeID,
+        now: NodeInstant
     ) {
         stepRaft(.snapshotProgress(peer: peer))
         // Only the newest request of a peer counts: it repeats itself when it must wait.
         snapshots.requests.removeAll { $0.peer == peer }
         guard snapshots.requests.count < SnapshotTraffic.requestsMax else { return }
-        snapshots.requests.append((peer, position, offset))
+        var length =
+            snapshots.lengths[peer]
+            ?? PieceLength(
+                usual: settings.snapshotChunkBytes,
+                bytesPerSecond: settings.snapshotBytesPerSecond
+            )
+        length.asked(for: offset, now: now)
+        snapshots.lengths[peer] = length
+        snapshots.requests.append(
+            PieceRead(peer: peer, position: position, offset: offset, bytesMax: length.bytes)
+        )
     }
 
     /// Lets pieces go as the rate allows, so that a state on its way never crowds out the log.
     mutating func serveSnapshots(now: NodeInstant) {
-        guard !snapshots.requests.isEmpty else { return }
-        let burst = max(settings.snapshotBytesPerSecond / 20, settings.snapshotChunkBytes)
+        guard let first = snapshots.requests.first else { return }
+        let burst = max(settings.snapshotBytesPerSecond / 20, first.bytesMax)
         let elapsed = snapshots.countedAt.map { now.nanoseconds(since: $0) } ?? .max
         let (earned, overflow) = elapsed.multipliedReportingOverflow(
             by: settings.snapshotBytesPerSecond
@@ -155,15 +165,16 @@ extension ReplicaCore {
         snapshots.countedAt = now
         snapshots.allowance =
             overflow ? burst : min(burst, snapshots.allowance + earned / 1_000_000_000)
-        while snapshots.allowance >= settings.snapshotChunkBytes,
-            let request = snapshots.requests.popFirst()
-        {
-            snapshots.allowance -= settings.snapshotChunkBytes
+        while let request = snapshots.requests.first, snapshots.allowance >= request.bytesMax {
+            snapshots.requests.removeFirst()
+            snapshots.allowance -= request.bytesMax
+            snapshots.lengths[request.peer]?.send(from: request.offset, now: now)
             snapshots.reads.append(request)
         }
     }
 
     mutating func send(_ chunk: SnapshotChunk?, of position: LogPosition, to peer: NodeID) {
+        if chunk?.end == chunk?.totalBytes { snapshots.lengths[peer] = nil }
         if let chunk {
             peerMessages.append((peer, .snapshotChunk(position, chunk)))
         } else {

@@ -6,7 +6,7 @@ package import Raft
 /// rounds, freshness, and the ledger, applied in memory.
 ///
 /// No clock, disk, thread or socket: inputs in, effects out, time as data. The driver steps every
-/// input of a turn and then calls ``replicate(now:wallMicroseconds:proposalMin:into:)`` and ``conclude(now:applying:into:)``
+/// input of a turn and then calls ``replicate(now:wallMicroseconds:proposalMin:isConnected:into:)`` and ``conclude(now:applying:into:)``
 /// once, so that whatever came together becomes one log write and one message a peer.
 ///
 /// Invariants:
@@ -168,6 +168,7 @@ package struct ReplicaCore<State: ReplicaState> {
             versions[peer] = version
         case .peerUnreachable(let peer):
             stepRaft(.peerUnreachable(peer))
+            leaderWatch.failedToReach(peer)
             abandonQuestions(to: peer)
         case .peerInterrupted(let peer):
             abandonQuestions(to: peer)
@@ -231,19 +232,23 @@ package struct ReplicaCore<State: ReplicaState> {
     ///
     /// Where there is something to apply, it hands out the writes and messages of consensus already, so that
     /// disk and peers work while this node applies. A leader leaves fewer requests than `proposalMin` in the queue.
+    /// A follower asks nothing of a leader to which it isn't connected: it would be lost, and the next one may be near.
     package mutating func replicate(
         now: NodeInstant,
         wallMicroseconds: UInt64,
         proposalMin: Int = 1,
+        isConnected: (NodeID) -> Bool = { _ in true },
         into effects: inout ReplicaEffects
     ) {
         guard halted == nil else { return }
         readClocks(wallMicroseconds: wallMicroseconds, now: now)
-        proposeQueued(atLeast: proposalMin, wallMicroseconds: stamp, now: now)
-        settleAdmin(now: now)
+        var leader = isLeader ? nil : raft.leader
+        if let known = leader, !isConnected(known) { leader = nil }
+        proposeQueued(atLeast: proposalMin, orAsk: leader, wallMicroseconds: stamp)
+        settleAdmin(asking: leader, now: now)
         watchFetch(now: now)
         serveSnapshots(now: now)
-        beginReadRounds(now: now)
+        beginReadRounds(asking: leader, now: now)
         flushRaft()
         if hasMoreToApply { handOutConsensus(into: &effects) }
     }
@@ -270,10 +275,16 @@ package struct ReplicaCore<State: ReplicaState> {
     package mutating func flush(
         now: NodeInstant,
         wallMicroseconds: UInt64,
+        isConnected: (NodeID) -> Bool = { _ in true },
         until isTimeUp: () -> Bool = { false },
         into effects: inout ReplicaEffects
     ) {
-        replicate(now: now, wallMicroseconds: wallMicroseconds, into: &effects)
+        replicate(
+            now: now,
+            wallMicroseconds: wallMicroseconds,
+            isConnected: isConnected,
+            into: &effects
+        )
         conclude(now: now, until: isTimeUp, into: &effects)
     }
 
@@ -308,9 +319,10 @@ package struct ReplicaCore<State: ReplicaState> {
             switch event {
             case .leadershipLost:
                 hasLostLeadership = true
-            case .leaderChanged:
+            case .leaderChanged(let leader, _):
                 // A new leader doesn't know what the old one was doing with these.
                 abandonForwarded(to: nil)
+                abandonRounds { $0.leader != nil && $0.leader != leader }
             default:
                 break
             }

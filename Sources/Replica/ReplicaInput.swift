@@ -108,7 +108,7 @@ package struct ReplicaEffects: Sendable {
     /// Peers that need a copy of the state: take one, or use one that is young enough.
     package var takeSnapshots: [NodeID] = []
     /// Pieces of copies that peers have asked for.
-    package var readChunks: [(peer: NodeID, position: LogPosition, offset: UInt64)] = []
+    package var readChunks: [PieceRead] = []
     /// A state is to be brought here, to the side of the present one; what is here of another is
     /// of no more use.
     package var beginFetch: SnapshotFetch?
@@ -160,4 +160,12 @@ package enum ReplicaHalt: Error, Equatable, Sendable {
     case missingEntry(LogIndex)
     /// A neighbour remembers more of this disk than it has (rule 27).
     case wentBackInTime(String)
+}
+
+/// A piece of the copy at a position, which is to be read for a peer.
+package struct PieceRead: Sendable {
+    package let peer: NodeID
+    package let position: LogPosition
+    package let offset: UInt64
+    package let bytesMax: UInt64
 }

@@ -12,9 +12,7 @@ extension ReplicaLoop {
     /// What the core has asked for in this turn.
     func moveSnapshots() {
         for peer in effects.takeSnapshots { takeSnapshot(for: peer) }
-        for (peer, position, offset) in effects.readChunks {
-            readPiece(position, offset, for: peer)
-        }
+        for piece in effects.readChunks { read(piece) }
         if let fetch = effects.beginFetch { begin(fetch) }
         for (position, chunk) in effects.writeChunks { take(chunk, of: position) }
     }
@@ -113,22 +111,23 @@ extension ReplicaLoop {
         }
     }
 
-    private func readPiece(_ position: LogPosition, _ offset: UInt64, for peer: NodeID) {
+    private func read(_ piece: PieceRead) {
+        let (peer, position) = (piece.peer, piece.position)
         let now = SystemClock.monotonic()
         guard let copy = shelf.use(at: position, now: now) else {
             step(.chunkRead(peer: peer, position, nil))
             return
         }
         statesOnTheirWay[peer] = StateOnItsWay(
-            sentBytes: offset,
+            sentBytes: piece.offset,
             bytes: copy.description.byteCount
         )
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
         snapshots.read(
             copy.path,
             of: copy.description,
-            from: offset,
-            bytesMax: core.snapshotChunkBytes
+            from: piece.offset,
+            bytesMax: piece.bytesMax
         ) { [eventLoop] chunk in
             eventLoop.execute {
                 let loop = bound.value

@@ -175,6 +175,7 @@ final class ReplicaLoop {
             now: now,
             wallMicroseconds: SystemClock.wallMicroseconds(),
             proposalMin: pace.proposalMin(among: core.configuration.configuration, now: now),
+            isConnected: { network.version(of: $0) != nil },
             into: &effects
         )
         sendAndWrite()

@@ -90,6 +90,24 @@ struct RuleElectionTests {
         )
     }
 
+    @Test func `rule 4: a candidate that lost doesn't hold a late leader against the winner`()
+        throws
+    {
+        let cluster = try Cluster(["n1", "n2", "n3"])
+        cluster.campaign("n1")
+        #expect(cluster.stabilize())
+        cluster.input("n2", .leaderLate(true))
+        cluster.campaign("n2")
+        cluster.drop()
+        cluster.inject(from: "n3", to: "n2", term: 2, .heartbeat(Heartbeat(commit: 0, sequence: 0)))
+        let request = PreVoteRequest(last: cluster["n2"].status.last)
+        cluster.inject(from: "n1", to: "n2", term: 3, .preVoteRequest(request))
+        #expect(
+            cluster.queue("n2", "n1").last?.message
+                == .preVoteReply(PreVoteReply(isGranted: false))
+        )
+    }
+
     @Test func `rule 4: whoever may not campaign still forgets a leader that is gone`() throws {
         let cluster = try Cluster(["n1", "n2", "n3"], learners: ["n4"])
         cluster.campaign("n1")

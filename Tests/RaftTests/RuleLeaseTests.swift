@@ -95,6 +95,22 @@ struct RuleLeaseTests {
         )
     }
 
+    @Test func `rule 15: nor does it give that vote to itself, though it finds the leader late`()
+        throws
+    {
+        let cluster = try three(Lease(driftPerMille: 0))
+        cluster.cutLink("n1", "n3")
+        cluster.tick(["n3"], 10)
+        cluster.input("n2", .leaderLate(true))
+        for token in 1...30 as ClosedRange<UInt64> {
+            heartbeat(cluster)
+            cluster.tick(["n2"])
+            #expect(cluster.stabilize())
+            #expect(isServedAtOnce(cluster, token))
+            try #require(cluster["n2"].status.term == cluster["n1"].status.term)
+        }
+    }
+
     /// Clocks with their own rates and pauses: while none is off by more than the bound, no read is
     /// stale.
     @Test(arguments: 0..<45)

@@ -28,6 +28,21 @@ struct RuleReadTests {
         #expect(results(cluster, "n1") == [1: .confirmed(1), 2: .confirmed(1)])
     }
 
+    @Test func `a read waits for the round before it no longer than a tick`() throws {
+        let cluster = try Cluster(["n1", "n2", "n3"], heartbeatTicks: 5)
+        cluster.campaign("n1")
+        #expect(cluster.stabilize())
+        cluster.read("n1", 1)
+        cluster.read("n1", 2)
+        cluster.tick(["n1"], 2)
+        #expect(cluster.queue("n1", "n2").count == 2)
+        cluster.deliver("n1", "n2")
+        cluster.deliver("n2", "n1", 1)
+        #expect(results(cluster, "n1") == [1: .confirmed(1)])
+        cluster.deliver("n2", "n1", 1)
+        #expect(results(cluster, "n1") == [1: .confirmed(1), 2: .confirmed(1)])
+    }
+
     @Test func `a read on a follower fails with a hint`() throws {
         let cluster = try threeWithLeader()
         cluster.read("n2", 1)

@@ -35,7 +35,9 @@ import Testing
         let leader = try #require(cluster.leader)
         #expect(cluster.nodes[lagging]?.appliedIndex == cluster.nodes[leader]?.appliedIndex)
         #expect(digest(cluster, lagging) == digest(cluster, leader))
-        #expect(cluster.requestedOffsets.count == 10)
+        // Four to feel the line, and then whole ones.
+        let lengths = zip(cluster.requestedOffsets.dropFirst(), cluster.requestedOffsets).map(-)
+        #expect(lengths.map { $0 >> 10 } == [16, 32, 64, 128] + Array(repeating: 256, count: 8))
         // It goes on by the log, and answers like any other.
         let result = cluster.execute(.receive(5, "tea", at: "s1"), id: "more", at: lagging)
         #expect(result?.answer != nil)
@@ -43,14 +45,14 @@ import Testing
         #expect(digest(cluster, lagging) == digest(cluster, leader))
     }
 
-    @Test(arguments: 1...10)
+    @Test(arguments: 1...13)
     func `rule 23: drop the chunk N, and it goes on from there`(lost: Int) throws {
         var (cluster, lagging) = try laggard()
         cluster.lostChunks = [lost]
         cluster.run(ticks: 400)
         #expect(cluster.installs == [lagging])
         // Each piece once, and the lost one twice: nothing begins anew.
-        #expect(cluster.sentChunks == 11)
+        #expect(cluster.sentChunks == Set(cluster.requestedOffsets).count + 1)
         #expect(cluster.requestedOffsets == cluster.requestedOffsets.sorted())
     }
 
@@ -86,10 +88,34 @@ import Testing
         let leader = try #require(cluster.leader)
         // Of 2.5 MB at 1 MB/s (less the first burst) not much more than half is there after 1.2 s.
         cluster.run(ticks: 120)
-        #expect(cluster.sentChunks <= 7)
+        #expect(try #require(cluster.requestedOffsets.last) <= 1_500_000)
         #expect(cluster.installs.isEmpty)
         #expect(cluster.leader == leader)
         cluster.run(ticks: 400)
+        #expect(cluster.installs == [lagging])
+    }
+
+    @Test func `over a slow line no piece is sent twice, and the leader is heard between them`()
+        throws
+    {
+        var (cluster, lagging) = try laggard()
+        // 2 Mbit/s: ten seconds for all.
+        cluster.lineRate = 250_000
+        cluster.run(ticks: 100)
+        for _ in 0..<1_100 where cluster.installs.isEmpty {
+            cluster.run(ticks: 1)
+            try #require(cluster.nodes[lagging]?.raftStatus.leader == cluster.leader)
+        }
+        #expect(cluster.installs == [lagging])
+        #expect(cluster.sentChunks == Set(cluster.requestedOffsets).count)
+    }
+
+    @Test func `a long line is filled`() throws {
+        var (cluster, lagging) = try laggard()
+        // 100 Mbit/s take 2.4 s for it; a usual piece to each round trip would take 7 s more.
+        (cluster.copyBytes, cluster.lineRate) = (30_000_000, 12_500_000)
+        cluster.delays[lagging] = 60_000_000
+        cluster.run(ticks: 500)
         #expect(cluster.installs == [lagging])
     }
 

@@ -33,6 +33,11 @@ struct TestCluster {
     var reads: [ReadTicket: ReadVerdict] = [:]
     var inbox: [(to: NodeID, input: ReplicaInput)] = []
     var cut: Set<NodeID> = []
+    /// Nodes to which the others know that they have no connection.
+    var disconnected: Set<NodeID> = []
+    /// Bytes a second at which pieces of states travel; all else waits behind them.
+    var lineRate: UInt64?
+    private var lineFreeAt: [NodeID: NodeInstant] = [:]
     /// What a node says arrives so many nanoseconds later.
     var delays: [NodeID: UInt64] = [:]
     private var underWay: [(due: NodeInstant, to: NodeID, input: ReplicaInput)] = []
@@ -46,7 +51,7 @@ struct TestCluster {
     var requestedOffsets: [UInt64] = []
     var installs: [NodeID] = []
     /// A copy's length; its contents stand for the state they name.
-    static let copyBytes: UInt64 = 2_500_000
+    var copyBytes: UInt64 = 2_500_000
     private var lastToken: UInt64 = 0
 
     static let tick: UInt64 = 10_000_000
@@ -108,6 +113,7 @@ struct TestCluster {
             now: now,
             wallMicroseconds: wall,
             proposalMin: proposalMin,
+            isConnected: { [disconnected] in !disconnected.contains($0) },
             into: &effects
         )
         nodes[id]?.conclude(now: now, until: isTimeUp, into: &effects)
@@ -129,8 +135,15 @@ struct TestCluster {
     }
 
     private mutating func deliver(_ input: ReplicaInput, from: NodeID, to: NodeID) {
-        if let delay = delays[from] {
-            underWay.append((now.advanced(byNanoseconds: delay), to, input))
+        var leaves = max(now, lineFreeAt[to] ?? now)
+        if let lineRate, case .peer(.snapshotChunk(_, let chunk), _) = input {
+            let time = UInt64(chunk.bytes.count) * 1_000_000_000 / lineRate
+            leaves = leaves.advanced(byNanoseconds: time)
+            lineFreeAt[to] = leaves
+        }
+        let due = leaves.advanced(byNanoseconds: delays[from] ?? 0)
+        if delays[from] != nil || due > now {
+            underWay.append((due, to, input))
         } else {
             inbox.append((to, input))
         }
@@ -163,11 +176,9 @@ struct TestCluster {
         if let fetch = effects.beginFetch {
             inbox.append((id, .fetchBegun(fetch.last, offset: 0)))
         }
-        for (peer, position, offset) in effects.readChunks {
-            let isThere = copies[id]?[position] != nil
-            inbox.append(
-                (id, .chunkRead(peer: peer, position, isThere ? Self.chunk(at: offset) : nil))
-            )
+        for piece in effects.readChunks {
+            let read = copies[id]?[piece.position] == nil ? nil : chunk(for: piece)
+            inbox.append((id, .chunkRead(peer: piece.peer, piece.position, read)))
         }
         for (position, chunk) in effects.writeChunks {
             inbox.append(
@@ -180,10 +191,10 @@ struct TestCluster {
         }
     }
 
-    private static func chunk(at offset: UInt64) -> SnapshotChunk {
-        let count = Int(min(256 << 10, copyBytes - offset))
+    private func chunk(for piece: PieceRead) -> SnapshotChunk {
+        let count = Int(min(piece.bytesMax, copyBytes - piece.offset))
         return SnapshotChunk(
-            offset: offset,
+            offset: piece.offset,
             totalBytes: copyBytes,
             totalChecksum: 1,
             checksum: 2,
@@ -196,6 +207,15 @@ struct TestCluster {
         guard let copy else { return }
         installs.append(id)
         nodes[id]?.finishInstall(copy)
+    }
+
+    /// The process ends: the others find their connections broken, and so many times in all that they can't reach it.
+    mutating func kill(_ node: NodeID, noticed times: Int) {
+        cut.insert(node)
+        disconnected.insert(node)
+        for id in ids where id != node {
+            for _ in 0..<times { step(id, .peerUnreachable(node)) }
+        }
     }
 
     /// Drops the log of every node up to where it is applied.

@@ -12,7 +12,8 @@ extension RaftCore {
         handOverIfUnfit(&effects)
         watchCatchUp(&effects)
         heartbeatElapsedTicks += 1
-        guard heartbeatElapsedTicks >= settings.heartbeatTicks else { return }
+        // Between distant nodes a round is out all the time, and reads would wait for two.
+        guard heartbeatElapsedTicks >= settings.heartbeatTicks else { return sendRound(&effects) }
         if reads.hasWaiting || settings.lease != nil, commitIndex >= termStartIndex {
             beginRound()
         }

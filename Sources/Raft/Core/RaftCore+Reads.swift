@@ -21,11 +21,18 @@ extension RaftCore {
     /// Confirms rounds that a quorum has answered, and begins the next one if reads wait for it.
     ///
     /// A round starts at once when none is out, so a lone read costs one round trip; while one is
-    /// out, all that come meanwhile share the next. None starts before an entry of this term has
-    /// committed: until then the leader does not know how far its predecessors had committed.
+    /// out, all that come meanwhile share the next.
     mutating func settleReads(_ effects: inout Effects) {
         confirmReads(&effects)
-        guard reads.hasWaiting, !reads.hasRound,
+        if !reads.hasRound { sendRound(&effects) }
+    }
+
+    /// Begins a round for the reads that wait, if any do.
+    ///
+    /// None starts before an entry of this term has committed: until then the leader does not know how far its
+    /// predecessors had committed.
+    mutating func sendRound(_ effects: inout Effects) {
+        guard reads.hasWaiting,
             commitIndex >= termStartIndex || settings.has(.readsBeforeOwnCommit)
         else { return }
         beginRound()

@@ -9,8 +9,6 @@ extension RaftCore {
             "a term never falls, and a vote is kept for as long as it lasts"
         )
         if role == .leader { loseLeadership(.higherTerm, &effects) }
-        isLeaderLate = false
-        lateElectionAt = nil
         change(hardState: HardState(term: higher, vote: nil))
         becomeFollower(&effects)
     }
@@ -77,8 +75,11 @@ extension RaftCore {
 
     mutating func change(hardState new: HardState) {
         guard hardState != new else { return }
-        // What was promised to the leader of an earlier term is not owed in this one.
-        if new.term != term { pendingAck = nil }
+        // What was promised to the leader of an earlier term, or held against it, ends with that term.
+        if new.term != term {
+            pendingAck = nil
+            leaderIsLate(false)
+        }
         hardState = new
         staged.hasHardState = true
         hardStateTicket = nextTicket

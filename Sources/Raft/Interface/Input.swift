@@ -27,7 +27,7 @@ public enum Input: Sendable {
     case stateLost
     /// A peer says that of its own; a leader offers it a copy, and goes on sending it entries.
     case stateWanted(peer: NodeID)
-    /// The leader answers what it is asked long after it was asked (true), or in time again.
+    /// The leader answers what it is asked long after it was asked, or can't be asked (true), or in time again.
     case leaderLate(Bool)
     /// The log store has dropped the entries up to here, all of them applied.
     case compacted(through: LogIndex)

@@ -1,6 +1,6 @@
 /// Bounds on copies of the state, made here or brought here.
 package struct SnapshotLimits: Sendable {
-    /// The longest piece of a state that is asked for at once.
+    /// The usual piece of a state.
     package var pieceBytes: UInt64 = 256 << 10
     /// A state is sent no faster than this, to all peers together.
     package var bytesPerSecond: UInt64 = 64 << 20

@@ -31,6 +31,7 @@ final class Cluster {
         logs: [NodeID: [UInt64]] = [:],
         hardStates: [NodeID: HardState] = [:],
         deadline: ClosedRange<Int> = 20...20,
+        heartbeatTicks: Int = 1,
         limits: Limits = Limits(),
         lease: Lease? = nil,
         seed: UInt64 = 1
@@ -44,6 +45,7 @@ final class Cluster {
             nodes[id] = try TestNode(
                 RaftConfiguration(
                     id: id,
+                    heartbeatTicks: heartbeatTicks,
                     electionDeadlineTicks: deadline,
                     limits: limits,
                     lease: lease

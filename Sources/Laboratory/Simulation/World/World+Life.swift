@@ -218,7 +218,10 @@ extension World {
             network.breakConnection(from: other.slot, to: slot)
             guard other.core != nil, other.chance.once(in: 2) else { continue }
             let span = other.chance.span(in: Span.microseconds(100)...Span.milliseconds(300))
-            schedule(.unreachable(other.life, peer: slot), after: span)
+            // It finds the connection broken, and then that it can't make the next.
+            for time in [span, 2 * span] {
+                schedule(.unreachable(other.life, peer: slot), after: time)
+            }
         }
     }
 

@@ -9,11 +9,8 @@ import Replica
 extension World {
     func moveStates(_ node: SimulatedNode) {
         for peer in node.effects.takeSnapshots { takeCopy(node, for: peer) }
-        for (peer, position, offset) in node.effects.readChunks {
-            schedule(
-                .chunkRead(node.life, peer: peer, position, offset: offset),
-                after: fileTime(node)
-            )
+        for piece in node.effects.readChunks {
+            schedule(.chunkRead(node.life, piece), after: fileTime(node))
         }
         if let fetch = node.effects.beginFetch {
             schedule(.fetchBegun(node.life, fetch), after: incomingTime(node))
@@ -107,20 +104,20 @@ extension World {
         }
     }
 
-    func chunkRead(_ life: Life, for peer: NodeID, _ position: LogPosition, _ offset: UInt64) {
+    func chunkRead(_ life: Life, _ piece: PieceRead) {
         guard let node = node(life) else { return }
         var chunk: SnapshotChunk?
-        if let copy = node.shelf.use(at: position, now: node.clock.reading(at: now)),
+        if let copy = node.shelf.use(at: piece.position, now: node.clock.reading(at: now)),
             let file = try? node.disk.open(copy.path, create: false)
         {
             chunk = SnapshotChunk.read(
                 file,
                 of: copy.description,
-                from: offset,
-                bytesMax: UInt64(plan.snapshots.chunkBytes)
+                from: piece.offset,
+                bytesMax: piece.bytesMax
             )
         }
-        stepCore(node, .chunkRead(peer: peer, position, chunk))
+        stepCore(node, .chunkRead(peer: piece.peer, piece.position, chunk))
     }
 
     /// Drops copies that nobody uses any more.

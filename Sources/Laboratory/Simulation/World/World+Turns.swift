@@ -54,11 +54,14 @@ extension World {
         node.effects.removeAll()
         // In every eighth world a turn has time for one entry.
         let isSlow = options.seed % 8 == 3
+        // In every other one a node knows at once that a peer can't be reached; elsewhere it speaks into the void.
+        let isWarned = options.seed % 2 == 0
         node.core?.flush(
             now: node.clock.reading(at: now),
             wallMicroseconds: UInt64(
                 Int64(node.clock.wallMicroseconds(at: now)) + commonStepMicroseconds
             ),
+            isConnected: { !isWarned || reaches($0, from: node) },
             until: { isSlow },
             into: &node.effects
         )
@@ -82,6 +85,12 @@ extension World {
         readLog(node)
         moveStates(node)
         try sealIfDue(node)
+    }
+
+    private func reaches(_ peer: NodeID, from node: SimulatedNode) -> Bool {
+        guard let slot = slots[peer] else { return false }
+        return [.running, .paused].contains(nodes[slot].phase)
+            && network.isOpen(from: node.slot, to: slot)
     }
 
     private func sendMessages(_ node: SimulatedNode) throws(Violation) {

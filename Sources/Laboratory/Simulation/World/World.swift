@@ -152,8 +152,7 @@ final class World {
         case .logCompacted(let life, let index): logCompacted(life, through: index)
         case .stateExchanged(let life, let last): try stateExchanged(life, last)
         case .copyTaken(let life, let path): try copyTaken(life, at: path)
-        case .chunkRead(let life, let peer, let position, let offset):
-            chunkRead(life, for: peer, position, offset)
+        case .chunkRead(let life, let piece): chunkRead(life, piece)
         case .fetchBegun(let life, let fetch): fetchBegun(life, fetch)
         case .chunkWritten(let life, let position, let chunk):
             chunkWritten(life, position, chunk)

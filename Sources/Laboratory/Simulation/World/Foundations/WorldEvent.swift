@@ -57,7 +57,7 @@ enum WorldEvent: Sendable {
 
     // Copies of states on their way.
     case copyTaken(Life, path: String)
-    case chunkRead(Life, peer: NodeID, LogPosition, offset: UInt64)
+    case chunkRead(Life, PieceRead)
     case fetchBegun(Life, SnapshotFetch)
     case chunkWritten(Life, LogPosition, SnapshotChunk)
 
@@ -109,7 +109,7 @@ extension WorldEvent {
             case .logCompacted(let life, _): (22, life.code)
             case .stateExchanged(let life, _): (23, life.code)
             case .copyTaken(let life, _): (24, life.code)
-            case .chunkRead(let life, _, _, _): (25, life.code)
+            case .chunkRead(let life, _): (25, life.code)
             case .fetchBegun(let life, _): (26, life.code)
             case .chunkWritten(let life, _, _): (27, life.code)
             }
@@ -133,7 +133,7 @@ extension WorldEvent {
             .logDurable(let life, _), .logFailed(let life, _), .logRead(let life, _),
             .logReadToApply(let life, _), .logCompacted(let life, _), .stateWrite(let life),
             .checkpoint(let life), .stateExchanged(let life, _), .copyTaken(let life, _),
-            .chunkRead(let life, _, _, _), .fetchBegun(let life, _),
+            .chunkRead(let life, _), .fetchBegun(let life, _),
             .chunkWritten(let life, _, _), .unreachable(let life, _):
             Int(life.slot)
         case .parcel(let parcel): Int(parcel.to)

@@ -1,0 +1,42 @@
+/// How long the pieces of a state are for one peer, by how soon it asks for the next.
+///
+/// One piece is under way at a time. On a long line short ones would leave it empty for most of each round trip; on a
+/// slow one, heartbeats would wait behind long ones until the peer gives up on both.
+struct PieceLength {
+    private(set) var bytes: UInt64
+    private let usual: UInt64
+    private let bytesPerSecond: UInt64
+    private var sent: (offset: UInt64, at: NodeInstant)?
+    /// The least that a piece has taken, in nanoseconds; the first is short, so this is about a round trip.
+    private var roundTrip: UInt64?
+
+    /// So many nanoseconds a piece may keep its line.
+    private static let lineTime = 100_000_000.0
+    private static let first: UInt64 = 16 << 10
+    /// The longest, in usual ones.
+    private static let stretchMax: UInt64 = 16
+
+    init(usual: UInt64, bytesPerSecond: UInt64) {
+        self.usual = usual
+        self.bytesPerSecond = bytesPerSecond
+        bytes = min(usual, Self.first)
+    }
+
+    mutating func send(from offset: UInt64, now: NodeInstant) { sent = (offset, now) }
+
+    mutating func asked(for offset: UInt64, now: NodeInstant) {
+        guard let sent else { return }
+        self.sent = nil
+        let took = max(1, now.nanoseconds(since: sent.at))
+        // A question that is repeated says that the piece takes longer still, or was lost.
+        let hasArrived = offset == sent.offset + bytes
+        if hasArrived { roundTrip = min(roundTrip ?? took, took) }
+        let distance = Double(roundTrip ?? 0)
+        let fitting =
+            Double(bytes) * min(hasArrived ? 2 : 1, (distance + Self.lineTime) / Double(took))
+        // Usual ones are gentler on the peer's disk, and are enough where they reach the rate.
+        let filling = max(Double(usual), Double(bytesPerSecond) * distance / 1e9)
+        let longest = min(fitting, filling, Double(usual * Self.stretchMax))
+        bytes = max(UInt64(longest), min(usual, Self.first))
+    }
+}
