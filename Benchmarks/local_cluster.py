@@ -39,13 +39,14 @@ def issue_certificates(authority, nodes):
 
 
 class Cluster:
-    """Nodes on loopback, by name."""
+    """Nodes on loopback, by name; `way_to` gives the address by which peers reach a node that listens on another."""
 
-    def __init__(self, directory, settings_of=lambda name: (), program=ESTOQUE):
+    def __init__(self, directory, settings_of=lambda name: (), program=ESTOQUE, way_to=lambda address: address):
         # What nodes run from their next start on.
         self.program = program
         self.directory = directory
         self.settings_of = settings_of
+        self.way_to = way_to
         self.nodes = {}
         self.processes = {}
         self.last = 0
@@ -74,7 +75,7 @@ class Cluster:
         self.last += 1
         name = f"n{self.last}"
         peer, rpc, http = (f"127.0.0.1:{port}" for port in free_ports(3))
-        self.nodes[name] = {"peer": peer, "rpc": rpc, "http": http}
+        self.nodes[name] = {"peer": self.way_to(peer), "listens": peer, "rpc": rpc, "http": http}
         return name
 
     def start(self, name, joining=False):
@@ -82,6 +83,8 @@ class Cluster:
         words = [self.program, "node", "start", "--id", name, "--data", f"{self.directory}/{name}",
                  "--members", self.founding, "--peer-address", node["peer"],
                  "--rpc-address", node["rpc"], "--http-address", node["http"], *self.settings_of(name)]
+        if node["listens"] != node["peer"]:
+            words += ["--peer-listen", node["listens"]]
         if joining:
             words += ["--join", "--cluster-id", self.cluster_id]
         log = open(f"{self.directory}/{name}.log", "ab")

@@ -1,85 +1,12 @@
-"""A store's agent on loopback, and its line to the nodes."""
+"""A store's agent on loopback."""
 import http.client
 import json
 import pathlib
-import socket
 import subprocess
-import threading
-import time
 
 from local_cluster import ESTOQUE, free_ports
 
 STORE = "store-1"
-
-
-class Lane:
-    """One direction of a line, which all connections share."""
-
-    def __init__(self, kilobits):
-        self.bytes_per_second = kilobits * 125
-        self.carried = 0
-        self.free_at = 0
-        self.lock = threading.Lock()
-
-    def carry(self, count):
-        with self.lock:
-            self.carried += count
-            through = self.free_at = max(self.free_at, time.monotonic()) + count / self.bytes_per_second
-        time.sleep(max(0, through - time.monotonic()))
-
-
-class Relay:
-    """A wire between an agent and a node that can be cut; with two `lanes`, up and down, it is as slow as they are."""
-
-    def __init__(self, target, lanes=(None, None)):
-        self.target, self.lanes = target, lanes
-        self.is_cut = False
-        self.sockets = set()
-        self.listener = socket.create_server(("127.0.0.1", 0))
-        self.address = "127.0.0.1:%d" % self.listener.getsockname()[1]
-        threading.Thread(target=self.accept, daemon=True).start()
-
-    def accept(self):
-        while True:
-            try:
-                near, _ = self.listener.accept()
-            except OSError:
-                return
-            if self.is_cut:
-                near.close()
-                continue
-            try:
-                host, port = self.target.split(":")
-                far = socket.create_connection((host, int(port)), 5)
-            except OSError:
-                near.close()
-                continue
-            self.sockets |= {near, far}
-            for ends, lane in zip(((near, far), (far, near)), self.lanes):
-                threading.Thread(target=self.pump, args=(*ends, lane), daemon=True).start()
-
-    def pump(self, one, other, lane):
-        try:
-            while data := one.recv(1_400 if lane else 65_536):
-                if lane:
-                    lane.carry(len(data))
-                other.sendall(data)
-        except OSError:
-            pass
-        for end in (one, other):
-            self.sockets.discard(end)
-            end.close()
-
-    def cut(self):
-        self.is_cut = True
-        for end in list(self.sockets):
-            try:
-                end.shutdown(socket.SHUT_RDWR)
-            except OSError:
-                pass
-
-    def mend(self):
-        self.is_cut = False
 
 
 class Agent:
