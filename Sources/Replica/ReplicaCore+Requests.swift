@@ -184,7 +184,7 @@ extension ReplicaCore {
         }
     }
 
-    /// A question or its answer may be lost. Only reads are asked for again here; the rest by callers, with the ids they had.
+    /// A question or its answer may be lost: reads are asked again here, the rest by callers, with the ids they had.
     mutating func abandonQuestions(to peer: NodeID) {
         abandonForwarded(to: peer)
         abandonAdmin(to: peer)

@@ -174,7 +174,8 @@ extension ReplicaCore {
     }
 
     mutating func send(_ chunk: SnapshotChunk?, of position: LogPosition, to peer: NodeID) {
-        if chunk?.end == chunk?.totalBytes { snapshots.lengths[peer] = nil }
+        let isLast = chunk.map { $0.end == $0.totalBytes } ?? true
+        if isLast { snapshots.lengths[peer] = nil }
         if let chunk {
             peerMessages.append((peer, .snapshotChunk(position, chunk)))
         } else {

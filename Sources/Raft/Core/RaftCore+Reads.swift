@@ -21,7 +21,7 @@ extension RaftCore {
     /// Confirms rounds that a quorum has answered, and begins the next one if reads wait for it.
     ///
     /// A round starts at once when none is out, so a lone read costs one round trip; while one is
-    /// out, all that come meanwhile share the next.
+    /// out, all that come meanwhile share the next, which begins with the next tick at the latest.
     mutating func settleReads(_ effects: inout Effects) {
         confirmReads(&effects)
         if !reads.hasRound { sendRound(&effects) }
