@@ -206,6 +206,26 @@ private let days: Int64 = 3 * 86_400 * second
         }
     }
 
+    @Test func `a voter that is left alone knows that all clocks were set just before`() throws {
+        var cluster = try TestCluster(3)
+        let leader = try cluster.electLeader()
+        let heir = try #require(cluster.followers.first)
+        cluster.run(ticks: 110)
+        cluster.wall -= UInt64(days)
+        cluster.run(ticks: 3)
+        #expect(cluster.ids.allSatisfy { cluster.nodes[$0]?.clocks.verdict.isOwnShared == true })
+        let first = try unwrap(cluster.execute(.item("tea"), id: "q1", at: leader)?.answer)
+        let others = cluster.ids.filter { $0 != heir }
+        _ = cluster.administer(
+            .change(.exactly(voters: [heir], learners: others), expecting: nil),
+            at: leader
+        )
+        cluster.run(ticks: 5)
+        #expect(cluster.leader == heir)
+        let next = try unwrap(cluster.execute(.item("cup"), id: "q2", at: heir)?.answer)
+        #expect(next.logTime.microseconds - first.logTime.microseconds < second)
+    }
+
     @Test func `a hold lasts that is taken as soon as all nodes are back`() throws {
         var cluster = try stocked(3)
         try restartFromLog(&cluster)

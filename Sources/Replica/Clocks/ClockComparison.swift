@@ -59,6 +59,8 @@ struct ClockComparison {
     private var heirNamedAt: NodeInstant?
 
     private var own: ClockOffset = 0
+    /// When the own clock was last set; those of the others may have been set with it.
+    private var setAt = NodeInstant(nanoseconds: 0)
     /// The time that counted last: the own clock without a step that hasn't lasted yet.
     private var steady: ClockOffset?
     private var step: (offset: ClockOffset, since: NodeInstant)?
@@ -71,12 +73,13 @@ struct ClockComparison {
 
     // MARK: - Asking
 
-    /// Whether to ask again: each second, far more often while too few have told their time, and at once when this
-    /// node has begun to lead.
+    /// Whether to ask again: each second, far more often while too few have told their time since the own
+    /// clock was set, and at once when that has happened or this node has begun to lead.
     func isDue(leadingIn term: Term?, now: NodeInstant) -> Bool {
         if let term, term != lead?.term { return true }
-        let pause: UInt64 = hasQuorum ? 1_000_000_000 : 100_000_000
-        return askedAt.map { now.nanoseconds(since: $0) >= pause } ?? true
+        guard let askedAt, askedAt >= setAt else { return true }
+        let pause: UInt64 = isQuorum { $0.askedAt >= setAt } ? 1_000_000_000 : 100_000_000
+        return now.nanoseconds(since: askedAt) >= pause
     }
 
     /// The peers to be asked now.
@@ -137,8 +140,13 @@ struct ClockComparison {
 
     /// The wall time that counts now, in microseconds; nil when there is none.
     mutating func time(wall: UInt64, now: NodeInstant) -> UInt64? {
-        if bornAt == nil { bornAt = now }
-        own = Self.offset(wall, now)
+        let shown = Self.offset(wall, now)
+        if bornAt == nil {
+            bornAt = now
+        } else if abs(shown - own) > Self.tolerance {
+            setAt = now
+        }
+        own = shown
         watchSteps(now)
         // Who is judged already is judged again when its clock moved against the others.
         if judged.map({ abs($0 - own) > 10_000 }) ?? true {

@@ -14,6 +14,10 @@ import Testing
         check(SimulationOptions(seed: seed, steps: 60_000))
     }
 
+    @Test func `the same before a ledger's first entry`() {
+        check(SimulationOptions(seed: 50_707, nodes: 3, operations: 300, steps: 10_000))
+    }
+
     @Test(arguments: [22_161, 23_664] as [UInt64])
     func `an old copy of a disk is started often before it meets anybody`(seed: UInt64) {
         check(SimulationOptions(seed: seed, steps: 60_000))
