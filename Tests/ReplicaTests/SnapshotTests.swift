@@ -110,6 +110,18 @@ import Testing
         #expect(cluster.sentChunks == Set(cluster.requestedOffsets).count)
     }
 
+    @Test func `a peer that is late every other time still gets long pieces`() {
+        var length = PieceLength(usual: 256 << 10, bytesPerSecond: 64 << 20)
+        var now = NodeInstant(nanoseconds: 0)
+        for number in 0..<30 {
+            length.send(from: 0, now: now)
+            let isLate = number > 5 && number % 2 == 0
+            now = now.advanced(byNanoseconds: isLate ? 450_000_000 : 1_000_000)
+            length.asked(for: length.bytes, now: now)
+        }
+        #expect(length.bytes == 256 << 10)
+    }
+
     @Test func `a long line is filled`() throws {
         var (cluster, lagging) = try laggard()
         // 100 Mbit/s take 2.4 s for it; a usual piece to each round trip would take 7 s more.

@@ -32,11 +32,11 @@ struct PieceLength {
         let hasArrived = offset == sent.offset + bytes
         if hasArrived { roundTrip = min(roundTrip ?? took, took) }
         let distance = Double(roundTrip ?? 0)
-        let fitting =
-            Double(bytes) * min(hasArrived ? 2 : 1, (distance + Self.lineTime) / Double(took))
+        // By halves at most, since a busy peer is late now and then whatever it is sent.
+        let factor = max(0.5, min(hasArrived ? 2 : 1, (distance + Self.lineTime) / Double(took)))
         // Usual ones are gentler on the peer's disk, and are enough where they reach the rate.
         let filling = max(Double(usual), Double(bytesPerSecond) * distance / 1e9)
-        let longest = min(fitting, filling, Double(usual * Self.stretchMax))
+        let longest = min(Double(bytes) * factor, filling, Double(usual * Self.stretchMax))
         bytes = max(UInt64(longest), min(usual, Self.first))
     }
 }
