@@ -232,7 +232,7 @@ package struct ReplicaCore<State: ReplicaState> {
     ///
     /// Where there is something to apply, it hands out the writes and messages of consensus already, so that
     /// disk and peers work while this node applies. A leader leaves fewer requests than `proposalMin` in the queue.
-    /// A follower asks nothing of a leader to which it isn't connected: it would be lost, and the next one may be near.
+    /// A follower asks nothing of a leader that is silent or not connected: it would be lost, and the next one may be near.
     package mutating func replicate(
         now: NodeInstant,
         wallMicroseconds: UInt64,
@@ -243,7 +243,7 @@ package struct ReplicaCore<State: ReplicaState> {
         guard halted == nil else { return }
         readClocks(wallMicroseconds: wallMicroseconds, now: now)
         var leader = isLeader ? nil : raft.leader
-        if let known = leader, !isConnected(known) { leader = nil }
+        if let known = leader, !isConnected(known) || raft.isLeaderSilent { leader = nil }
         proposeQueued(atLeast: proposalMin, orAsk: leader, wallMicroseconds: stamp)
         settleAdmin(asking: leader, now: now)
         watchFetch(now: now)

@@ -29,6 +29,20 @@ struct LostLeaderTests {
         #expect(cluster.execute(.item("tea"), id: "q1", at: follower)?.answer != nil)
     }
 
+    @Test(arguments: [true, false])
+    mutating func `also when the last one has only fallen silent, or by that one`(isBack: Bool) {
+        cluster.cut = [leader]
+        cluster.run(ticks: 11)
+        let token = cluster.submit(.item("tea"), id: "q1", at: follower)
+        cluster.run(ticks: 1)
+        if isBack { cluster.cut = [] }
+        cluster.run(ticks: isBack ? 5 : 150)
+        guard case .result(.answered) = cluster.verdicts[token] else {
+            Issue.record("not answered: \(String(describing: cluster.verdicts[token]))")
+            return
+        }
+    }
+
     @Test mutating func `so is an admin`() {
         cluster.kill(leader, noticed: 1)
         let result = cluster.administer(.change(.remove("n9"), expecting: nil), at: follower)

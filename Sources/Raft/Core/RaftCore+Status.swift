@@ -32,6 +32,11 @@ extension RaftCore {
         )
     }
 
+    /// Whether a follower has missed two heartbeats in a row, and has heard nothing else of its leader either.
+    public var isLeaderSilent: Bool {
+        role == .follower && electionElapsedTicks > 2 * settings.heartbeatTicks
+    }
+
     /// What a leader knows of its peers, by name; empty on others.
     public var peerStatuses: [PeerStatus] {
         peers.map { peer in
