@@ -67,6 +67,22 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(asked.withLock { $0 } == ["a:1 1", "b:2 3"])
     }
 
+    @Test func `misses nothing when the first node breaks off before it has told anything`()
+        async throws
+    {
+        let asked = Mutex<[Position?]>([])
+        let only = try row(8)
+        var follower = impatientFollower(limit: 1)
+        follower.silenceMax = .seconds(60)
+        follower.positionNow = { Position($0.host == "a" ? 7 : 8) }
+        try await follower.follow(nodes, patience: .seconds(60)) { node, position, take in
+            asked.withLock { $0.append(position) }
+            if node.host == "a" { throw Broken() }
+            _ = take([only], only.position)
+        }
+        #expect(asked.withLock { $0 } == [Position(7), Position(7)])
+    }
+
     private func impatientFollower(limit: Int?) -> WatchFollower {
         var follower = WatchFollower(after: nil, limit: limit) { _ in
         } counts: { _ in
@@ -77,11 +93,13 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         return follower
     }
 
-    @Test func `a node that says nothing is given up`() async throws {
+    /// By default its silence alone is as long as the command's patience.
+    @Test(arguments: [Duration.seconds(60), .milliseconds(30)])
+    func `a node that says nothing is given up`(patience: Duration) async throws {
         let asked = Mutex<[String]>([])
         let only = try row(1)
         let follower = impatientFollower(limit: 1)
-        try await follower.follow(nodes, patience: .seconds(60)) { node, _, take in
+        try await follower.follow(nodes, patience: patience) { node, _, take in
             asked.withLock { $0.append(node.host) }
             if node.host == "a" { try await Task.sleep(for: .seconds(3_600)) }
             _ = take([only], only.position)

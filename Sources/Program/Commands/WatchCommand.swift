@@ -1,5 +1,6 @@
 import ArgumentParser
 import Ledger
+import LedgerAPI
 import LedgerClient
 
 /// The verb `watch`: what changes, as it happens.
@@ -78,6 +79,11 @@ struct WatchCommand: AsyncParsableCommand {
         }
         try await connection.streaming { client in
             follower.silenceOnLine = { await client.silence(of: $0) }
+            follower.positionNow = { node in
+                let status: ProtoGetStatusResponse? =
+                    try? await client.ask(ServicePath.getStatus, ProtoGetStatusRequest(), of: node)
+                return status.map { Position($0.appliedPosition) }
+            }
             try await follower.follow(nodes, patience: connection.timeout) { node, position, take in
                 try await client.watch(after: position, at: node, onChanges: take)
             }

@@ -16,6 +16,8 @@ struct WatchFollower: Sendable {
     private struct Progress {
         var position: Position?
         var heardAt = ContinuousClock.now
+        /// Streams that have failed since then.
+        var failures = 0
         var left: Int?
     }
 
@@ -33,6 +35,8 @@ struct WatchFollower: Sendable {
     var silenceMax = Duration.seconds(5)
     /// For how long no byte has come from a node: on a slow line one message may take longer than that.
     var silenceOnLine: @Sendable (NodeAddress) async -> Duration? = { _ in nil }
+    /// What "from now on" means at a node. Its stream would tell only after a second, and may break before.
+    var positionNow: @Sendable (NodeAddress) async -> Position? = { _ in nil }
 
     /// Follows from a position on, for `limit` rows that count.
     init(
@@ -48,7 +52,7 @@ struct WatchFollower: Sendable {
         self.notes = notes
     }
 
-    /// Goes on until it has enough, or no node gives anything for as long as `patience`.
+    /// Goes on until it has enough, or each node has failed and none has given anything for as long as `patience`.
     func follow(
         _ nodes: [NodeAddress],
         patience: Duration,
@@ -62,8 +66,12 @@ struct WatchFollower: Sendable {
             try Task.checkCancellation()
             // No other node keeps them longer.
             if let failure = failure as? EstoqueError, failure.reason == .notKept { throw failure }
-            let silence = progress.value.withLock { ContinuousClock.now - $0.heardAt }
-            if let failure, silence > max(patience, silenceMax) { throw failure }
+            let isHopeless = progress.value.withLock { progress in
+                progress.failures += 1
+                return progress.failures >= nodes.count
+                    && .now - progress.heardAt > max(patience, silenceMax)
+            }
+            if let failure, isHopeless { throw failure }
             if let failure { notes("\(node): \(failure); going on elsewhere") }
             turn += 1
             try await Task.sleep(for: .milliseconds(turn % nodes.count == 0 ? 200 : 20))
@@ -72,11 +80,10 @@ struct WatchFollower: Sendable {
 
     /// One stream, watched over; why it ended, nil when it has enough.
     private func attempt(_ node: NodeAddress, _ stream: @escaping Stream) async -> (any Error)? {
-        let position = progress.value.withLock { $0.position }
-        return await withTaskGroup(of: (any Error)?.self) { group in
+        await withTaskGroup(of: (any Error)?.self) { group in
             group.addTask {
                 do {
-                    try await stream(node, position) { take($0, $1) }
+                    try await stream(node, await beginning(at: node)) { take($0, $1) }
                     return nil
                 } catch {
                     return error
@@ -89,10 +96,17 @@ struct WatchFollower: Sendable {
         }
     }
 
+    private func beginning(at node: NodeAddress) async -> Position? {
+        if let position = progress.value.withLock({ $0.position }) { return position }
+        let position = await positionNow(node)
+        progress.value.withLock { $0.position = position }
+        return position
+    }
+
     private func take(_ entries: [JournalEntry], _ position: Position) -> Bool {
         var entries = entries[...]
         let goesOn = progress.value.withLock { progress in
-            progress.heardAt = .now
+            (progress.heardAt, progress.failures) = (.now, 0)
             guard var left = progress.left else {
                 progress.position = position
                 return true
