@@ -174,9 +174,4 @@ final class ClientConnection: WireConnectionOwner {
         guard wire.streams.isEmpty else { return }
         wire.close(because: GRPCStatus(.unavailable, "connection closed"))
     }
-
-    /// Ends everything now.
-    func close() {
-        wire.close(because: GRPCStatus(.unavailable, "connection closed by the client"))
-    }
 }

@@ -227,6 +227,11 @@ package final class GRPCClientConnection: Sendable {
         }
     }
 
+    /// Has the server say something, which ends the ``silence()``.
+    package func ping() {
+        onLoop { $0.connection.value.wire.ping() }
+    }
+
     /// Runs `body` on the event loop: now, if we are there already.
     package func onLoop(_ body: @escaping @Sendable (GRPCClientConnection) -> Void) {
         if eventLoop.inEventLoop { body(self) } else { eventLoop.execute { body(self) } }
@@ -243,8 +248,8 @@ package final class GRPCClientConnection: Sendable {
     }
 
     /// Ends every call and closes.
-    package func close() async {
-        onLoop { $0.connection.value.close() }
+    package func close(because reason: String = "connection closed by the client") async {
+        onLoop { $0.connection.value.wire.close(because: GRPCStatus(.unavailable, reason)) }
         await waitUntilClosed()
     }
 

@@ -78,11 +78,13 @@ extension WireConnection {
         }
         if !liveness.isPingOutstanding && now - liveness.heardAt >= limits.keepaliveInterval {
             liveness.isPingOutstanding = true
-            write(.ping(HTTP2PingData(), ack: false), on: .rootStream)
+            ping()
         }
         if now - liveness.busyAt >= limits.idleTimeout { owner?.wireIdled(self) }
         scheduleTick()
     }
+
+    func ping() { write(.ping(HTTP2PingData(), ack: false), on: .rootStream) }
 
     // MARK: Deadlines
 

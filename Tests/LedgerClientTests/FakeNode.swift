@@ -36,6 +36,7 @@ final class FakeNode: Sendable {
     ///
     /// With `holdsAnswers`, a session's answers wait until `releaseAnswers`.
     static func start(
+        on group: any EventLoopGroup = MultiThreadedEventLoopGroup.singleton,
         holdsAnswers: Bool = false,
         reads: [String: @Sendable (Int) -> Result<[UInt8], GRPCStatus>] = [:],
         rule: @escaping Rule = { request, number in .result(.answered(answer(number))) }
@@ -49,7 +50,7 @@ final class FakeNode: Sendable {
         router.streaming(ServicePath.session) { memory.session($0) }
         for (path, read) in reads { router.unary(path) { memory.read($0, $1, read) } }
         let server = try await GRPCServer.start(
-            on: MultiThreadedEventLoopGroup.singleton,
+            on: group,
             host: "127.0.0.1",
             port: 0,
             router: router

@@ -1,6 +1,8 @@
 import Ledger
 import LedgerAPI
 import LedgerClient
+import NIOCore
+import NIOPosix
 
 enum Sample {
     static let till = Actor(unchecked: "till-3")
@@ -44,12 +46,17 @@ func withClient(
     of nodes: [FakeNode],
     knowing known: [NodeAddress]? = nil,
     options: ClientOptions = ClientOptions(),
+    on group: any EventLoopGroup = MultiThreadedEventLoopGroup.singleton,
     _ body: (EstoqueClient) async throws -> Void
 ) async throws {
+    var options = options
+    // Tests count who was asked, also on a machine that stalls.
+    options.lookoutPause = options.lookoutPause ?? .seconds(600)
     let client = EstoqueClient(
         nodes: known ?? nodes.map(\.address),
         actor: Sample.till,
-        options: options
+        options: options,
+        group: group
     )
     let result: Result<Void, any Error>
     do {

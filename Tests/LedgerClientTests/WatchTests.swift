@@ -68,7 +68,13 @@ private struct WatchedNode: Sendable {
         _ nodes: [WatchedNode],
         _ body: (EstoqueClient) async throws -> Void
     ) async throws {
-        let client = EstoqueClient(nodes: nodes.map(\.address), actor: Sample.till)
+        var options = ClientOptions()
+        options.lookoutPause = .seconds(600)
+        let client = EstoqueClient(
+            nodes: nodes.map(\.address),
+            actor: Sample.till,
+            options: options
+        )
         let result: Result<Void, any Error>
         do {
             result = .success(try await body(client))

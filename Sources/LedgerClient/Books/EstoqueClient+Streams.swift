@@ -66,8 +66,7 @@ extension EstoqueClient {
 
     /// For how long no byte has come from a node; nil without a connection.
     package func silence(of node: NodeAddress) async -> Duration? {
-        guard let link = failover.nodes.existingLink(to: node) else { return nil }
-        return .nanoseconds(await link.connection.silence().nanoseconds)
+        await failover.nodes.existingLink(to: node)?.silence()
     }
 
     /// Has a node check its whole ledger.
@@ -104,9 +103,12 @@ extension EstoqueClient {
         let bytes = question.wireBytes
         let end: Result<Void, Problem>
         do throws(Failover.Failure) {
-            end = try await failover.run(timeout: nil, at: node, isRepeatable: isRepeatable) {
-                link,
-                _ in
+            end = try await failover.run(
+                timeout: nil,
+                at: node,
+                isRepeatable: isRepeatable,
+                isStream: true
+            ) { link, _ in
                 await Self.stream(path, bytes, over: link) { (message: Answer) in
                     onMessage(message) && (staysThere || link.isUsable)
                 }

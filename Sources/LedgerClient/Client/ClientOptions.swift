@@ -9,6 +9,7 @@ public struct ClientOptions: Sendable {
     /// How long one attempt at one node may take before another is asked; three times as long with a store's facts.
     ///
     /// An answer that is arriving over a slow line is waited for beyond it, within ``timeout``; not in a session.
+    /// A node that has fallen silent while another answers is left after some three tenths of it, 0.6 s at the least.
     public var attemptTimeout: Duration = .seconds(2)
     /// A call isn't begun again with less time than this left: cut off in its middle, it would turn a clear refusal
     /// into an unknown outcome.
@@ -33,6 +34,8 @@ public struct ClientOptions: Sendable {
     /// By what the cluster knows who asks, beside a certificate.
     public var token: BearerToken?
 
+    /// How long each step of finding a node silent takes; nil: it follows from ``attemptTimeout``.
+    package var lookoutPause: Duration?
     /// Whether an answer that is arriving is waited for even beyond the time of its call.
     package var waitsForArrivingAnswer = false
     /// So much of one answer or stream may be on the line, ahead of the answers to later calls.

@@ -13,6 +13,9 @@ package final class NodeLink: Sendable {
     let unary: UnaryConnection
     /// The stream for many.
     package let session: SessionConnection
+    /// How long it took to come about.
+    let connectTime: Duration
+    let callers = Callers()
     private let state: LinkState
 
     /// Connects to a node, on the next loop of `group`.
@@ -21,6 +24,7 @@ package final class NodeLink: Sendable {
         on group: any EventLoopGroup,
         options: ClientOptions
     ) async throws(Problem) -> NodeLink {
+        let begun = ContinuousClock.now
         let state = LinkState()
         let connection: GRPCClientConnection
         do {
@@ -46,24 +50,35 @@ package final class NodeLink: Sendable {
         } catch {
             throw .unreachable("\(address): \(error)")
         }
-        return NodeLink(address: address, connection: connection, session: session, state: state)
+        return NodeLink(
+            address: address,
+            connection: connection,
+            session: session,
+            connectTime: .now - begun,
+            state: state
+        )
     }
 
     private init(
         address: NodeAddress,
         connection: GRPCClientConnection,
         session: SessionConnection,
+        connectTime: Duration,
         state: LinkState
     ) {
         self.address = address
         self.connection = connection
         self.session = session
+        self.connectTime = connectTime
         self.state = state
         unary = UnaryConnection(connection: connection)
     }
 
     /// Whether new calls may begin: false once the node said goodbye or the connection broke.
     package var isUsable: Bool { state.isUsable }
+
+    /// For how long no byte has come.
+    func silence() async -> Duration { .nanoseconds(await connection.silence().nanoseconds) }
 
     /// Begins no more calls, and closes after the last one.
     func drain() async { await connection.drain() }

@@ -30,6 +30,11 @@ struct Failover: Sendable {
         TimeAmount(min(options.attemptTimeout / 2, .seconds(1)))
     }
 
+    /// When a node that is found silent is left before the attempt's time is over.
+    private enum Leaving {
+        case never, beforeAsking, anyTime
+    }
+
     /// How one attempt went.
     enum Attempt<Value: Sendable>: Sendable {
         case done(Value)
@@ -59,11 +64,12 @@ struct Failover: Sendable {
     /// that one.
     ///
     /// Unless the call `isRepeatable`, an attempt whose outcome is unknown is the last. As long as the outcome is
-    /// known, none is begun that hardly has time.
+    /// known, none is begun that hardly has time. No ``Lookout`` is posted for a stream, whose silence means nothing.
     func run<Value: Sendable>(
         timeout: Duration?,
         at only: NodeAddress? = nil,
         isRepeatable: Bool = true,
+        isStream: Bool = false,
         _ attempt: (NodeLink, AttemptTime) async -> Attempt<Value>
     ) async throws(Failure) -> Value {
         let timeout = timeout ?? options.timeout
@@ -85,7 +91,9 @@ struct Failover: Sendable {
                 throw failure
             }
             let problem: Problem
-            switch await run(attempt, at: node, by: deadline) {
+            let leaving: Leaving =
+                pinned != nil ? .never : isRepeatable && !isStream ? .anyTime : .beforeAsking
+            switch await run(attempt, at: node, leaving, by: deadline) {
             case .done(let value):
                 if pinned == nil { nodes.prefer(node) }
                 return value
@@ -129,10 +137,11 @@ struct Failover: Sendable {
     private func run<Value: Sendable>(
         _ attempt: (NodeLink, AttemptTime) async -> Attempt<Value>,
         at node: Int,
+        _ leaving: Leaving,
         by deadline: NIODeadline
     ) async -> Attempt<Value> {
         do {
-            let link = try await nodes.link(to: node, by: deadline)
+            let link = try await nodes.link(to: node, by: deadline, mayMoveOn: leaving != .never)
             let time = AttemptTime(
                 deadline: min(deadline, .now() + TimeAmount(options.attemptTimeout)),
                 overtime: GRPCOvertime(
@@ -140,6 +149,11 @@ struct Failover: Sendable {
                     end: options.waitsForArrivingAnswer ? .distantFuture : deadline
                 )
             )
+            guard leaving == .anyTime else { return await attempt(link, time) }
+            if link.callers.enter(), let lookout = nodes.lookout(at: node) {
+                Task { await lookout.watch(over: link) }
+            }
+            defer { link.callers.leave() }
             return await attempt(link, time)
         } catch {
             return .failed(error)

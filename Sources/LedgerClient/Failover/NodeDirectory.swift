@@ -7,11 +7,22 @@ import Synchronization
 /// A link is made when it is first needed; callers that need it meanwhile wait for the same one. One is enough,
 /// beside those to nodes that were asked for by name: the others end soon.
 final class NodeDirectory: Sendable {
-    private typealias Waiter = CheckedContinuation<Result<NodeLink, Problem>, Never>
+    private struct Waiter {
+        var continuation: CheckedContinuation<Result<NodeLink, Problem>, Never>
+        var mayMoveOn: Bool
+    }
+
+    private struct Connecting {
+        /// That of the waiter who began it.
+        let number: Int
+        var waiters: [Int: Waiter]
+        /// Another node has taken a connection meanwhile, and long ago.
+        var isOvertaken = false
+    }
 
     private enum Slot {
         case empty
-        case connecting([Int: Waiter])
+        case connecting(Connecting)
         case linked(NodeLink)
 
         var link: NodeLink? { if case .linked(let link) = self { link } else { nil } }
@@ -92,37 +103,83 @@ final class NodeDirectory: Sendable {
         }
     }
 
-    /// The link to a node, made if need be.
-    func link(to node: Int, by deadline: NIODeadline) async throws(Problem) -> NodeLink {
-        enum Step {
-            case use(NodeLink)
-            case connect(NodeAddress)
-            case wait
-            case closed
-        }
-        let step = state.withLock { state -> Step in
-            if state.isClosed { return .closed }
-            switch state.slots[node] {
-            case .linked(let link) where link.isUsable: return .use(link)
-            case .linked, .empty:
-                state.slots[node] = .connecting([:])
-                return .connect(state.nodes[node])
-            case .connecting: return .wait
-            }
-        }
-        switch step {
-        case .use(let link): return link
-        case .closed: throw .closed
-        case .connect(let address): return try await connect(node, at: address, by: deadline)
-        case .wait: return try await wait(for: node, until: deadline)
+    /// Who watches over a node; nil when there is no other to go to.
+    func lookout(at node: Int) -> Lookout? {
+        state.withLock { state in
+            guard state.nodes.count > 1 else { return nil }
+            let other = state.nodes[(node + 1) % state.nodes.count]
+            return Lookout(other: other, group: group, options: options)
         }
     }
 
-    private func connect(
-        _ node: Int,
-        at address: NodeAddress,
-        by deadline: NIODeadline
+    /// The link to a node, made if need be; who `mayMoveOn` doesn't wait for one that is overtaken.
+    func link(
+        to node: Int,
+        by deadline: NIODeadline,
+        mayMoveOn: Bool
     ) async throws(Problem) -> NodeLink {
+        if let link = state.withLock({ $0.slots[node].link }), link.isUsable { return link }
+        return try await withCheckedContinuation {
+            wait(Waiter(continuation: $0, mayMoveOn: mayMoveOn), for: node, until: deadline)
+        }.get()
+    }
+
+    private func wait(_ waiter: Waiter, for node: Int, until deadline: NIODeadline) {
+        enum Step {
+            case tell(Result<NodeLink, Problem>)
+            case connect(NodeAddress, number: Int)
+            case wait(number: Int)
+        }
+        let step = state.withLock { state -> Step in
+            if state.isClosed { return .tell(.failure(.closed)) }
+            state.waiterCount += 1
+            let number = state.waiterCount
+            switch state.slots[node] {
+            case .linked(let link) where link.isUsable: return .tell(.success(link))
+            case .linked, .empty:
+                state.slots[node] = .connecting(
+                    Connecting(number: number, waiters: [number: waiter])
+                )
+                return .connect(state.nodes[node], number: number)
+            case .connecting(let connecting) where connecting.isOvertaken && waiter.mayMoveOn:
+                return .tell(.failure(.overtaken(state.nodes[node])))
+            case .connecting(var connecting):
+                connecting.waiters[number] = waiter
+                state.slots[node] = .connecting(connecting)
+                return .wait(number: number)
+            }
+        }
+        switch step {
+        case .tell(let result): waiter.continuation.resume(returning: result)
+        case .connect(let address, let number):
+            Task { await connect(node, at: address, by: deadline) }
+            guard let lookout = lookout(at: node) else { return }
+            Task {
+                guard await lookout.isOvertaken({ isConnecting(node, number) }) else { return }
+                dismissWaiters(at: node, .overtaken(address)) { connecting in
+                    guard connecting.number == number else { return [] }
+                    connecting.isOvertaken = true
+                    return connecting.waiters.filter(\.value.mayMoveOn).keys.sorted()
+                }
+            }
+        case .wait(let number):
+            // Most often nobody waits any more when it runs.
+            group.next().scheduleTask(deadline: deadline) { [self] in
+                dismissWaiters(at: node, .neverSent) { _ in [number] }
+            }
+        }
+    }
+
+    private func isConnecting(_ node: Int, _ number: Int) -> Bool {
+        state.withLock { state in
+            guard !state.isClosed, case .connecting(let connecting) = state.slots[node] else {
+                return false
+            }
+            return connecting.number == number
+        }
+    }
+
+    private func connect(_ node: Int, at address: NodeAddress, by deadline: NIODeadline) async {
         var options = options
         let rest = Duration.nanoseconds((deadline - .now()).nanoseconds)
         options.connectTimeout = min(options.connectTimeout, max(rest, .milliseconds(1)))
@@ -135,62 +192,33 @@ final class NodeDirectory: Sendable {
             result = .failure(error)
         }
         let (waiters, isClosed) = state.withLock { state -> ([Int: Waiter], Bool) in
-            guard case .connecting(let waiters) = state.slots[node] else { return ([:], true) }
+            guard case .connecting(let connecting) = state.slots[node] else { return ([:], true) }
             if case .success(let link) = result, !state.isClosed {
                 state.slots[node] = .linked(link)
             } else {
                 state.slots[node] = .empty
             }
-            return (waiters, state.isClosed)
-        }
-        let told = isClosed ? .failure(Problem.closed) : result
-        for (_, waiter) in waiters.sorted(by: { $0.key < $1.key }) {
-            waiter.resume(returning: told)
+            return (connecting.waiters, state.isClosed)
         }
         if isClosed, case .success(let link) = result { await link.close() }
         if !isClosed { settleSoon() }
-        return try told.get()
+        for (_, waiter) in waiters.sorted(by: { $0.key < $1.key }) {
+            waiter.continuation.resume(returning: isClosed ? .failure(.closed) : result)
+        }
     }
 
-    private func wait(
-        for node: Int,
-        until deadline: NIODeadline
-    ) async throws(Problem) -> NodeLink {
-        let result: Result<NodeLink, Problem> = await withCheckedContinuation { waiter in
-            var number = 0
-            let outcome = state.withLock { state -> Result<NodeLink, Problem>? in
-                switch state.slots[node] {
-                case .connecting(var waiters):
-                    state.waiterCount += 1
-                    number = state.waiterCount
-                    waiters[number] = waiter
-                    state.slots[node] = .connecting(waiters)
-                    return nil
-                case .linked(let link): return .success(link)
-                case .empty: return .failure(.unreachable("the connection failed just now"))
-                }
-            }
-            if let outcome {
-                waiter.resume(returning: outcome)
-            } else {
-                // Most often nobody waits any more when it runs.
-                group.next().scheduleTask(deadline: deadline) { [self, number] in
-                    giveUp(number, at: node)
-                }
-            }
+    /// Ends the waiting of some, by their numbers; the connection goes on being made.
+    private func dismissWaiters(
+        at node: Int,
+        _ problem: Problem,
+        _ choose: (inout Connecting) -> [Int]
+    ) {
+        let waiters = state.withLock { state -> [Waiter] in
+            guard case .connecting(var connecting) = state.slots[node] else { return [] }
+            defer { state.slots[node] = .connecting(connecting) }
+            return choose(&connecting).compactMap { connecting.waiters.removeValue(forKey: $0) }
         }
-        return try result.get()
-    }
-
-    private func giveUp(_ number: Int, at node: Int) {
-        let waiter = state.withLock { state -> Waiter? in
-            guard case .connecting(var waiters) = state.slots[node],
-                let waiter = waiters.removeValue(forKey: number)
-            else { return nil }
-            state.slots[node] = .connecting(waiters)
-            return waiter
-        }
-        waiter?.resume(returning: .failure(.neverSent))
+        for waiter in waiters { waiter.continuation.resume(returning: .failure(problem)) }
     }
 
     /// Closes every link; whoever asks for one from now on is told that the client is closed.
@@ -263,7 +291,8 @@ extension NodeDirectory {
     /// Prefers the client's own node again, if it takes a connection.
     private func goHome() async {
         state.withLock { $0.isGoingHome = false }
-        let link = try? await link(to: 0, by: .now() + TimeAmount(options.connectTimeout))
+        let deadline = NIODeadline.now() + TimeAmount(options.connectTimeout)
+        let link = try? await link(to: 0, by: deadline, mayMoveOn: false)
         if link != nil { prefer(0) }
         // The other link is let go of, or it is tried again later.
         settleSoon()
@@ -271,6 +300,10 @@ extension NodeDirectory {
 }
 
 extension Problem {
+    fileprivate static func overtaken(_ node: NodeAddress) -> Problem {
+        .unreachable("\(node): it takes no connection, while another node does")
+    }
+
     static var closed: Problem {
         Problem(code: .failedPrecondition, reason: .cancelled, message: "the client is closed")
     }

@@ -90,7 +90,13 @@ struct LedgerClientCentreTests {
     @Test func `a feed goes on at another node, and nothing is lost with the first`() async throws {
         let nodes = [try await Node.start(1...3), try await Node.start(1...5)]
         let centre = LedgerClientCentre(at: LocationID(unchecked: "s1")) {
-            EstoqueClient(nodes: nodes.map(\.address), actor: Actor(unchecked: "s1"))
+            var options = ClientOptions()
+            options.lookoutPause = .seconds(600)
+            return EstoqueClient(
+                nodes: nodes.map(\.address),
+                actor: Actor(unchecked: "s1"),
+                options: options
+            )
         }
         let told = Cursors()
         let loss = await centre.follow(after: Position(0)) { rows, through in

@@ -1,0 +1,103 @@
+import GRPCWire
+import NIOCore
+import Synchronization
+
+/// Finds out that a node has fallen silent, as one does that loses its power, long before an attempt's time is over.
+///
+/// Silence alone proves nothing: the node may be waiting for an election, or the line be slow or down. So a node is
+/// left only when it takes no new connection either, while another node has taken one over the same line.
+struct Lookout: Sendable {
+    /// The node that would be asked next.
+    let other: NodeAddress
+    let group: any EventLoopGroup
+    let options: ClientOptions
+
+    /// On a slow line every long request is a false alarm, which costs two handshakes.
+    private static let restAfterAlarm = Duration.seconds(60)
+
+    /// Three of them are as long as the longest election timeout.
+    private var pause: Duration {
+        options.lookoutPause ?? max(options.attemptTimeout / 10, .milliseconds(200))
+    }
+
+    /// Whether a connection that is being made is still not there well after one to the other node, begun later.
+    func isOvertaken(_ isConnecting: () -> Bool) async -> Bool {
+        try? await Task.sleep(for: pause)
+        return await isOvertakenFromNow(isConnecting)
+    }
+
+    /// Closes the link if its node is gone; returns when nobody waits for that node any more.
+    func watch(over link: NodeLink) async {
+        let pause = max(pause, link.connectTime)
+        var wait = pause
+        while true {
+            try? await Task.sleep(for: wait)
+            guard link.callers.needLookout() else { return }
+            let silence = await link.silence()
+            guard silence >= pause else {
+                wait = pause - silence
+                continue
+            }
+            let pingedAt = ContinuousClock.now
+            link.connection.ping()
+            try? await Task.sleep(for: pause)
+            guard link.callers.needLookout() else { return }
+            if await link.silence() <= .now - pingedAt {
+                // A busy node has many who wait, and isn't asked by all of them all the time.
+                wait = max(wait, pause) * 2
+            } else if await isGone(link, silentSince: pingedAt) {
+                return await link.connection.close(because: "\(link.address) has fallen silent")
+            } else {
+                wait = Self.restAfterAlarm
+            }
+        }
+    }
+
+    private func isGone(_ link: NodeLink, silentSince: ContinuousClock.Instant) async -> Bool {
+        // The ping may wait behind a long request, which a new connection doesn't.
+        let isConnecting = Atomic(true)
+        Task {
+            _ = await takesConnection(link.address)
+            isConnecting.store(false, ordering: .relaxed)
+        }
+        guard await isOvertakenFromNow({ isConnecting.load(ordering: .relaxed) }), link.isUsable
+        else { return false }
+        return await link.silence() > .now - silentSince
+    }
+
+    private func isOvertakenFromNow(_ isConnecting: () -> Bool) async -> Bool {
+        let begun = ContinuousClock.now
+        guard isConnecting(), await takesConnection(other) else { return false }
+        try? await Task.sleep(for: max(pause, .now - begun))
+        return isConnecting()
+    }
+
+    private func takesConnection(_ address: NodeAddress) async -> Bool {
+        let link = try? await NodeLink.connect(to: address, on: group, options: options)
+        await link?.close()
+        return link != nil
+    }
+}
+
+/// Those who wait for an answer over one link, and would ask elsewhere; they share one ``Lookout``.
+final class Callers: Sendable {
+    private let state = Mutex((count: 0, hasLookout: false))
+
+    /// Counts one more; tells whether that one has to post the lookout.
+    func enter() -> Bool {
+        state.withLock { state in
+            defer { state = (state.count + 1, true) }
+            return !state.hasLookout
+        }
+    }
+
+    func leave() { state.withLock { $0.count -= 1 } }
+
+    /// A lookout that is told no has ended.
+    func needLookout() -> Bool {
+        state.withLock { state in
+            state.hasLookout = state.count > 0
+            return state.hasLookout
+        }
+    }
+}

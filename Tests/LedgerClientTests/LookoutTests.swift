@@ -1,0 +1,120 @@
+import Dispatch
+import Ledger
+import LedgerClient
+import NIOCore
+import NIOPosix
+import TestSupport
+import Testing
+
+/// Nodes that say nothing any more, while no attempt's time runs out.
+struct LookoutTests {
+    private static let pause = Duration.milliseconds(30)
+
+    /// A thread for nodes; while it stands still, their connections neither answer nor break.
+    private final class Machine: Sendable {
+        let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        private let thaw = DispatchSemaphore(value: 0)
+
+        func frozen(_ body: () async throws -> Void) async throws {
+            defer { thaw.signal() }
+            await withCheckedContinuation { continuation in
+                group.next().execute { [thaw] in
+                    continuation.resume()
+                    thaw.wait()
+                }
+            }
+            try await body()
+        }
+    }
+
+    /// The first node runs on the machine; so does the second, and the client, where they are said to.
+    private func withTwoNodes(
+        secondThere: Bool = false,
+        clientThere: Bool = false,
+        holdsAnswers: Bool = false,
+        asksOnce: Bool = false,
+        _ body: (EstoqueClient, [FakeNode], Machine) async throws -> Void
+    ) async throws {
+        let machine = Machine()
+        let nodes = [
+            try await FakeNode.start(on: machine.group, holdsAnswers: holdsAnswers),
+            try await FakeNode.start(on: secondThere ? machine.group : .singleton),
+        ]
+        var options = ClientOptions()
+        options.timeout = .seconds(60)
+        options.attemptTimeout = options.timeout
+        options.connectTimeout = options.timeout
+        options.lookoutPause = Self.pause
+        if asksOnce {
+            options.backoffBase = .seconds(1_000_000_000)
+            options.backoffMax = options.backoffBase
+        }
+        try await withClient(
+            of: nodes,
+            options: options,
+            on: clientThere ? machine.group : .singleton
+        ) { try await body($0, nodes, machine) }
+        try await machine.group.shutdownGracefully()
+    }
+
+    /// Connects, without knowing the question; a node that is named isn't passed over.
+    private func connect(_ client: EstoqueClient, to node: FakeNode) async {
+        _ = try? await client.leaderStatus(through: node.address, timeout: .seconds(60))
+    }
+
+    @Test(arguments: Way.allCases)
+    func `a node that falls silent is left for the next`(way: Way) async throws {
+        try await withTwoNodes(asksOnce: true) { client, nodes, machine in
+            await connect(client, to: nodes[0])
+            try await machine.frozen {
+                let error = await #expect(throws: EstoqueError.self) {
+                    try await way.sender(of: client).send(Sample.sell)
+                }
+                #expect(error?.message == "\(nodes[0].address) has fallen silent")
+                #expect(error?.isOutcomeUnknown == true)
+                _ = try await way.sender(of: client).send(Sample.sell)
+                #expect(nodes[1].requests.count == 1)
+            }
+        }
+    }
+
+    @Test func `one that takes no connection is passed over by all who wait for it`() async throws {
+        try await withTwoNodes { client, nodes, machine in
+            try await machine.frozen {
+                try await withThrowingTaskGroup { group in
+                    for _ in 0..<5 { group.addTask { try await client.send(Sample.sell) } }
+                    try await group.waitForAll()
+                }
+                #expect(nodes[1].requests.count == 5)
+            }
+        }
+    }
+
+    @Test func `one that lives is waited for`() async throws {
+        try await withTwoNodes(secondThere: true, clientThere: true, holdsAnswers: true) {
+            client,
+            nodes,
+            _ in
+            await connect(client, to: nodes[0])
+            async let answer = client.session.send(Sample.sell)
+            try await eventually("it has the command") { nodes[0].heldCount == 1 }
+            try await Task.sleep(for: Self.pause * 10)
+            nodes[0].releaseAnswers()
+            _ = try await answer
+            #expect(nodes.map(\.requests.count) == [1, 0])
+        }
+    }
+
+    @Test func `so is one behind a line over which no other answers either`() async throws {
+        try await withTwoNodes(secondThere: true) { client, nodes, machine in
+            await connect(client, to: nodes[0])
+            var answer: Task<Answer, any Error>?
+            try await machine.frozen {
+                answer = Task { try await client.send(Sample.sell) }
+                try await Task.sleep(for: Self.pause * 10)
+            }
+            _ = try await answer?.value
+            #expect(nodes.map(\.requests.count) == [1, 0])
+        }
+    }
+}
