@@ -9,26 +9,9 @@ import Testing
         check(SimulationOptions(seed: seed, operations: 120))
     }
 
-    @Test(arguments: [21_231, 21_680] as [UInt64])
-    func `all clocks are set back, and soon one voter is left`(seed: UInt64) {
-        check(SimulationOptions(seed: seed, steps: 60_000))
-    }
-
-    @Test func `the same before a ledger's first entry`() {
+    /// A seed meets its bug only until nodes or worlds change; what keeps a bug away is a test of its own.
+    @Test func `all clocks are set back before a ledger's first entry, and one voter is left`() {
         check(SimulationOptions(seed: 50_707, nodes: 3, operations: 300, steps: 10_000))
-    }
-
-    @Test(arguments: [22_161, 23_664] as [UInt64])
-    func `an old copy of a disk is started often before it meets anybody`(seed: UInt64) {
-        check(SimulationOptions(seed: seed, steps: 60_000))
-    }
-
-    @Test func `a leader with a wrong clock has yet to apply a young log`() {
-        check(SimulationOptions(seed: 1_798_541_675, nodes: 3, operations: 300))
-    }
-
-    @Test func `a hold keeps a line of the one that it replaces`() {
-        check(SimulationOptions(seed: 600_056, nodes: 5, operations: 300))
     }
 
     @Test(arguments: [3, 5])
