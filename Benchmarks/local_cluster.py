@@ -71,10 +71,13 @@ class Cluster:
         for name in list(self.processes):
             self.stop(name, kill=True)
 
+    def addresses(self, name):
+        return [f"127.0.0.1:{port}" for port in free_ports(3)]
+
     def new_node(self):
         self.last += 1
         name = f"n{self.last}"
-        peer, rpc, http = (f"127.0.0.1:{port}" for port in free_ports(3))
+        peer, rpc, http = self.addresses(name)
         self.nodes[name] = {"peer": self.way_to(peer), "listens": peer, "rpc": rpc, "http": http}
         return name
 
