@@ -35,7 +35,7 @@ struct WatchFollower: Sendable {
     var silenceMax = Duration.seconds(5)
     /// For how long no byte has come from a node: on a slow line one message may take longer than that.
     var silenceOnLine: @Sendable (NodeAddress) async -> Duration? = { _ in nil }
-    /// What "from now on" means at a node. Its stream would tell only after a second, and may break before.
+    /// What "from now on" means at a node, whose stream would tell only after a second, and may break before.
     var positionNow: @Sendable (NodeAddress) async -> Position? = { _ in nil }
 
     /// Follows from a position on, for `limit` rows that count.
