@@ -58,20 +58,28 @@ struct ConnectionOptions: ParsableArguments {
     /// Connects for the time of `body`, which ends with one report; failures are told in the form asked for.
     func withClient<Value>(
         actor: Ledger.Actor = CommandLineActor.fallback,
+        timeout: Duration? = nil,
         attemptTimeout: Duration = ClientOptions().attemptTimeout,
         _ body: (EstoqueClient) async throws -> Value
     ) async throws -> Value {
         try await output.reportingFailures {
-            try await streaming(actor: actor, attemptTimeout: attemptTimeout, body)
+            try await streaming(
+                actor: actor,
+                timeout: timeout,
+                attemptTimeout: attemptTimeout,
+                body
+            )
         }
     }
 
     /// Connects for the time of `body`, which prints as it goes.
     func streaming<Value>(
         actor: Ledger.Actor = CommandLineActor.fallback,
+        timeout: Duration? = nil,
         attemptTimeout: Duration = ClientOptions().attemptTimeout,
         _ body: (EstoqueClient) async throws -> Value
     ) async throws -> Value {
+        let timeout = timeout ?? self.timeout
         var options = ClientOptions()
         options.timeout = timeout
         options.waitsForArrivingAnswer = chosenTimeout == nil

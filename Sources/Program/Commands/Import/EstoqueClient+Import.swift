@@ -3,9 +3,11 @@ import LedgerAPI
 import LedgerClient
 
 extension EstoqueClient: BatchSender, LedgerReader {
-    func position() async throws(EstoqueError) -> Position {
+    func position() async throws(EstoqueError) -> Position { try await position(within: nil) }
+
+    func position(within timeout: Duration?) async throws(EstoqueError) -> Position {
         // The answer's stamp is what matters; there needn't be such an item.
-        try await availability([SKU(unchecked: "-")], .linearizable).position
+        try await availability([SKU(unchecked: "-")], .linearizable, timeout: timeout).position
     }
 
     func item(

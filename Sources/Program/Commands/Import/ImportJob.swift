@@ -59,9 +59,12 @@ struct ImportJob {
     ) async throws {
         let read = try await options.connection.withClient(
             actor: options.actor ?? CommandLineActor.current(),
+            timeout: options.limits.patience,
             attemptTimeout: .seconds(5)
         ) { client in
-            let places = PlaceNames(try await client.locations(from: try await client.position()))
+            // A cluster that isn't there at all is given no more time than by other commands.
+            let position = try await client.position(within: options.connection.timeout)
+            let places = PlaceNames(try await client.locations(from: position))
             let entries = try FileEntries(
                 file.input,
                 survey,
