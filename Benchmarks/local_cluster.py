@@ -181,6 +181,9 @@ class Cluster:
         except ValueError:
             return {}
 
+    def term(self):
+        return max(node.get("term", 0) for node in self.status()["asked"])
+
     def leader(self):
         return self.wait(lambda: self.status().get("leader"), "a leader")
 

@@ -1,5 +1,5 @@
 import DequeModule
-package import Ledger
+import Ledger
 import Raft
 
 /// The way of a committed entry into the ledger, and of its answer out.
@@ -87,9 +87,7 @@ extension ReplicaCore {
         if let members = effect.members { configuration = members }
         applied = entry.index
         appliedTerm = entry.term
-        if effect.isBoundary {
-            seal(boundary: Position(entry.index.rawValue))
-        }
+        if effect.isBoundary { seal(isBoundary: true) }
         answerPending(at: entry, effect.answer)
     }
 
@@ -108,32 +106,6 @@ extension ReplicaCore {
                 finishBoundary(first.origin, at: entry.index)
             }
         }
-    }
-
-    // MARK: - Transactions
-
-    /// How many entries were applied since the last transaction was closed.
-    package var unsealedEntries: Int { sealedIndex.distance(to: applied) }
-
-    /// Closes a transaction of the state's here, if anything was applied since the last.
-    package mutating func seal() {
-        guard applied > sealedIndex else { return }
-        seal(boundary: nil)
-    }
-
-    private mutating func seal(boundary: Position?) {
-        sealedIndex = applied
-        let transaction = state.seal(
-            term: appliedTerm.rawValue,
-            membership: Membership.encode(configuration)
-        )
-        sealed.append((transaction, boundary))
-    }
-
-    /// The closed transactions, in order, with the position of the boundary that closed each.
-    package mutating func takeSealed() -> [(transaction: State.Transaction, boundary: Position?)] {
-        defer { sealed = [] }
-        return sealed
     }
 
     // MARK: - Entries that memory no longer holds

@@ -75,7 +75,7 @@ package struct ReplicaCore<State: ReplicaState> {
     var applied: LogIndex
     var appliedTerm: Term
     var sealedIndex: LogIndex
-    var sealed: [(transaction: State.Transaction, boundary: Position?)] = []
+    var sealed: [Sealed] = []
     var configuration: LoggedConfiguration
 
     var reads = ReadRounds()

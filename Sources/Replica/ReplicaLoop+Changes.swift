@@ -33,13 +33,13 @@ extension ReplicaLoop {
         )
     }
 
-    /// A transaction was closed; only at the end of what is applied is it as complete as that.
-    func noteSealed(_ position: Position) {
-        var completeAsOf = marks.lastSealed
-        if position.rawValue == core.appliedIndex.rawValue {
+    /// A transaction goes to the database; only at the end of what is applied is it as complete as that.
+    func noteSealed(_ sealed: Core.Sealed) {
+        var completeAsOf = [marks.lastSealed, sealed.completeAsOf].compactMap { $0 }.max()
+        if sealed.position.rawValue == core.appliedIndex.rawValue {
             completeAsOf = core.isSoleAuthority ? SystemClock.monotonic() : core.completeAsOf
         }
-        marks.sealed(at: position, completeAsOf: completeAsOf)
+        marks.sealed(at: sealed.position, completeAsOf: completeAsOf)
     }
 
     func noteStored() {

@@ -52,7 +52,7 @@ extension ReplicaLoop {
         case .handingOver(let target):
             counters.handovers += 1
             logger.warning(
-                "leadership is handed over, this node can't apply",
+                "leadership is handed over, this node can't apply or write",
                 metadata: ["raft.node": "\(target)"]
             )
         case .transferAbandoned(let target):

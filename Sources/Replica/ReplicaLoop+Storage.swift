@@ -87,12 +87,12 @@ extension ReplicaLoop {
     }
 
     private func writeSealed() {
-        for (generation, boundary) in core.takeSealed() {
-            noteSealed(generation.position)
-            if let boundary { digests.begin(boundary) }
-            store.write(generation, boundary: boundary)
+        for sealed in core.takeSealed() {
+            noteSealed(sealed)
+            if sealed.isBoundary { digests.begin(sealed.position) }
+            store.write(sealed.transaction, boundary: sealed.isBoundary ? sealed.position : nil)
         }
-        digests.pass(Position(withCore { $0.appliedIndex.rawValue }))
+        digests.pass(withCore { $0.takenThrough })
     }
 
     /// Puts off further applying for as long as ``ApplyBrake`` says.
@@ -172,13 +172,20 @@ extension ReplicaLoop {
         onHalt(halt)
     }
 
-    /// Stops in good order: what is applied reaches the database before the files close.
-    func stop(_ done: @escaping @Sendable () -> Void) {
+    /// Stops in good order: what is applied reaches the database before the files close, if the log has it in time.
+    func stop(by latest: NIODeadline = .now() + .seconds(1), _ done: @escaping @Sendable () -> Void)
+    {
         guard !isStopped else {
             done()
             return
         }
         if !isStateAway {
+            if core.entriesAheadOfLog > 0, .now() < latest {
+                eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(1)) { [self] in
+                    stop(by: latest, done)
+                }
+                return
+            }
             core.seal()
             writeSealed()
         }

@@ -35,7 +35,9 @@ extension ReplicaLoop {
         let now = SystemClock.monotonic()
         let before = storeWatch.trouble
         storeWatch.note(pulse: store.pulse, at: now)
-        storeWatch.look(unstored: unstoredEntries, of: limits.unstoredEntriesMax, at: now)
+        // What waits for the log says nothing against the database.
+        let unstored = max(0, unstoredEntries - withCore { $0.entriesAheadOfLog })
+        storeWatch.look(unstored: unstored, of: limits.unstoredEntriesMax, at: now)
         if storeWatch.trouble != before { noteStoreTrouble() }
         let isBlocked = isLogFull || storeWatch.trouble != nil
         if isBlocked != isDiskBlocked {
@@ -104,7 +106,7 @@ extension ReplicaLoop {
                 "estoque_raft_handovers_total",
                 .counter,
                 Double(counters.handovers),
-                help: "Times this node gave leadership away because it couldn't apply."
+                help: "Times this node gave leadership away because it couldn't apply or write."
             ),
         ]
     }

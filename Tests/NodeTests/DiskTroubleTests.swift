@@ -90,14 +90,65 @@ import Testing
                 }
                 return false
             }
-            let role = try await cluster.node(stalled).status.role
-            #expect(role != .leader)
+            // A status is of the last tick, and a handover takes less.
+            try await eventually("it leads no more") {
+                try await cluster.node(stalled).status.role != .leader
+            }
             let next = try #require(others.first)
             try await cluster.fill(50, at: next)
             disks[stalled].stallSyncs(of: nil)
             _ = try await lost
             try await cluster.catchUp(stalled)
             try await cluster.expectEqualDigests()
+            #expect(cluster.halts.all.isEmpty)
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func
+        `rule 29: a node whose log stalls shows what is committed, and stores it when the log has it`(
+            isStopped: Bool
+        ) async throws
+    {
+        let disks = Disks()
+        try await NodeCluster.run {
+            Self.small(&$0)
+            $0.logFileSystem = disks[$0.id]
+        } _: { cluster in
+            let leader = try await cluster.leader()
+            let slow = try #require(cluster.ids.first { $0 != leader })
+            try await cluster.fill(50, at: leader)
+            try await cluster.catchUp(slow)
+            let node = try await cluster.node(slow)
+            disks[slow].stallSyncs(of: ".segment")
+            defer { disks[slow].stallSyncs(of: nil) }
+            let sale = try await cluster.commit(.receive(1, "tea", at: "s1"), at: leader)
+            let expected = try await cluster.digest(leader, at: nil)
+            try await cluster.catchUp(slow)
+            #expect(try await onHand(cluster, slow) == 51)
+            try await eventually("its status is as new") {
+                node.status.applied >= expected.position
+            }
+            #expect(node.status.stored < sale.position)
+            // The disk is let go by the loop, so that it has been asked before.
+            if isStopped {
+                let stopped = node.eventLoop.makePromise(of: Void.self)
+                node.onLoop { $0.stop(by: .distantFuture) { stopped.succeed() } }
+                node.onLoop { _ in disks[slow].stallSyncs(of: nil) }
+                try await stopped.futureResult.get()
+                let file = StoreFile(
+                    path: DataDirectory(path: cluster.data(slow)).database,
+                    cluster: node.status.cluster
+                )
+                #expect(try file.prepare().ledger.position >= expected.position)
+            } else {
+                let digest = node.eventLoop.makePromise(of: LedgerDigest.self)
+                node.digest(at: expected.position, deadline: .now() + .seconds(60)) {
+                    digest.completeWith($0.mapError { $0 })
+                }
+                node.onLoop { _ in disks[slow].stallSyncs(of: nil) }
+                #expect(try await digest.futureResult.get() == expected)
+            }
             #expect(cluster.halts.all.isEmpty)
         }
     }

@@ -12,10 +12,11 @@ struct RuleCommitTests {
         cluster.propose("n1", "x")
         #expect(cluster.stabilize())
         #expect(cluster["n1"].status.commitIndex == 2)
-        // It must not apply it, though: its state would be ahead of its log after a crash.
-        #expect(cluster["n1"].applied.count == 1)
-        cluster.change("n1") { $0.persist() }
+        // It may apply it, too, but not store that (rule 29).
         #expect(cluster["n1"].applied.count == 2)
+        #expect(cluster["n1"].core.durableIndex == 1)
+        cluster.change("n1") { $0.persist() }
+        #expect(cluster["n1"].core.durableIndex == 2)
     }
 
     @Test func `rule 7: any order of a leader's appends, with repeats, gives a consistent prefix`()

@@ -41,7 +41,8 @@ struct RuleStorageTests {
                 #expect(cluster["n2"].disk.entry(at: match) != nil)
             }
             #expect(cluster.stabilize())
-            #expect(cluster["n2"].applied.count <= cluster["n2"].disk.entries.count)
+            #expect(cluster["n2"].status.durableIndex <= cluster["n2"].disk.lastIndex)
+            #expect(cluster["n2"].status.appliedIndex <= cluster["n1"].status.commitIndex)
         }
         cluster.change("n2") { $0.persist() }
         #expect(cluster.stabilize())

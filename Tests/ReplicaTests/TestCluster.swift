@@ -35,6 +35,8 @@ struct TestCluster {
     var cut: Set<NodeID> = []
     /// Nodes to which the others know that they have no connection.
     var disconnected: Set<NodeID> = []
+    /// Nodes whose logs' writes don't end, and the newest of each.
+    private var stalled: [NodeID: Ticket] = [:]
     /// Bytes a second at which pieces of states travel; all else waits behind them.
     var lineRate: UInt64?
     private var lineFreeAt: [NodeID: NodeInstant] = [:]
@@ -119,7 +121,11 @@ struct TestCluster {
         nodes[id]?.conclude(now: now, until: isTimeUp, into: &effects)
         for batch in effects.persist {
             if let install = batch.install { finish(install, on: id) }
-            inbox.append((id, .storageDone(batch.ticket)))
+            if stalled[id] != nil {
+                stalled[id] = batch.ticket
+            } else {
+                inbox.append((id, .storageDone(batch.ticket)))
+            }
         }
         carryStates(effects, of: id)
         for (token, result) in effects.admin { admin[token] = result }
@@ -216,6 +222,13 @@ struct TestCluster {
         for id in ids where id != node {
             for _ in 0..<times { step(id, .peerUnreachable(node)) }
         }
+    }
+
+    mutating func stallLog(of id: NodeID) { stalled[id] = 0 }
+
+    mutating func releaseLog(of id: NodeID) {
+        if let ticket = stalled.removeValue(forKey: id) { step(id, .storageDone(ticket)) }
+        settle()
     }
 
     /// Drops the log of every node up to where it is applied.

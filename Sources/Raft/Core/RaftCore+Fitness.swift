@@ -31,9 +31,12 @@ extension RaftCore {
     }
 
     mutating func handOverIfUnfit(_ effects: inout Effects) {
-        guard isApplyBlocked || lacksState, transfer == nil, now >= handOverAfter,
-            peers.contains(where: isFit)
-        else { return }
+        if isApplyBlocked || lacksState { tryHandingOver(&effects) }
+    }
+
+    /// Begins a transfer, unless nobody is fit or one was tried a moment ago.
+    mutating func tryHandingOver(_ effects: inout Effects) {
+        guard transfer == nil, now >= handOverAfter, peers.contains(where: isFit) else { return }
         handOverAfter = now.advanced(by: 4 * settings.electionTicks)
         startTransfer(to: nil, reporting: false, &effects)
         if let transfer { effects.events.append(.handingOver(to: transfer.target)) }

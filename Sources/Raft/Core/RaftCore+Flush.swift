@@ -97,10 +97,9 @@ extension RaftCore {
         )
     }
 
-    /// Hands out what is committed *and* durable here: the state machine must never be ahead of this
-    /// node's own log, or a crash would leave a position that the log cannot explain.
+    /// Hands out what is committed, without waiting for this node's own disk (rule 29).
     private mutating func handOut(_ effects: inout Effects) {
-        let through = min(commitIndex, storage.durableIndex)
+        let through = commitIndex
         guard through > handedOutIndex, !lacksState else { return }
         var first = handedOutIndex.next
         if first < log.window.first {

@@ -32,6 +32,9 @@ extension RaftCore {
         )
     }
 
+    /// The log is durable up to here.
+    public var durableIndex: LogIndex { storage.durableIndex }
+
     /// Whether a follower has missed two heartbeats in a row, and has heard nothing else of its leader either.
     public var isLeaderSilent: Bool {
         role == .follower && electionElapsedTicks > 2 * settings.heartbeatTicks

@@ -33,10 +33,11 @@ extension RaftCore {
 
     /// Notices a disk that has not finished a write for an election timeout (rule 18).
     ///
-    /// Ticks never wait for the disk, so such a leader could go on sending heartbeats for ever while
-    /// it can neither acknowledge nor apply. It leaves the place to others, and keeps out of the next
-    /// elections, which it would win only to be stuck again.
+    /// Ticks never wait for the disk, so such a leader could go on for ever while it stores nothing. It leaves
+    /// the place to others, and keeps out of the next elections, which it would win only to be stuck again.
     mutating func watchStorage(_ effects: inout Effects) {
+        let isOvertaken = peers.contains { $0.isVoter && $0.match > storage.durableIndex }
+        overtakenTicks = isOvertaken ? overtakenTicks + 1 : 0
         let isStalled = oldestWriteAgeTicks >= settings.electionTicks
         if isStalled != isStorageStalled {
             isStorageStalled = isStalled
@@ -44,7 +45,18 @@ extension RaftCore {
         }
         guard isStalled else { return }
         holdOffUntil = now.advanced(by: 2 * settings.electionTicks)
-        if role == .leader { stepDown(.storageStalled, &effects) }
+        if role == .leader { giveWay(&effects) }
+    }
+
+    /// Disks that are shared stall together and come back nearly so, and an election would only add to that pause.
+    private mutating func giveWay(_ effects: inout Effects) {
+        if oldestWriteAgeTicks < 10 * settings.electionTicks {
+            guard overtakenTicks > settings.heartbeatTicks, transfer == nil else { return }
+            // Who commit without this disk can elect without it, too.
+            if commitIndex > storage.durableIndex { tryHandingOver(&effects) }
+            guard transfer == nil else { return }
+        }
+        stepDown(.storageStalled, &effects)
     }
 
     var oldestWriteAgeTicks: Int { storage.oldestIssuedAt?.distance(to: now) ?? 0 }

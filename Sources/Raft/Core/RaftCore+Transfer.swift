@@ -30,6 +30,10 @@ extension RaftCore {
         guard let current = transfer, !current.isOffered, let place = place(of: current.target),
             peers[place].match == log.lastIndex, peers[place].hasApplied(log.lastIndex, limits)
         else { return }
+        // Without its own disk the target's word commits nothing, and those who wait would never learn their outcome.
+        if isStorageStalled, quorum(own: storage.durableIndex, of: \.match) != log.lastIndex {
+            return
+        }
         transfer?.isOffered = true
         hasOfferedTransfer = true
         reply(.timeoutNow(TimeoutNow(last: log.last)), to: current.target, &effects)

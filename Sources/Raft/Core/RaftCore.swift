@@ -37,6 +37,8 @@ public struct RaftCore: Sendable {
     /// No campaign before this moment: the disk was stalled (rule 18).
     var holdOffUntil: Tick = 0
     var isStorageStalled = false
+    /// For so long some voter's disk has had more than this leader's.
+    var overtakenTicks = 0
     /// The state machine can't apply what it is given.
     var isApplyBlocked = false
     /// It has lost its contents, and waits for a copy (rule 28).

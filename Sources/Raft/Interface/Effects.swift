@@ -8,7 +8,9 @@ public struct Effects: Sendable {
     public var send: [Envelope] = []
     /// Messages that may leave only once their ticket is durable: votes and acknowledgements.
     public var sendAfter: [DeferredEnvelope] = []
-    /// Committed and durable ranges for the state machine, contiguous from the applied index.
+    /// Committed ranges for the state machine, contiguous from the applied index.
+    ///
+    /// It may store no state beyond ``RaftCore/durableIndex``: a crash would leave a position that the log lacks.
     public var apply: [CommittedRange] = []
     /// Answers to proposals.
     public var proposalOutcomes: [ProposalOutcome] = []

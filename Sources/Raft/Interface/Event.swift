@@ -16,7 +16,7 @@ public enum Event: Hashable, Sendable {
     case peerModeChanged(NodeID, ReplicationMode)
     /// The oldest write is older than an election timeout (rule 18), or no longer.
     case storageStalled(Bool)
-    /// The node's state machine can't apply, so it hands leadership to one whose can.
+    /// The node's state machine can't apply, or its log has stalled, so it hands leadership to a sound one.
     case handingOver(to: NodeID)
     /// Leadership was offered to the target, which now campaigns.
     case transferOffered(to: NodeID)

@@ -39,6 +39,8 @@ public enum KnownBug: String, CaseIterable, Hashable, Sendable {
     case readsBeforeOwnCommit = "reads-before-own-commit"
     /// Takes damage in the middle of the log for a torn tail (rule 19).
     case takesDamageForTornTail = "takes-damage-for-torn-tail"
+    /// Stores a state that is ahead of its own durable log (rule 29).
+    case storesAheadOfLog = "stores-ahead-of-log"
     /// Answers a request when it is appended, not when it is applied.
     case answersBeforeCommit = "answers-before-commit"
     /// Claims to be fresh because a leader was heard.

@@ -131,7 +131,7 @@ actor NodeCluster {
     }
 
     /// Has a command done, and asks again by its id until it is, as clients do: a disk that stalls for a moment
-    /// costs a leader its office.
+    /// may cost a leader its office.
     @discardableResult
     func commit(_ command: Command, at id: NodeID) async throws -> Answer {
         try await commit(nextRequest(command), at: id)

@@ -26,6 +26,9 @@ struct TestNode {
     /// A state brought here, and the one that a crash in the middle of its installation falls back to.
     private var fetched: [LogPosition: [Entry]] = [:]
     private var fallback: (applied: [Entry], configuration: LoggedConfiguration)?
+    private let founding: LoggedConfiguration
+    /// So far a crash leaves what is applied: no further than the log (rule 29).
+    private var stored: LogIndex = 0
     private(set) var halt: FatalViolation?
     private var deferred: [DeferredEnvelope] = []
     private var outbox: [Envelope] = []
@@ -40,7 +43,8 @@ struct TestNode {
     ) throws {
         id = settings.id
         self.settings = settings
-        self.configuration = LoggedConfiguration(index: 0, configuration: configuration)
+        founding = LoggedConfiguration(index: 0, configuration: configuration)
+        self.configuration = founding
         self.seed = seed
         disk = TestDisk(hardState: hardState, snapshot: .zero, entries: entries)
         let restored = RestoredState(
@@ -77,6 +81,8 @@ struct TestNode {
                 isRunning = false
             }
             queue = act(on: effects)
+            guard fallback == nil, let last = applied.last?.index else { continue }
+            stored = max(stored, min(last, core.durableIndex))
         }
     }
 
@@ -134,9 +140,13 @@ struct TestNode {
         held = []
         if let fallback { (applied, configuration) = fallback }
         fallback = nil
+        applied.removeAll { $0.index > max(stored, disk.snapshot.index) }
+        guard configuration.index > max(stored, disk.snapshot.index) else { return }
+        configuration = founding
+        activateConfigurations(in: applied)
     }
 
-    /// Starts from what is durable; the state machine keeps what it applied.
+    /// Starts from what is durable.
     mutating func restart() throws {
         crash()
         seed &+= 1
@@ -182,10 +192,7 @@ struct TestNode {
             let entries = range.entries.isEmpty ? read(range.first, range.last) : range.entries
             precondition(entries.first?.index == range.first && entries.last?.index == range.last)
             applied += entries
-            for entry in entries where entry.kind == .configuration {
-                guard let found = try? Configuration(payload: entry.payload) else { continue }
-                configuration = LoggedConfiguration(index: entry.index, configuration: found)
-            }
+            activateConfigurations(in: entries)
             following.append(.applied(through: range.last))
         }
         if !isPersistManual {
@@ -196,6 +203,13 @@ struct TestNode {
             deferred = []
         }
         return following
+    }
+
+    private mutating func activateConfigurations(in entries: [Entry]) {
+        for entry in entries where entry.kind == .configuration {
+            guard let found = try? Configuration(payload: entry.payload) else { continue }
+            configuration = LoggedConfiguration(index: entry.index, configuration: found)
+        }
     }
 
     private mutating func takeHeld() -> [CommittedRange] {

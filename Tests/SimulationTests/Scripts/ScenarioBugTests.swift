@@ -7,8 +7,11 @@ import Testing
 @Suite struct `Known mistakes` {
     private static let ofCores = KnownBug.allCases.filter {
         // These are made outside the core.
-        ![.takesDamageForTornTail, .answersBeforeCommit, .certifiesByContact, .stampsOwnClock]
-            .contains($0)
+        ![
+            .takesDamageForTornTail, .storesAheadOfLog, .answersBeforeCommit, .certifiesByContact,
+            .stampsOwnClock,
+        ]
+        .contains($0)
     }
 
     @Test(arguments: ofCores)

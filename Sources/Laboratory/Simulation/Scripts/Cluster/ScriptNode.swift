@@ -35,6 +35,8 @@ struct ScriptNode {
     private var offered: [LogPosition: ScriptMachine] = [:]
     /// The state to which a crash falls back while an exchange is not durable.
     private var fallback: ScriptMachine?
+    /// So far the state machine is stored, which is no further than the log (rule 29).
+    private var stored: LogIndex
 
     init(
         _ settings: RaftConfiguration,
@@ -50,6 +52,7 @@ struct ScriptNode {
         )
         machine = ScriptMachine(base: state.snapshot, configuration: state.configuration)
         for entry in state.tail where entry.index <= state.appliedIndex { machine.apply(entry) }
+        stored = machine.position.index
     }
 
     var isRunning: Bool { life == .running }
@@ -82,6 +85,9 @@ struct ScriptNode {
             }
             report.trace?.append(contentsOf: ScriptTrace.lines(id, queue, effects))
             queue = act(on: effects, &report)
+            if !isInstalling {
+                stored = max(stored, min(machine.position.index, core.durableIndex))
+            }
         }
     }
 
@@ -123,9 +129,9 @@ struct ScriptNode {
         run([.applied(through: last.index)], &report)
     }
 
-    /// Drops the log up to an index that is applied, the state being durable there.
+    /// Drops the log up to an index that is stored.
     mutating func compact(through index: LogIndex, _ report: inout ScriptNodeReport) {
-        let through = min(index, machine.position.index)
+        let through = min(index, stored)
         guard isRunning, !isInstalling, through > disk.snapshot.index else { return }
         disk.compact(through: through)
         run([.compacted(through: through)], &report)
@@ -141,6 +147,7 @@ struct ScriptNode {
         unapplied = []
         offered = [:]
         machine = fallback ?? machine
+        machine = machine.rewound(to: stored) ?? machine
         fallback = nil
         // What it would start from is there to be looked at; if it could not start, that is told
         // when it shall.
@@ -157,6 +164,7 @@ struct ScriptNode {
                 )
             }
             machine = moved
+            stored = index
         }
         do throws(RestoreError) {
             try restore()

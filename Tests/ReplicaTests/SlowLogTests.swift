@@ -1,0 +1,60 @@
+import Ledger
+import Raft
+import Testing
+
+@testable import Replica
+
+/// One node's log is written late, or never.
+struct SlowLogTests {
+    private var cluster: TestCluster
+    private let leader: NodeID
+
+    init() throws {
+        cluster = try TestCluster(3)
+        leader = try cluster.electLeader()
+        cluster.run(ticks: 10)
+    }
+
+    private mutating func answerAtOnce(_ name: String, at node: NodeID) throws -> Answer {
+        let token = cluster.submit(.item(name), id: name, at: node)
+        cluster.settle()
+        guard case .result(let result) = cluster.verdicts[token] else { throw MissingValue() }
+        return try unwrap(result.answer)
+    }
+
+    private mutating func takeSealed() -> [Position]? {
+        cluster.nodes[leader]?.takeSealed().map(\.transaction)
+    }
+
+    @Test
+    mutating func `rule 29: a leader answers before its log has an entry, and stores it after`()
+        throws
+    {
+        let logged = try answerAtOnce("tea", at: leader).position
+        cluster.nodes[leader]?.seal()
+        cluster.stallLog(of: leader)
+        let ahead = try answerAtOnce("coffee", at: leader).position
+        cluster.nodes[leader]?.seal()
+        let early = takeSealed()
+        #expect(early == [logged])
+        #expect(cluster.nodes[leader]?.takenThrough == logged)
+        #expect(cluster.nodes[leader]?.entriesAheadOfLog == 1)
+        cluster.releaseLog(of: leader)
+        let late = takeSealed()
+        #expect(late == [ahead])
+        #expect(cluster.nodes[leader]?.takenThrough == ahead)
+        #expect(cluster.nodes[leader]?.entriesAheadOfLog == 0)
+    }
+
+    @Test
+    mutating func `rule 18: no sale waits for a leader whose log has stalled, or fails with it`()
+        throws
+    {
+        cluster.stallLog(of: leader)
+        for number in 0..<100 {
+            _ = try answerAtOnce("item-\(number)", at: cluster.ids[number % 3])
+            cluster.run(ticks: 1)
+        }
+        #expect(cluster.followers.contains(leader))
+    }
+}
