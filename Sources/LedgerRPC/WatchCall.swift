@@ -94,8 +94,9 @@ private final class WatchCall {
             patience: patience
         ) { [handle, services] result in
             // Encoded here, on the reader's thread.
-            let message = result.map { Message(bytes: $0.wireBytes, next: $0.next) }
-                .mapError(services.problem)
+            let message = result.mapError(services.problem).map {
+                Message(bytes: $0.wireBytes(at: services.node), next: $0.next)
+            }
             handle.run { _ in bound.value.take(message) }
         }
     }
@@ -131,7 +132,7 @@ extension ChangeBatch {
     ///
     /// Protobuf joins messages that are written one behind the other: each entry is in one of its own, which
     /// all who are told of it share.
-    fileprivate var wireBytes: ByteBuffer {
+    fileprivate func wireBytes(at node: any LedgerNode) -> ByteBuffer {
         var bytes = ByteBuffer()
         for change in changes {
             bytes.writeBytes(
@@ -141,9 +142,19 @@ extension ChangeBatch {
                 }
             )
         }
-        bytes.writeBytes(
-            ProtoWatchChangesResponse.with { $0.position = position.rawValue }.wireBytes
-        )
+        var end = ProtoWatchChangesResponse.with { $0.position = position.rawValue }
+        if changes.isEmpty {
+            let status = node.status
+            end.stamp = ProtoReadStamp(
+                ReadStamp(
+                    position: status.applied,
+                    staleness: status.staleness,
+                    node: status.id,
+                    role: status.role
+                )
+            )
+        }
+        bytes.writeBytes(end.wireBytes)
         return bytes
     }
 }

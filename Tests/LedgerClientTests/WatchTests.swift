@@ -1,12 +1,13 @@
 import GRPCWire
 import Ledger
 import LedgerAPI
-import LedgerClient
 import NIOCore
 import NIOPosix
 import SwiftProtobuf
 import Synchronization
 import Testing
+
+@testable import LedgerClient
 
 /// What a node was asked.
 private final class Questions: Sendable {
@@ -15,7 +16,7 @@ private final class Questions: Sendable {
     func add(_ question: ProtoWatchChangesRequest) { list.withLock { $0.append(question) } }
 }
 
-/// A node that tells of some rows, and then ends the stream, if it has an end.
+/// A node that tells of some rows; then it ends the stream, if it has an end, or says `idle` again and again.
 private struct WatchedNode: Sendable {
     let server: GRPCServer
     let questions: Questions
@@ -24,7 +25,11 @@ private struct WatchedNode: Sendable {
         NodeAddress(host: "127.0.0.1", port: server.localAddress.port ?? 0)
     }
 
-    static func start(_ positions: [UInt64], end: GRPCStatus? = nil) async throws -> WatchedNode {
+    static func start(
+        _ positions: [UInt64],
+        end: GRPCStatus? = nil,
+        idle: ProtoReadStamp? = nil
+    ) async throws -> WatchedNode {
         let questions = Questions()
         var router = GRPCRouter()
         router.serverStreaming(ServicePath.watchChanges) { bytes, call in
@@ -40,6 +45,12 @@ private struct WatchedNode: Sendable {
                 call.send(ByteBuffer(bytes: message.wireBytes))
             }
             if let end { call.fail(end) }
+            if let idle {
+                var message = ProtoWatchChangesResponse()
+                message.position = max(question.afterPosition, positions.last ?? 0)
+                message.stamp = idle
+                keepSending(ByteBuffer(bytes: message.wireBytes), call.handle)
+            }
         }
         let server = try await GRPCServer.start(
             on: MultiThreadedEventLoopGroup.singleton,
@@ -48,6 +59,16 @@ private struct WatchedNode: Sendable {
             router: router
         )
         return WatchedNode(server: server, questions: questions)
+    }
+
+    private static func keepSending(_ message: ByteBuffer, _ handle: GRPCServerCallHandle) {
+        handle.eventLoop.scheduleTask(in: .milliseconds(5)) {
+            handle.run { call in
+                guard call.isWritable else { return }
+                call.send(message)
+                keepSending(message, handle)
+            }
+        }
     }
 
     private static func row(_ position: UInt64) -> ProtoJournalEntry {
@@ -70,6 +91,7 @@ private struct WatchedNode: Sendable {
     ) async throws {
         var options = ClientOptions()
         options.lookoutPause = .seconds(600)
+        options.watchedAgeMax = .milliseconds(20)
         let client = EstoqueClient(
             nodes: nodes.map(\.address),
             actor: Sample.till,
@@ -136,6 +158,66 @@ private struct WatchedNode: Sendable {
             #expect(error?.reason == .notReady)
             #expect(told.withLock { $0 } == [3, 4])
         }
+    }
+
+    private static func aged(_ milliseconds: UInt64?) -> ProtoReadStamp {
+        ProtoReadStamp.with { if let milliseconds { $0.stalenessMs = milliseconds } }
+    }
+
+    /// The rows that are told before the last is 5, or it was said a hundred times that nothing has changed.
+    private func rows(_ client: EstoqueClient, at node: NodeAddress? = nil) async throws -> [UInt64]
+    {
+        let told = Mutex((rows: [UInt64](), idle: 0))
+        try await client.watch(after: Position(2), at: node) { entries, _ in
+            told.withLock { told in
+                told.rows += entries.map(\.position.rawValue)
+                if entries.isEmpty { told.idle += 1 }
+                return told.rows.last != 5 && told.idle < 100
+            }
+        }
+        return told.withLock { $0.rows }
+    }
+
+    @Test(arguments: [20, nil] as [UInt64?])
+    func `a node whose state has grown old is left for the next`(age: UInt64?) async throws {
+        let nodes = [
+            try await WatchedNode.start([3, 4], idle: Self.aged(age)),
+            try await WatchedNode.start([3, 4, 5]),
+        ]
+        try await withNodes(nodes) { client in
+            let told = try await rows(client)
+            #expect(told == [3, 4, 5])
+        }
+        #expect(nodes.map { $0.questions.all.map(\.afterPosition) } == [[2], [4]])
+    }
+
+    @Test(arguments: ["fresh", "named", "alone"])
+    func `one is stayed with that is`(_ what: String) async throws {
+        var nodes = [
+            try await WatchedNode.start([3, 4], idle: Self.aged(what == "fresh" ? 19 : 60_000))
+        ]
+        if what != "alone" { nodes.append(try await WatchedNode.start([3, 4, 5])) }
+        let named = what == "named" ? nodes[0].address : nil
+        try await withNodes(nodes) { client in
+            let told = try await rows(client, at: named)
+            #expect(told == [3, 4])
+        }
+        #expect(nodes.flatMap(\.questions.all).count == 1)
+    }
+
+    /// An agent's stream ends well when its client has moved, and the next must not begin where that was.
+    @Test func `the end of a stream doesn't bring the client back to its node`() async throws {
+        let nodes = [
+            try await WatchedNode.start([3]), try await WatchedNode.start([3]),
+        ]
+        try await withNodes(nodes) { client in
+            try await client.follow(after: Position(2)) { _, _ in
+                client.failover.nodes.prefer(1)
+                return false
+            }
+            try await client.follow(after: Position(2)) { _, _ in false }
+        }
+        #expect(nodes.map(\.questions.all.count) == [1, 1])
     }
 
     @Test func `without a position it begins now, and ends when its task is cancelled`()

@@ -2,6 +2,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import LedgerStore
+import SwiftProtobuf
 import Synchronization
 import Testing
 
@@ -135,6 +136,20 @@ import Testing
             return !entries.isEmpty
         }
         return told.withLock { $0 }
+    }
+
+    @Test func `a stream that has nothing to tell says how old its node is`() async throws {
+        try await withShop { client, _ in
+            let told = Mutex<[ProtoWatchChangesResponse]>([])
+            try await client.stream(ServicePath.watchChanges, ProtoWatchChangesRequest()) {
+                (message: ProtoWatchChangesResponse) in
+                told.withLock { $0.append(message) }
+                return !message.entries.isEmpty
+            }
+            let stamp = try #require(told.withLock { $0.last?.stamp })
+            #expect((stamp.nodeID, stamp.position, stamp.stalenessMs) == ("n1", 9, 2))
+            #expect(told.withLock { $0.first?.hasStamp } == false)
+        }
     }
 
     @Test func `an agent hears of its own location and of items, and of nothing else`() async throws

@@ -16,7 +16,7 @@ extension EstoqueClient {
     ///   - position: Everything up to it is known already.
     ///   - location: Only what concerns this location: its stock, its offers, the location itself,
     ///     and items; nil: everything. Positions go on all the same.
-    ///   - node: Whom to ask; nil: whoever answers.
+    ///   - node: Whom to ask; nil: whoever answers, and the next when that one's state has grown seconds old.
     ///   - onChanges: Rows that come together, none when nothing has changed for a while, and the
     ///     position behind which to go on; says whether to.
     /// - Throws: Why the stream ended.
@@ -26,41 +26,58 @@ extension EstoqueClient {
         at node: NodeAddress? = nil,
         onChanges: @escaping @Sendable ([JournalEntry], Position) -> Bool
     ) async throws(EstoqueError) {
-        try await watch(after: position, of: location, at: node, staysThere: true, onChanges)
+        let reached = Mutex(position)
+        while true {
+            do {
+                return try await follow(
+                    after: reached.withLock { $0 },
+                    of: location,
+                    at: node,
+                    staysWhenStale: node != nil,
+                    staysWhenLeft: true
+                ) { entries, position in
+                    reached.withLock { $0 = position }
+                    return onChanges(entries, position)
+                }
+            } catch {
+                guard error.reason == .stale else { throw error }
+            }
+        }
     }
 
-    /// The same at whichever node the client prefers: when that is another one now, this ends well too, so that
-    /// whoever goes on needs no second connection.
+    /// One stream of changes, for those who go on by themselves.
+    ///
+    /// Unless it `staysWhenStale` it fails at a node whose state has grown old, if there is another. Unless it
+    /// `staysWhenLeft` it ends well when the client has left the node, so that whoever goes on needs no second connection.
     package func follow(
-        after position: Position,
-        of location: LocationID,
-        onChanges: @escaping @Sendable ([JournalEntry], Position) -> Bool
-    ) async throws(EstoqueError) {
-        try await watch(after: position, of: location, at: nil, staysThere: false, onChanges)
-    }
-
-    private func watch(
         after position: Position?,
-        of location: LocationID?,
-        at node: NodeAddress?,
-        staysThere: Bool,
-        _ onChanges: @escaping @Sendable ([JournalEntry], Position) -> Bool
+        of location: LocationID? = nil,
+        at node: NodeAddress? = nil,
+        staysWhenStale: Bool = false,
+        staysWhenLeft: Bool = false,
+        onChanges: @escaping @Sendable ([JournalEntry], Position) -> Bool
     ) async throws(EstoqueError) {
         var question = ProtoWatchChangesRequest()
         question.afterPosition = position?.rawValue ?? 0
         question.fromNow = position == nil
         question.locationID = location?.text ?? ""
+        let mayLeave = !staysWhenStale && failover.nodes.count > 1
+        let ageMax = failover.options.watchedAgeMax
+        // Without a quorum all nodes are old, and none is left sooner than that.
+        let stayUntil = ContinuousClock.now + ageMax
         try await stream(
             ServicePath.watchChanges,
             question,
             of: node,
-            staysThere: staysThere,
+            staysThere: staysWhenLeft,
             isRepeatable: true
-        ) { (message: ProtoWatchChangesResponse) in
-            onChanges(
-                message.entries.compactMap(JournalEntry.init),
-                Position(message.position)
-            )
+        ) { (message: ProtoWatchChangesResponse) throws(Problem) in
+            let entries = message.entries.compactMap(JournalEntry.init)
+            guard onChanges(entries, Position(message.position)) else { return false }
+            guard mayLeave, message.hasStamp, .now >= stayUntil else { return true }
+            let age = message.stamp.hasStalenessMs ? message.stamp.stalenessMs : nil
+            if let age, .milliseconds(age) < ageMax { return true }
+            throw .stale(age: age.map { Milliseconds($0) }, retryDelay: Milliseconds(0))
         }
     }
 
@@ -98,7 +115,7 @@ extension EstoqueClient {
         of node: NodeAddress? = nil,
         staysThere: Bool = true,
         isRepeatable: Bool = false,
-        onMessage: @escaping @Sendable (Answer) -> Bool
+        onMessage: @escaping @Sendable (Answer) throws(Problem) -> Bool
     ) async throws(EstoqueError) {
         let bytes = question.wireBytes
         let end: Result<Void, Problem>
@@ -109,9 +126,14 @@ extension EstoqueClient {
                 isRepeatable: isRepeatable,
                 isStream: true
             ) { link, _ in
-                await Self.stream(path, bytes, over: link) { (message: Answer) in
-                    onMessage(message) && (staysThere || link.isUsable)
+                let attempt = await Self.stream(path, bytes, over: link) {
+                    (message: Answer) throws(Problem) in
+                    try onMessage(message) && (staysThere || link.isUsable)
                 }
+                if case .done(.failure(let problem)) = attempt, Verdict(problem) == .elsewhere {
+                    failover.nodes.passOver(link.address)
+                }
+                return attempt
             }
         } catch {
             throw EstoqueError(error.problem)
@@ -123,7 +145,7 @@ extension EstoqueClient {
         _ path: String,
         _ question: [UInt8],
         over link: NodeLink,
-        _ onMessage: @escaping @Sendable (Answer) -> Bool
+        _ onMessage: @escaping @Sendable (Answer) throws(Problem) -> Bool
     ) async -> Failover.Attempt<Result<Void, Problem>> {
         let cancel = CancelBox()
         return await withTaskCancellationHandler {
@@ -150,11 +172,14 @@ private final class StreamReader<Answer: Message & Sendable> {
     typealias Attempt = Failover.Attempt<Result<Void, Problem>>
 
     var call: GRPCClientCall?
-    private let onMessage: (Answer) -> Bool
+    private let onMessage: (Answer) throws(Problem) -> Bool
     private var onEnd: ((Attempt) -> Void)?
     private var hasHeard = false
 
-    init(_ onMessage: @escaping (Answer) -> Bool, onEnd: @escaping (Attempt) -> Void) {
+    init(
+        _ onMessage: @escaping (Answer) throws(Problem) -> Bool,
+        onEnd: @escaping (Attempt) -> Void
+    ) {
         self.onMessage = onMessage
         self.onEnd = onEnd
     }
@@ -168,7 +193,11 @@ private final class StreamReader<Answer: Message & Sendable> {
                 return end(.failed(.unreadableAnswer))
             }
             hasHeard = true
-            if !onMessage(answer) { end(.done(.success(()))) }
+            do {
+                if try !onMessage(answer) { end(.done(.success(()))) }
+            } catch {
+                end(.done(.failure(error)))
+            }
         case .finished(let reason):
             guard reason.status.code != .ok else { return end(.done(.success(()))) }
             let problem = Problem(reason)

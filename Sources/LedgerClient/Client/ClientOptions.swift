@@ -9,7 +9,8 @@ public struct ClientOptions: Sendable {
     /// How long one attempt at one node may take before another is asked; three times as long with a store's facts.
     ///
     /// An answer that is arriving over a slow line is waited for beyond it, within ``timeout``; not in a session.
-    /// A node that has fallen silent while another answers is left after some three tenths of it, 0.6 s at the least.
+    /// A node that has fallen silent while another answers is left after some three tenths of it, 0.6 s at the least;
+    /// so is one that knows no leader while another does.
     public var attemptTimeout: Duration = .seconds(2)
     /// A call isn't begun again with less time than this left: cut off in its middle, it would turn a clear refusal
     /// into an unknown outcome.
@@ -40,6 +41,8 @@ public struct ClientOptions: Sendable {
     package var waitsForArrivingAnswer = false
     /// So much of one answer or stream may be on the line, ahead of the answers to later calls.
     package var aheadBytesMax = GRPCLimits().streamWindowBytes
+    /// Who follows changes leaves a node whose state is older than this.
+    package var watchedAgeMax: Duration = .seconds(5)
     /// After so long connections to nodes that aren't preferred any more end with their last call.
     package var settleTime: Duration = .seconds(5)
     /// About so long a client that spreads stays away from its own node before it looks there again.

@@ -95,7 +95,8 @@ struct Failover: Sendable {
                 pinned != nil ? .never : isRepeatable && !isStream ? .anyTime : .beforeAsking
             switch await run(attempt, at: node, leaving, by: deadline) {
             case .done(let value):
-                if pinned == nil { nodes.prefer(node) }
+                // A stream is done long after it was answered, and others may have moved on since.
+                if pinned == nil, !isStream { nodes.prefer(node) }
                 return value
             case .failed(let reported): problem = reported
             }

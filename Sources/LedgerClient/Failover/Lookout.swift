@@ -7,8 +7,11 @@ import Synchronization
 /// Silence alone proves nothing: the node may be waiting for an election, or the line be slow or down. So a node is
 /// left only when it takes no new connection either, while another node has taken one over the same line.
 struct Lookout: Sendable {
+    /// The one that is watched over, in `nodes`.
+    let node: Int
     /// The node that would be asked next.
     let other: NodeAddress
+    let nodes: NodeDirectory
     let group: any EventLoopGroup
     let options: ClientOptions
 
@@ -16,7 +19,7 @@ struct Lookout: Sendable {
     private static let restAfterAlarm = Duration.seconds(60)
 
     /// Three of them are as long as the longest election timeout.
-    private var pause: Duration {
+    var pause: Duration {
         options.lookoutPause ?? max(options.attemptTimeout / 10, .milliseconds(200))
     }
 
@@ -26,7 +29,7 @@ struct Lookout: Sendable {
         return await isOvertakenFromNow(isConnecting)
     }
 
-    /// Closes the link if its node is gone; returns when nobody waits for that node any more.
+    /// Closes the link if its node is gone or cut off; returns when nobody waits for that node any more.
     func watch(over link: NodeLink) async {
         let pause = max(pause, link.connectTime)
         var wait = pause
@@ -43,6 +46,10 @@ struct Lookout: Sendable {
             try? await Task.sleep(for: pause)
             guard link.callers.needLookout() else { return }
             if await link.silence() <= .now - pingedAt {
+                if await isCutOff(link) {
+                    let reason = "\(link.address) knows no leader, while another node does"
+                    return await link.connection.close(because: reason)
+                }
                 // A busy node has many who wait, and isn't asked by all of them all the time.
                 wait = max(wait, pause) * 2
             } else if await isGone(link, silentSince: pingedAt) {
@@ -92,6 +99,8 @@ final class Callers: Sendable {
     }
 
     func leave() { state.withLock { $0.count -= 1 } }
+
+    var areWaiting: Bool { state.withLock { $0.count > 0 } }
 
     /// A lookout that is told no has ended.
     func needLookout() -> Bool {

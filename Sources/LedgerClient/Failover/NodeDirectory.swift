@@ -58,6 +58,9 @@ final class NodeDirectory: Sendable {
         state = Mutex(State(nodes: nodes, slots: nodes.map { _ in .empty }))
     }
 
+    /// How many are known.
+    var count: Int { state.withLock { $0.nodes.count } }
+
     /// The node to ask first: the one that answered last.
     var preferred: Int { state.withLock { $0.preferred } }
 
@@ -71,6 +74,13 @@ final class NodeDirectory: Sendable {
         state.withLock { state in
             if state.preferred == failed { state.preferred = (failed + 1) % state.nodes.count }
             return (failed + 1) % state.nodes.count
+        }
+    }
+
+    /// Prefers it no longer.
+    func passOver(_ address: NodeAddress) {
+        if let known = state.withLock({ $0.nodes.firstIndex(of: address) }) {
+            _ = node(after: known)
         }
     }
 
@@ -108,7 +118,7 @@ final class NodeDirectory: Sendable {
         state.withLock { state in
             guard state.nodes.count > 1 else { return nil }
             let other = state.nodes[(node + 1) % state.nodes.count]
-            return Lookout(other: other, group: group, options: options)
+            return Lookout(node: node, other: other, nodes: self, group: group, options: options)
         }
     }
 
@@ -288,12 +298,14 @@ extension NodeDirectory {
         }
     }
 
-    /// Prefers the client's own node again, if it takes a connection.
+    /// Prefers the client's own node again, if it takes a connection and doesn't lack a leader.
     private func goHome() async {
         state.withLock { $0.isGoingHome = false }
         let deadline = NIODeadline.now() + TimeAmount(options.connectTimeout)
         let link = try? await link(to: 0, by: deadline, mayMoveOn: false)
-        if link != nil { prefer(0) }
+        if let link, await link.standing(within: options.attemptTimeout)?.hasLeader != false {
+            prefer(0)
+        }
         // The other link is let go of, or it is tried again later.
         settleSoon()
     }

@@ -10,7 +10,7 @@ struct WatchCommand: AsyncParsableCommand {
         abstract: "Show what changes, as it happens, until Ctrl-C.",
         discussion: """
             Each change once and in order, from now on or from a position on. With several nodes \
-            in --node it goes on at the next one when one fails, where it was. Refusals are told too.
+            in --node it goes on at the next one when one fails or is cut off, where it was. Refusals are told too.
 
             Example: estoque watch --sku TEA-250 --location store-7 --output json
             """
@@ -85,7 +85,7 @@ struct WatchCommand: AsyncParsableCommand {
                 return status.map { Position($0.appliedPosition) }
             }
             try await follower.follow(nodes, patience: connection.timeout) { node, position, take in
-                try await client.watch(after: position, at: node, onChanges: take)
+                try await client.follow(after: position, at: node, onChanges: take)
             }
         }
     }

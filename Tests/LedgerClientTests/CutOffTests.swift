@@ -1,0 +1,116 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import SwiftProtobuf
+import TestSupport
+import Testing
+
+@testable import LedgerClient
+
+/// Nodes that their callers reach, and their leader doesn't.
+struct CutOffTests {
+    /// What a node says of itself.
+    struct Word: Sendable {
+        var hasLeader: Bool
+        var age: UInt64?
+
+        static let led = Word(hasLeader: true, age: 1)
+        static let cutOff = Word(hasLeader: false, age: 3_000)
+
+        var bytes: [UInt8] {
+            var status = ProtoGetStatusResponse()
+            if hasLeader { status.leaderID = "n9" }
+            if let age { status.stalenessMs = age }
+            return status.wireBytes
+        }
+    }
+
+    /// A node that says the words in turn, and the last one for ever.
+    private func node(saying words: [Word], holdsAnswers: Bool = false) async throws -> FakeNode {
+        try await FakeNode.start(
+            holdsAnswers: holdsAnswers,
+            reads: [ServicePath.getStatus: { .success(words[min($0, words.count - 1)].bytes) }]
+        )
+    }
+
+    /// No attempt's time runs out.
+    private var options: ClientOptions {
+        var options = ClientOptions()
+        options.timeout = .seconds(60)
+        options.attemptTimeout = options.timeout
+        options.connectTimeout = options.timeout
+        options.lookoutPause = .milliseconds(30)
+        return options
+    }
+
+    @Test(arguments: [
+        [Word.cutOff], [Word(hasLeader: false)], [Word(hasLeader: true, age: 300), .cutOff],
+    ])
+    func `one that knows no leader is left for one that does`(words: [Word]) async throws {
+        let nodes = [
+            try await node(saying: words, holdsAnswers: true), try await node(saying: [.led]),
+        ]
+        try await withClient(of: nodes, options: options) { client in
+            _ = try await client.session.send(Sample.sell)
+            #expect(nodes[1].requests.map(\.id) == nodes[0].requests.map(\.id))
+        }
+    }
+
+    @Test func `so are two that are cut off together`() async throws {
+        let nodes = [
+            try await node(saying: [.cutOff], holdsAnswers: true),
+            try await node(saying: [.cutOff], holdsAnswers: true),
+            try await node(saying: [.led]),
+        ]
+        try await withClient(of: nodes, options: options) { client in
+            _ = try await client.session.send(Sample.sell)
+            #expect(nodes[2].requests.count == 1)
+        }
+    }
+
+    @Test(arguments: [
+        // An election goes on.
+        ([Word.cutOff], Word(hasLeader: false, age: 100)),
+        // The other has yet to miss the same leader.
+        ([.cutOff], Word(hasLeader: true, age: 2_990)),
+        // The election ends between two questions.
+        ([.cutOff, .led], .led),
+        // It is only behind.
+        ([Word(hasLeader: true, age: 3_000)], .led),
+    ])
+    func `it is waited for while no other does better`(own: [Word], other: Word) async throws {
+        let nodes = [
+            try await node(saying: own, holdsAnswers: true), try await node(saying: [other]),
+        ]
+        try await withClient(of: nodes, options: options) { client in
+            async let answer = client.session.send(Sample.sell)
+            try await eventually("it was looked at thrice") {
+                nodes[0].reads.count >= 3 || !nodes[1].requests.isEmpty
+            }
+            nodes[0].releaseAnswers()
+            _ = try await answer
+            #expect(nodes.map(\.requests.count) == [1, 0])
+        }
+    }
+
+    @Test func `a client doesn't go home to it`() async throws {
+        let nodes = [
+            try await node(saying: [.cutOff], holdsAnswers: true), try await node(saying: [.led]),
+        ]
+        var options = options
+        options.settleTime = .milliseconds(20)
+        options.homeAfter = .milliseconds(20)
+        options.spreadBy = (0..<1_000).map { "store-\($0)" }.first { name in
+            NodeOrder.nodes(nodes.map(\.address), for: name)[0] == nodes[0].address
+        }
+        try await withClient(of: nodes, options: options) { client in
+            _ = try await client.session.send(Sample.sell)
+            let looks = nodes[0].reads.count
+            try await eventually("it looks there twice", within: .seconds(30)) {
+                nodes[0].reads.count >= looks + 2
+            }
+            _ = try await client.session.send(Sample.sell)
+            #expect(nodes.map(\.requests.count) == [1, 2])
+        }
+    }
+}
