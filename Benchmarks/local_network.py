@@ -40,6 +40,8 @@ class Network:
         self.loss = 0
         # Hosts that get nothing and whose packets go nowhere, with no word to anybody.
         self.dark = set()
+        # Pairs of hosts between which it is the same.
+        self.cut = set()
         self.devices, self.namespaces = {}, {}
         self.poll = select.epoll()
         check(LIBC.unshare(CLONE_NEWNET))
@@ -74,7 +76,7 @@ class Network:
             for device, _ in self.poll.poll(max(0, on_the_way[0][0] - time.monotonic()) if on_the_way else None):
                 packet = os.read(device, 2_048)
                 ends = [socket.inet_ntoa(packet[start:start + 4]) for start in (12, 16)]
-                if packet[0] >> 4 != 4 or ends[1] not in self.devices or not self.dark.isdisjoint(ends):
+                if packet[0] >> 4 != 4 or ends[1] not in self.devices or not self.dark.isdisjoint(ends) or frozenset(ends) in self.cut:
                     continue
                 if CALLERS in ends:
                     os.write(self.devices[ends[1]], packet)
@@ -106,8 +108,16 @@ class NetworkedCluster(Cluster):
     def darken(self, *names):
         self.network.dark = {self.host(name) for name in names}
 
+    def cut(self, *links):
+        self.network.cut = {frozenset(map(self.host, link)) for link in links}
+
+    def cut_off(self, name):
+        """From the other nodes; callers reach it as before."""
+        self.cut(*((name, other) for other in self.members))
+
     def bring_back(self):
         self.darken()
+        self.cut()
         for name in self.members:
             self.wait(lambda: self.status([name]).get("leader"), f"{name} knows a leader")
         # TCP takes its time after a silence, also on the connections that aren't needed for that.
