@@ -27,6 +27,15 @@ struct LookoutTests {
         }
     }
 
+    private var patient: ClientOptions {
+        var options = ClientOptions()
+        options.timeout = .seconds(60)
+        options.attemptTimeout = options.timeout
+        options.connectTimeout = options.timeout
+        options.lookoutPause = Self.pause
+        return options
+    }
+
     /// The first node runs on the machine; so does the second, and the client, where they are said to.
     private func withTwoNodes(
         secondThere: Bool = false,
@@ -40,11 +49,7 @@ struct LookoutTests {
             try await FakeNode.start(on: machine.group, holdsAnswers: holdsAnswers),
             try await FakeNode.start(on: secondThere ? machine.group : .singleton),
         ]
-        var options = ClientOptions()
-        options.timeout = .seconds(60)
-        options.attemptTimeout = options.timeout
-        options.connectTimeout = options.timeout
-        options.lookoutPause = Self.pause
+        var options = patient
         if asksOnce {
             options.backoffBase = .seconds(1_000_000_000)
             options.backoffMax = options.backoffBase
@@ -88,6 +93,22 @@ struct LookoutTests {
                 #expect(nodes[1].requests.count == 5)
             }
         }
+    }
+
+    @Test func `two of five that fall silent together are both left`() async throws {
+        let machine = Machine()
+        var nodes: [FakeNode] = []
+        for place in 0..<5 {
+            nodes.append(try await FakeNode.start(on: place < 2 ? machine.group : .singleton))
+        }
+        try await withClient(of: nodes, options: patient) { client in
+            await connect(client, to: nodes[0])
+            try await machine.frozen {
+                _ = try await client.send(Sample.sell)
+                #expect(nodes.dropFirst(2).flatMap(\.requests).count >= 1)
+            }
+        }
+        try await machine.group.shutdownGracefully()
     }
 
     @Test func `one that lives is waited for`() async throws {

@@ -87,11 +87,12 @@ private struct WatchedNode: Sendable {
 @Suite struct `Watching changes` {
     private func withNodes(
         _ nodes: [WatchedNode],
+        ageMax: Duration = .milliseconds(20),
         _ body: (EstoqueClient) async throws -> Void
     ) async throws {
         var options = ClientOptions()
         options.lookoutPause = .seconds(600)
-        options.watchedAgeMax = .milliseconds(20)
+        options.watchedAgeMax = ageMax
         let client = EstoqueClient(
             nodes: nodes.map(\.address),
             actor: Sample.till,
@@ -191,14 +192,15 @@ private struct WatchedNode: Sendable {
         #expect(nodes.map { $0.questions.all.map(\.afterPosition) } == [[2], [4]])
     }
 
-    @Test(arguments: ["fresh", "named", "alone"])
+    @Test(arguments: ["fresh", "named", "alone", "only just begun with"])
     func `one is stayed with that is`(_ what: String) async throws {
         var nodes = [
-            try await WatchedNode.start([3, 4], idle: Self.aged(what == "fresh" ? 19 : 60_000))
+            try await WatchedNode.start([3, 4], idle: Self.aged(what == "fresh" ? 19 : 900_000))
         ]
         if what != "alone" { nodes.append(try await WatchedNode.start([3, 4, 5])) }
         let named = what == "named" ? nodes[0].address : nil
-        try await withNodes(nodes) { client in
+        let ageMax: Duration = what == "only just begun with" ? .seconds(600) : .milliseconds(20)
+        try await withNodes(nodes, ageMax: ageMax) { client in
             let told = try await rows(client, at: named)
             #expect(told == [3, 4])
         }

@@ -9,8 +9,8 @@ import Synchronization
 struct Lookout: Sendable {
     /// The one that is watched over, in `nodes`.
     let node: Int
-    /// The node that would be asked next.
-    let other: NodeAddress
+    /// Those that would be asked next.
+    let others: [NodeAddress]
     let nodes: NodeDirectory
     let group: any EventLoopGroup
     let options: ClientOptions
@@ -23,7 +23,7 @@ struct Lookout: Sendable {
         options.lookoutPause ?? max(options.attemptTimeout / 10, .milliseconds(200))
     }
 
-    /// Whether a connection that is being made is still not there well after one to the other node, begun later.
+    /// Whether a connection that is being made is still not there well after one to another node, begun later.
     func isOvertaken(_ isConnecting: () -> Bool) async -> Bool {
         try? await Task.sleep(for: pause)
         return await isOvertakenFromNow(isConnecting)
@@ -74,9 +74,22 @@ struct Lookout: Sendable {
 
     private func isOvertakenFromNow(_ isConnecting: () -> Bool) async -> Bool {
         let begun = ContinuousClock.now
-        guard isConnecting(), await takesConnection(other) else { return false }
+        guard isConnecting(), await anotherTakesConnection() else { return false }
         try? await Task.sleep(for: max(pause, .now - begun))
         return isConnecting()
+    }
+
+    /// One pause after the other, so that the first answer mostly spares the rest their handshakes.
+    private func anotherTakesConnection() async -> Bool {
+        let (answers, sender) = AsyncStream.makeStream(of: Bool.self)
+        let attempts = others.enumerated().map { place, other in
+            Task {
+                try await Task.sleep(for: pause * place)
+                sender.yield(await takesConnection(other))
+            }
+        }
+        defer { for attempt in attempts { attempt.cancel() } }
+        return await answers.prefix(others.count).contains(true)
     }
 
     private func takesConnection(_ address: NodeAddress) async -> Bool {

@@ -116,9 +116,11 @@ final class NodeDirectory: Sendable {
     /// Who watches over a node; nil when there is no other to go to.
     func lookout(at node: Int) -> Lookout? {
         state.withLock { state in
-            guard state.nodes.count > 1 else { return nil }
-            let other = state.nodes[(node + 1) % state.nodes.count]
-            return Lookout(node: node, other: other, nodes: self, group: group, options: options)
+            let count = state.nodes.count
+            guard count > 1 else { return nil }
+            // Of five, the next may have gone together with this one.
+            let others = (count > 3 ? [1, 2] : [1]).map { state.nodes[(node + $0) % count] }
+            return Lookout(node: node, others: others, nodes: self, group: group, options: options)
         }
     }
 
