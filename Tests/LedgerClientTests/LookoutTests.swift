@@ -27,12 +27,16 @@ struct LookoutTests {
         }
     }
 
-    private var patient: ClientOptions {
+    private func patient(asksOnce: Bool) -> ClientOptions {
         var options = ClientOptions()
         options.timeout = .seconds(60)
         options.attemptTimeout = options.timeout
         options.connectTimeout = options.timeout
         options.lookoutPause = Self.pause
+        if asksOnce {
+            options.backoffBase = .seconds(1_000_000_000)
+            options.backoffMax = options.backoffBase
+        }
         return options
     }
 
@@ -49,14 +53,9 @@ struct LookoutTests {
             try await FakeNode.start(on: machine.group, holdsAnswers: holdsAnswers),
             try await FakeNode.start(on: secondThere ? machine.group : .singleton),
         ]
-        var options = patient
-        if asksOnce {
-            options.backoffBase = .seconds(1_000_000_000)
-            options.backoffMax = options.backoffBase
-        }
         try await withClient(
             of: nodes,
-            options: options,
+            options: patient(asksOnce: asksOnce),
             on: clientThere ? machine.group : .singleton
         ) { try await body($0, nodes, machine) }
         try await machine.group.shutdownGracefully()
@@ -95,17 +94,19 @@ struct LookoutTests {
         }
     }
 
-    @Test func `two of five that fall silent together are both left`() async throws {
+    @Test func `of five, one is left though the next has fallen silent too`() async throws {
         let machine = Machine()
         var nodes: [FakeNode] = []
         for place in 0..<5 {
             nodes.append(try await FakeNode.start(on: place < 2 ? machine.group : .singleton))
         }
-        try await withClient(of: nodes, options: patient) { client in
+        try await withClient(of: nodes, options: patient(asksOnce: true)) { client in
             await connect(client, to: nodes[0])
             try await machine.frozen {
-                _ = try await client.send(Sample.sell)
-                #expect(nodes.dropFirst(2).flatMap(\.requests).count >= 1)
+                let error = await #expect(throws: EstoqueError.self) {
+                    try await client.send(Sample.sell)
+                }
+                #expect(error?.message == "\(nodes[0].address) has fallen silent")
             }
         }
         try await machine.group.shutdownGracefully()
