@@ -6,24 +6,25 @@ import Testing
 #if KNOWN_BUGS
 /// The proof that the simulator's checks can fail: known mistakes are switched on, and found.
 @Suite struct `The simulator finds known mistakes` {
-    /// The first world, counted from 1, in which each was found.
+    /// A world in which each was found.
     ///
     /// Tests begin there, since debug builds are slow; what is missing here was found in the first.
     private static let firstSeeds: [KnownBug: UInt64] = [
         .activatesConfigurationOnApply: 2,
         .certifiesByContact: 6,
-        .changesMembersTooEarly: 12,
+        .changesMembersTooEarly: 25,
         .commitsBeyondVerified: 4,
-        .commitsOldTermByCounting: 2,
-        .completionIgnoresOverwriting: 38,
+        .commitsOldTermByCounting: 3,
+        .completionIgnoresOverwriting: 52,
         .countsOwnUndurableEntries: 2,
-        .forgetsVoteOnSteppingDown: 28,
-        .jointDecidedByIncoming: 25,
-        .keepsConfigurationAfterSnapshot: 7,
+        .forgetsVoteOnSteppingDown: 29,
+        .jointDecidedByIncoming: 52,
+        .keepsConfigurationAfterSnapshot: 17,
         .readsBeforeOwnCommit: 18,
-        .readsWithoutRound: 10,
+        .readsWithoutRound: 18,
         .stampsOwnClock: 4,
-        .takesDamageForTornTail: 33,
+        .storesAheadOfLog: 28,
+        .takesDamageForTornTail: 110,
         .truncatesWithoutConflict: 5,
         .votesForShorterLog: 4,
     ]
