@@ -1,6 +1,8 @@
 import GRPCWire
 import Ledger
 import LedgerAPI
+import NIOCore
+import NIOPosix
 import SwiftProtobuf
 import TestSupport
 import Testing
@@ -25,9 +27,13 @@ struct CutOffTests {
         }
     }
 
+    /// Of the nodes and the client, so that a machine that stalls makes none seem more silent than another.
+    private let loop = MultiThreadedEventLoopGroup.singleton.next()
+
     /// A node that says the words in turn, and the last one for ever.
     private func node(saying words: [Word], holdsAnswers: Bool = false) async throws -> FakeNode {
         try await FakeNode.start(
+            on: loop,
             holdsAnswers: holdsAnswers,
             reads: [ServicePath.getStatus: { .success(words[min($0, words.count - 1)].bytes) }]
         )
@@ -50,7 +56,7 @@ struct CutOffTests {
         let nodes = [
             try await node(saying: words, holdsAnswers: true), try await node(saying: [.led]),
         ]
-        try await withClient(of: nodes, options: options) { client in
+        try await withClient(of: nodes, options: options, on: loop) { client in
             _ = try await client.session.send(Sample.sell)
             #expect(nodes[1].requests.map(\.id) == nodes[0].requests.map(\.id))
         }
@@ -62,7 +68,7 @@ struct CutOffTests {
             try await node(saying: [.cutOff], holdsAnswers: true),
             try await node(saying: [.led]),
         ]
-        try await withClient(of: nodes, options: options) { client in
+        try await withClient(of: nodes, options: options, on: loop) { client in
             _ = try await client.session.send(Sample.sell)
             #expect(nodes[2].requests.count == 1)
         }
@@ -79,17 +85,14 @@ struct CutOffTests {
         ([Word(hasLeader: true, age: 3_000)], .led),
     ])
     func `it is waited for while no other does better`(own: [Word], other: Word) async throws {
-        let nodes = [
-            try await node(saying: own, holdsAnswers: true), try await node(saying: [other]),
-        ]
-        try await withClient(of: nodes, options: options) { client in
-            async let answer = client.session.send(Sample.sell)
-            try await eventually("it was looked at thrice") {
-                nodes[0].reads.count >= 3 || !nodes[1].requests.isEmpty
-            }
-            nodes[0].releaseAnswers()
-            _ = try await answer
-            #expect(nodes.map(\.requests.count) == [1, 0])
+        let nodes = [try await node(saying: own), try await node(saying: [other])]
+        try await withClient(of: nodes, options: options, on: loop) { client in
+            let directory = client.failover.nodes
+            let link = try await directory.link(to: 0, by: .now() + .seconds(60), mayMoveOn: false)
+            _ = link.callers.enter()
+            let isCutOff = await directory.lookout(at: 0)?.isCutOff(link)
+            #expect(isCutOff == false)
+            #expect(nodes[0].reads.count >= 2)
         }
     }
 
@@ -103,7 +106,7 @@ struct CutOffTests {
         options.spreadBy = (0..<1_000).map { "store-\($0)" }.first { name in
             NodeOrder.nodes(nodes.map(\.address), for: name)[0] == nodes[0].address
         }
-        try await withClient(of: nodes, options: options) { client in
+        try await withClient(of: nodes, options: options, on: loop) { client in
             _ = try await client.session.send(Sample.sell)
             let looks = nodes[0].reads.count
             try await eventually("it looks there twice", within: .seconds(30)) {

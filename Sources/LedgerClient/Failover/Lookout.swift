@@ -46,16 +46,16 @@ struct Lookout: Sendable {
             try? await Task.sleep(for: pause)
             guard link.callers.needLookout() else { return }
             if await link.silence() <= .now - pingedAt {
-                if await isCutOff(link) {
-                    let reason = "\(link.address) knows no leader, while another node does"
-                    return await link.connection.close(because: reason)
-                }
                 // A busy node has many who wait, and isn't asked by all of them all the time.
                 wait = max(wait, pause) * 2
             } else if await isGone(link, silentSince: pingedAt) {
                 return await link.connection.close(because: "\(link.address) has fallen silent")
             } else {
                 wait = Self.restAfterAlarm
+            }
+            if await isCutOff(link) {
+                let reason = "\(link.address) knows no leader, while another node does"
+                return await link.connection.close(because: reason)
             }
         }
     }
