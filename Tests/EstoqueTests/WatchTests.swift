@@ -120,6 +120,28 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(asked.withLock { $0 } == ["a"])
     }
 
+    @Test func `a node that was left for its age is returned to when no other is there`()
+        async throws
+    {
+        let asked = Mutex<[String]>([])
+        let only = try row(1)
+        var follower = impatientFollower(limit: 1)
+        follower.silenceOnLine = { _ in .zero }
+        try await follower.follow(nodes, patience: .zero) { node, _, take in
+            asked.withLock { $0.append(node.host) }
+            if node.host == "b" {
+                try await Task.sleep(for: .milliseconds(40))
+                throw Broken()
+            }
+            if asked.withLock({ $0.count }) == 1 {
+                _ = take([], Position(0))
+                throw EstoqueError(.stale(age: nil, retryDelay: Milliseconds(0)))
+            }
+            _ = take([only], only.position)
+        }
+        #expect(asked.withLock { $0 } == ["a", "b", "a"])
+    }
+
     @Test func `when no node has anything for long, it ends with the reason`() async throws {
         let follower = impatientFollower(limit: nil)
         await #expect(throws: Broken.self) {

@@ -64,10 +64,12 @@ struct WatchFollower: Sendable {
             let failure = await attempt(node, stream)
             if progress.value.withLock({ $0.left == 0 }) { return }
             try Task.checkCancellation()
+            let error = failure as? EstoqueError
             // No other node keeps them longer.
-            if let failure = failure as? EstoqueError, failure.reason == .notKept { throw failure }
+            if let error, error.reason == .notKept { throw error }
             let isHopeless = progress.value.withLock { progress in
-                progress.failures += 1
+                // Without a quorum, one that is merely old may be the only one left.
+                if error?.reason != .stale { progress.failures += 1 }
                 return progress.failures >= nodes.count
                     && .now - progress.heardAt > max(patience, silenceMax)
             }
