@@ -20,7 +20,8 @@ def the_runbooks_work_as_written(cluster):
     own = Cluster(cluster.binary, work)
     n1, n2, n3 = own.nodes
     ours = {"/var/lib/estoque": work / "n1", "/var/backups/estoque": backups,
-            "10.0.0.1:7001": f"127.0.0.1:{n1.peer_port}", "10.0.0.1:7002": f"127.0.0.1:{n1.rpc_port}"}
+            "10.0.0.1:7001": f"127.0.0.1:{n1.peer_port}", "10.0.0.1:7002": f"127.0.0.1:{n1.rpc_port}",
+            "10.0.0.3:7002": f"127.0.0.1:{n3.rpc_port}"}
 
     def follow(words, succeeds=True):
         command = next(commands)
@@ -48,6 +49,7 @@ def the_runbooks_work_as_written(cluster):
             ours["8120"] = ask(n1, "Sell", lines=[line(sku, location, 1)]).position
             ours["10.0.0.4:7001"] = f"127.0.0.1:{n4.peer_port}"
             follow("replace")
+            assert "n3" in follow("transfer-leader")
             archived([n1], ask(n1, "Sell", lines=[line(sku, location, 90)]).position)
         kill(n3)
         follow("--without-quorum")
