@@ -215,6 +215,33 @@ private func shop() -> FakeNode {
         }
     }
 
+    @Test func `bookmarks come among changes that never pause, behind all that they include`()
+        async throws
+    {
+        let node = shop()
+        let limits = changed { $0.feed.bookmarkInterval = .milliseconds(500) }
+        try await withServer(node, limits: limits) { server in
+            try await server.connect { connection in
+                _ = try await connection.follow("?sku=a&mode=log&after=42")
+                _ = try await connection.bookmark()
+                let end = ContinuousClock.now + .seconds(20)
+                var (told, bookmarks) = (42, 0)
+                while bookmarks < 2, .now < end {
+                    node.apply(.stock("a", "x", onHand: told.isMultiple(of: 2) ? 2 : 3))
+                    var event = try #require(await connection.nextEvent())
+                    while event.event == "bookmark" {
+                        #expect(event.position == told)
+                        bookmarks += 1
+                        event = try #require(await connection.nextEvent())
+                    }
+                    told += 1
+                    #expect(event.position == told)
+                }
+                #expect(bookmarks >= 2)
+            }
+        }
+    }
+
     @Test func `a claim about the age is not renewed while nothing can be read`() async throws {
         let node = shop()
         let limits = changed {

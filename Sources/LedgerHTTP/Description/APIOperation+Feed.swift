@@ -17,7 +17,7 @@ extension APIOperation {
                 state of what it is about, with `position` and `prev`. `prev` is the position of the event \
                 before, so that nothing can be missing unnoticed. An `id` is a position, valid on every \
                 node: come back with it, anywhere. Without a cursor the state of each SKU and location \
-                that is named comes first. An idle stream gets a `bookmark` each second, with the age; \
+                that is named comes first. A stream gets a `bookmark` each second, with the age; \
                 `reset` asks to begin anew, without a cursor.
                 """,
             example: "/v1/changes?sku=earl-grey&sku=oolong",

@@ -20,7 +20,6 @@ extension FeedHub {
                 write(watcher, sent, into: &text)
                 sent += 1
             }
-            watcher.lastWrite = .now()
             client.send(text)
             // Writing may have ended it.
             guard watcher.state != .over else { return }
@@ -88,7 +87,7 @@ extension FeedHub {
             age: freshness?.age(at: now),
             node: node.status.id
         )
-        watcher.lastWrite = now
+        watcher.lastBookmark = now
         watcher.blockedSince = nil
         counts.bookmarks += 1
         client.send(text)
@@ -193,12 +192,12 @@ extension FeedHub {
         client?.answer(Problem(.notReady).reply)
     }
 
-    /// Looks after a tenth of the watchers: who is idle, slow, or at its end.
+    /// Looks after a tenth of the watchers: who is due a bookmark, slow, or at its end.
     private func look(at slice: Int) {
         run()
         let now = NIODeadline.now()
         // A moment less than the interval, as rounds are not that punctual.
-        let idle = TimeAmount.nanoseconds(limits.bookmarkInterval.nanoseconds * 9 / 10)
+        let interval = TimeAmount.nanoseconds(limits.bookmarkInterval.nanoseconds * 9 / 10)
         for watcher in slices[slice] {
             if watcher.state == .ahead, watcher.waitsUntil <= now, !watcher.isPoll {
                 giveUp(watcher)
@@ -208,7 +207,7 @@ extension FeedHub {
                 if !watcher.isPoll { counts.aged += 1 }
                 end(watcher)
             } else if !watcher.isPoll, watcher.hasBegun, watcher.pending.isEmpty,
-                watcher.lastWrite + idle <= now
+                watcher.lastBookmark + interval <= now
             {
                 bookmark(watcher)
             }

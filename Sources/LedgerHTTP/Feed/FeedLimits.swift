@@ -32,7 +32,7 @@ package struct FeedLimits: Sendable {
     /// others are told of the items that they name, as long as they all name no more.
     package var itemsPerLocationMax = 20_000
 
-    /// Without anything else, a stream gets a bookmark so often.
+    /// A stream gets a bookmark so often, among events too: they don't tell their age.
     package var bookmarkInterval = TimeAmount.seconds(1)
     /// Events that wait for a slow watcher, after those that a later one makes needless are gone; with more it falls behind.
     package var pendingMax = 4_096

@@ -49,7 +49,7 @@ final class Watcher {
     var pending: [FeedEvent] = []
     var isTouched = false
     var isFlushing = false
-    var lastWrite = NIODeadline.uptimeNanoseconds(0)
+    var lastBookmark = NIODeadline.uptimeNanoseconds(0)
     /// Since when it takes nothing.
     var blockedSince: NIODeadline?
     /// When its stream is to end, its poll to be answered, or its cursor to be given up.

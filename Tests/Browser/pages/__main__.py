@@ -9,7 +9,7 @@ from checks.cluster import Cluster
 from pages.shop import Shop
 # In this order: the empty shop, then the ordinary, then the faults.
 from pages import (shelves, carts, language, accessible, operations, description, stores, till, tillday,  # noqa: F401
-                   signin, imports, window, orders, faults, proxies, shots)
+                   signin, imports, window, orders, ages, faults, proxies, shots)
 
 
 def main():

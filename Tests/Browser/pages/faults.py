@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from checks import asking
 from checks.runner import check, eventually
 from pages.accessible import assert_accessible
+from pages.ages import WATCH_AGE
 from pages.carts import hold
 from pages.shop import ready, stock_of
 
@@ -17,6 +18,7 @@ def a_node_that_is_cut_off_says_so_holds_nothing_and_recovers(shop):
     sku, lisboa = shop.item("Lighthouse lamp", Lisboa=9)
     here = shop.node
     with shop.visitor(here) as visitor, shop.visitor(here) as admin:
+        visitor.context.add_init_script(WATCH_AGE)
         page, ops = ready(visitor.go(f"/item/{sku}")), admin.go("/ops")
         expect(ops.locator("#nodes tbody tr")).to_have_count(3)
         for node in shop.cluster.nodes:
@@ -40,6 +42,8 @@ def a_node_that_is_cut_off_says_so_holds_nothing_and_recovers(shop):
             expect(page.locator(".problem")).to_be_visible(timeout=40_000)
             reason = page.locator(".problem").get_attribute("data-reason")
             assert reason in ("NO_LEADER", "OUTCOME_UNKNOWN", "UNREACHABLE", "NO_QUORUM"), reason
+            # Behind a proxy that would be at another node.
+            page.wait_for_function("() => streams.length > 1")
         finally:
             shop.resume_all()
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")

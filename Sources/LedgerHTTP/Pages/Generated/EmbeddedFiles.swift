@@ -713,6 +713,8 @@ export function catalogue(root, wish, navigate) {
   let retry = null;
   let token = null;
   let isGone = false;
+  /** Of the last event: an answer from before it would bring back what was sold. */
+  let position = 0;
 
   const heading = h("h1", { class: "shelf-title" }, text ? t("catalogueFor", { query: text }) : t("catalogue"));
   const count = h("p", { class: "shelf-count muted" });
@@ -743,12 +745,16 @@ export function catalogue(root, wish, navigate) {
   }
 
   function told(kind, data) {
+    position = data.position;
     if (kind === "item") cards.get(data.sku)?.rename(data.title);
     if (kind === "availability") show(data, true);
   }
 
   async function refresh(skus, isLive = true) {
-    for (const entry of (await availability(skus)).values()) show(entry, isLive);
+    const { found, stamp } = await availability(skus);
+    if (isLive && stamp?.position < position) return;
+    certify(stamp);
+    for (const entry of found.values()) show(entry, isLive);
   }
   const ask = gathered(() => refresh([...cards.keys()]));
 
@@ -757,10 +763,9 @@ export function catalogue(root, wish, navigate) {
     clearTimeout(retry);
     try {
       const isFirst = cards.size === 0;
-      const { data, stamp } = await get(path(isFirst ? Math.min(Math.max(left.count ?? 0, PAGE), PAGE_MAX) : PAGE));
+      const { data } = await get(path(isFirst ? Math.min(Math.max(left.count ?? 0, PAGE), PAGE_MAX) : PAGE));
       const above = await controls;
       if (isGone) return;
-      certify(stamp);
       token = data.nextPageToken;
       const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => cards.set(item.sku, card(item)).get(item.sku).node);
       grid.append(...added);
@@ -811,8 +816,7 @@ export function catalogue(root, wish, navigate) {
 
   function again() {
     if (isGone) return;
-    get(path()).then(({ data, stamp }) => {
-      certify(stamp);
+    get(path()).then(({ data }) => {
       if (data.items.length) navigate(location.pathname + location.search, { replaces: true });
       else retry = setTimeout(again, 3000);
     }, () => { retry = setTimeout(again, 3000); });
@@ -952,7 +956,7 @@ import { t } from "./text.js";
 async function storesFor(lines) {
   const lists = await Promise.all([...new Set(lines.map((line) => line.sku))].map(async (sku) => {
     const missing = (place) => lines.filter((line) => line.sku === sku && line.location !== place.location).reduce((sum, line) => sum + line.quantity, 0);
-    return (await locationsOf(sku)).filter((place) => place.kind === "STORE" && place.available >= missing(place));
+    return (await locationsOf(sku)).locations.filter((place) => place.kind === "STORE" && place.available >= missing(place));
   }));
   return lists.reduce((all, list) => all.filter((place) => list.some((one) => one.location === place.location)));
 }
@@ -1335,8 +1339,8 @@ export const portuguese = {
   "In the order of their creation, the closed ones too.": "Na ordem de criação, inclusive os fechados.",
   "One store or warehouse": "Uma loja ou um depósito",
   "What changes, as a stream of server-sent events": "O que muda, como fluxo de server-sent events",
-  "Events are `availability`, `price`, `item` and `location`; the data of each is the present state of what it is about, with `position` and `prev`. `prev` is the position of the event before, so that nothing can be missing unnoticed. An `id` is a position, valid on every node: come back with it, anywhere. Without a cursor the state of each SKU and location that is named comes first. An idle stream gets a `bookmark` each second, with the age; `reset` asks to begin anew, without a cursor.":
-    "Os eventos são `availability`, `price`, `item` e `location`; cada um traz o estado atual do seu assunto, com `position` e `prev`. `prev` é a posição do evento anterior, para que nada falte sem ser notado. Um `id` é uma posição, válida em todos os nós: volte com ela a qualquer um. Sem cursor, vem primeiro o estado de cada SKU e local indicado. Um fluxo parado recebe um `bookmark` por segundo, com a idade; `reset` pede para recomeçar sem cursor.",
+  "Events are `availability`, `price`, `item` and `location`; the data of each is the present state of what it is about, with `position` and `prev`. `prev` is the position of the event before, so that nothing can be missing unnoticed. An `id` is a position, valid on every node: come back with it, anywhere. Without a cursor the state of each SKU and location that is named comes first. A stream gets a `bookmark` each second, with the age; `reset` asks to begin anew, without a cursor.":
+    "Os eventos são `availability`, `price`, `item` e `location`; cada um traz o estado atual do seu assunto, com `position` e `prev`. `prev` é a posição do evento anterior, para que nada falte sem ser notado. Um `id` é uma posição, válida em todos os nós: volte com ela a qualquer um. Sem cursor, vem primeiro o estado de cada SKU e local indicado. Um fluxo recebe um `bookmark` por segundo, com a idade; `reset` pede para recomeçar sem cursor.",
   "A location; may be repeated.": "Um local; pode ser repetido.",
   "`latest`: of each key the last change, after its present state; `log`: each change in order.":
     "`latest`: a última mudança de cada chave, após seu estado atual; `log`: cada mudança, em ordem.",
@@ -1676,7 +1680,7 @@ import { announce, say } from "./dom.js";
 import { age, t } from "./text.js";
 
 /** Older than this, the page says so plainly. */
-const OLD = 4000;
+export const OLD = 4000;
 
 const strip = document.getElementById("certificate");
 const text = document.getElementById("certificate-text");
@@ -1691,11 +1695,15 @@ export function currentAge() {
   return certificate ? certificate.staleness + since(certificate.at) : null;
 }
 
+/** Of answers that are shown together, the one from the earliest state: it tells the age of all. */
+export const earliest = (stamps) => stamps.reduce((one, other) => (other?.position < one?.position ? other : one), stamps[0]);
+
 /** Takes a read's or the stream's word: `staleness` in milliseconds was true at `at`. */
 export function certify(stamp) {
   if (!stamp) return;
   isUnknown = stamp.staleness === null;
-  // An older bound may still be the better one.
+  // An older bound may still be the better one, but says nothing of a node that is behind it.
+  if (stamp.position < certificate?.position) certificate = null;
   if (!isUnknown && (certificate === null || stamp.staleness + since(stamp.at) <= currentAge())) certificate = stamp;
   draw();
 }
@@ -3169,7 +3177,6 @@ text: ##"""
 import { get, including, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
-import { certify } from "./freshness.js";
 import { silentSince } from "./silence.js";
 import { calendarDay, t, time } from "./text.js";
 
@@ -3180,8 +3187,7 @@ export const nameOf = (place) => place.name || place.location;
 
 export async function locationsOf(sku, position) {
   const { data, stamp } = await get(including(position, `/v1/items/${segment(sku)}/locations?page_size=500`));
-  certify(stamp);
-  return data.locations;
+  return { locations: data.locations, stamp };
 }
 
 /** What is said of a store that doesn't report: what is still promised is out of its reach. */
@@ -3293,7 +3299,7 @@ import { get, including, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "./dom.js";
-import { certify, showFreshness } from "./freshness.js";
+import { certify, earliest, showFreshness } from "./freshness.js";
 import { hasPicture, picture } from "./picture.js";
 import { locationsOf, picker, prospects } from "./places.js";
 import { problem } from "./problem.js";
@@ -3338,11 +3344,11 @@ export function product(root, sku) {
 
   /** All at once, so that nothing jumps when a part comes later. */
   async function look() {
-    const [{ data, stamp }, total, locations] = await Promise.all([
+    const [item, total, places] = await Promise.all([
       get(including(position, `/v1/items/${segment(sku)}`)), availability([sku], position), locationsOf(sku, position),
       askSilence().catch(() => {})]);
-    certify(stamp);
-    return { item: data, entry: total.get(sku), locations };
+    certify(earliest([item.stamp, total.stamp, places.stamp]));
+    return { item: item.data, entry: total.found.get(sku), locations: places.locations };
   }
 
   async function load() {
@@ -3612,23 +3618,27 @@ name: "stock.js",
 text: ##"""
 // What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
 import { get, including, moment, segment } from "./api.js";
-import { certify } from "./freshness.js";
+import { OLD, certify, earliest } from "./freshness.js";
 
 /** SKUs in one question; the node takes no more. */
 const BATCH = 100;
 const POLL = 2000;
+/** A stream that vouches for nothing so long is given up; each further one gets twice as long, since all nodes may be old. */
+const PATIENCE = 4000;
+const PATIENCE_MAX = 60_000;
 
 const query = (skus) => skus.map((sku) => `sku=${segment(sku)}`).join("&");
 
-/** The availability of SKUs, by SKU. */
+/** The availability of SKUs, by SKU, and its stamp. */
 export async function availability(skus, position) {
   const found = new Map();
+  const stamps = [];
   for (let start = 0; start < skus.length; start += BATCH) {
     const { data, stamp } = await get(including(position, `/v1/availability?${query(skus.slice(start, start + BATCH))}`));
     for (const entry of data.items) found.set(entry.sku, entry);
-    certify(stamp);
+    stamps.push(stamp);
   }
-  return found;
+  return { found, stamp: earliest(stamps) };
 }
 
 /** Bytes of a question that a node reads; SKUs are short, so it is some hundred of them. */
@@ -3648,20 +3658,35 @@ export function watch(skus, { told, ask }, locations = []) {
   let stream = null;
   let poll = null;
   let retry = null;
-  let isStopped = false;
+  let patience = PATIENCE;
 
   const startPolling = () => { poll ??= setInterval(ask, POLL); };
   const stopPolling = () => { clearInterval(poll); poll = null; };
 
+  /** Another connection may lead to another node. Pages that lost theirs together don't come back together. */
+  function replaceAfter(milliseconds) {
+    clearTimeout(retry);
+    retry = setTimeout(() => {
+      patience = Math.min(2 * patience, PATIENCE_MAX);
+      connect();
+    }, milliseconds + Math.random() * POLL);
+  }
+
   function connect() {
     stream?.close();
-    if (isStopped || document.hidden) return;
+    if (document.hidden) return;
+    // Until the stream's first word it isn't known whether there is one.
+    startPolling();
+    replaceAfter(patience);
     stream = new EventSource(path);
     stream.addEventListener("bookmark", (event) => {
       const { stalenessMs, node, position } = JSON.parse(event.data);
       // The stream flows: asking on would only be a load.
       stopPolling();
       certify({ staleness: stalenessMs ?? null, node, position, at: moment() });
+      if ((stalenessMs ?? Infinity) > OLD) return;
+      patience = PATIENCE;
+      replaceAfter(patience);
     });
     for (const kind of ["availability", "price", "item"]) {
       stream.addEventListener(kind, (event) => told(kind, JSON.parse(event.data)));
@@ -3670,35 +3695,27 @@ export function watch(skus, { told, ask }, locations = []) {
     stream.addEventListener("error", () => {
       startPolling();
       // The browser comes back by itself after a lost connection, but not after a refusal.
-      if (stream.readyState === EventSource.CLOSED && !isStopped) {
-        clearTimeout(retry);
-        retry = setTimeout(connect, 2000 + Math.random() * 2000);
-      }
+      if (stream.readyState === EventSource.CLOSED) replaceAfter(POLL);
     });
+  }
+
+  function disconnect() {
+    stopPolling();
+    clearTimeout(retry);
+    stream?.close();
   }
 
   // A page that nobody sees holds no connection: browsers have few for each server, and nodes have others to serve.
   function seen() {
-    if (document.hidden) {
-      stopPolling();
-      clearTimeout(retry);
-      stream?.close();
-    } else {
-      startPolling();
-      connect();
-      ask();
-    }
+    if (document.hidden) return disconnect();
+    connect();
+    ask();
   }
 
-  // Until the stream's first word it isn't known whether there is one.
-  startPolling();
   connect();
   document.addEventListener("visibilitychange", seen);
   return () => {
-    isStopped = true;
-    stopPolling();
-    clearTimeout(retry);
-    stream?.close();
+    disconnect();
     document.removeEventListener("visibilitychange", seen);
   };
 }

@@ -61,6 +61,8 @@ export function catalogue(root, wish, navigate) {
   let retry = null;
   let token = null;
   let isGone = false;
+  /** Of the last event: an answer from before it would bring back what was sold. */
+  let position = 0;
 
   const heading = h("h1", { class: "shelf-title" }, text ? t("catalogueFor", { query: text }) : t("catalogue"));
   const count = h("p", { class: "shelf-count muted" });
@@ -91,12 +93,16 @@ export function catalogue(root, wish, navigate) {
   }
 
   function told(kind, data) {
+    position = data.position;
     if (kind === "item") cards.get(data.sku)?.rename(data.title);
     if (kind === "availability") show(data, true);
   }
 
   async function refresh(skus, isLive = true) {
-    for (const entry of (await availability(skus)).values()) show(entry, isLive);
+    const { found, stamp } = await availability(skus);
+    if (isLive && stamp?.position < position) return;
+    certify(stamp);
+    for (const entry of found.values()) show(entry, isLive);
   }
   const ask = gathered(() => refresh([...cards.keys()]));
 
@@ -105,10 +111,9 @@ export function catalogue(root, wish, navigate) {
     clearTimeout(retry);
     try {
       const isFirst = cards.size === 0;
-      const { data, stamp } = await get(path(isFirst ? Math.min(Math.max(left.count ?? 0, PAGE), PAGE_MAX) : PAGE));
+      const { data } = await get(path(isFirst ? Math.min(Math.max(left.count ?? 0, PAGE), PAGE_MAX) : PAGE));
       const above = await controls;
       if (isGone) return;
-      certify(stamp);
       token = data.nextPageToken;
       const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => cards.set(item.sku, card(item)).get(item.sku).node);
       grid.append(...added);
@@ -159,8 +164,7 @@ export function catalogue(root, wish, navigate) {
 
   function again() {
     if (isGone) return;
-    get(path()).then(({ data, stamp }) => {
-      certify(stamp);
+    get(path()).then(({ data }) => {
       if (data.items.length) navigate(location.pathname + location.search, { replaces: true });
       else retry = setTimeout(again, 3000);
     }, () => { retry = setTimeout(again, 3000); });

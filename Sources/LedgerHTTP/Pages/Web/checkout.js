@@ -11,7 +11,7 @@ import { t } from "./text.js";
 async function storesFor(lines) {
   const lists = await Promise.all([...new Set(lines.map((line) => line.sku))].map(async (sku) => {
     const missing = (place) => lines.filter((line) => line.sku === sku && line.location !== place.location).reduce((sum, line) => sum + line.quantity, 0);
-    return (await locationsOf(sku)).filter((place) => place.kind === "STORE" && place.available >= missing(place));
+    return (await locationsOf(sku)).locations.filter((place) => place.kind === "STORE" && place.available >= missing(place));
   }));
   return lists.reduce((all, list) => all.filter((place) => list.some((one) => one.location === place.location)));
 }

@@ -4,7 +4,7 @@ import { announce, say } from "./dom.js";
 import { age, t } from "./text.js";
 
 /** Older than this, the page says so plainly. */
-const OLD = 4000;
+export const OLD = 4000;
 
 const strip = document.getElementById("certificate");
 const text = document.getElementById("certificate-text");
@@ -19,11 +19,15 @@ export function currentAge() {
   return certificate ? certificate.staleness + since(certificate.at) : null;
 }
 
+/** Of answers that are shown together, the one from the earliest state: it tells the age of all. */
+export const earliest = (stamps) => stamps.reduce((one, other) => (other?.position < one?.position ? other : one), stamps[0]);
+
 /** Takes a read's or the stream's word: `staleness` in milliseconds was true at `at`. */
 export function certify(stamp) {
   if (!stamp) return;
   isUnknown = stamp.staleness === null;
-  // An older bound may still be the better one.
+  // An older bound may still be the better one, but says nothing of a node that is behind it.
+  if (stamp.position < certificate?.position) certificate = null;
   if (!isUnknown && (certificate === null || stamp.staleness + since(stamp.at) <= currentAge())) certificate = stamp;
   draw();
 }

@@ -2,7 +2,6 @@
 import { get, including, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
-import { certify } from "./freshness.js";
 import { silentSince } from "./silence.js";
 import { calendarDay, t, time } from "./text.js";
 
@@ -13,8 +12,7 @@ export const nameOf = (place) => place.name || place.location;
 
 export async function locationsOf(sku, position) {
   const { data, stamp } = await get(including(position, `/v1/items/${segment(sku)}/locations?page_size=500`));
-  certify(stamp);
-  return data.locations;
+  return { locations: data.locations, stamp };
 }
 
 /** What is said of a store that doesn't report: what is still promised is out of its reach. */

@@ -3,7 +3,7 @@ import { get, including, segment } from "./api.js";
 import { cart } from "./cart.js";
 import { stockLine } from "./catalogue.js";
 import { announce, glow, h, say } from "./dom.js";
-import { certify, showFreshness } from "./freshness.js";
+import { certify, earliest, showFreshness } from "./freshness.js";
 import { hasPicture, picture } from "./picture.js";
 import { locationsOf, picker, prospects } from "./places.js";
 import { problem } from "./problem.js";
@@ -48,11 +48,11 @@ export function product(root, sku) {
 
   /** All at once, so that nothing jumps when a part comes later. */
   async function look() {
-    const [{ data, stamp }, total, locations] = await Promise.all([
+    const [item, total, places] = await Promise.all([
       get(including(position, `/v1/items/${segment(sku)}`)), availability([sku], position), locationsOf(sku, position),
       askSilence().catch(() => {})]);
-    certify(stamp);
-    return { item: data, entry: total.get(sku), locations };
+    certify(earliest([item.stamp, total.stamp, places.stamp]));
+    return { item: item.data, entry: total.found.get(sku), locations: places.locations };
   }
 
   async function load() {

@@ -1,22 +1,26 @@
 // What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
 import { get, including, moment, segment } from "./api.js";
-import { certify } from "./freshness.js";
+import { OLD, certify, earliest } from "./freshness.js";
 
 /** SKUs in one question; the node takes no more. */
 const BATCH = 100;
 const POLL = 2000;
+/** A stream that vouches for nothing so long is given up; each further one gets twice as long, since all nodes may be old. */
+const PATIENCE = 4000;
+const PATIENCE_MAX = 60_000;
 
 const query = (skus) => skus.map((sku) => `sku=${segment(sku)}`).join("&");
 
-/** The availability of SKUs, by SKU. */
+/** The availability of SKUs, by SKU, and its stamp. */
 export async function availability(skus, position) {
   const found = new Map();
+  const stamps = [];
   for (let start = 0; start < skus.length; start += BATCH) {
     const { data, stamp } = await get(including(position, `/v1/availability?${query(skus.slice(start, start + BATCH))}`));
     for (const entry of data.items) found.set(entry.sku, entry);
-    certify(stamp);
+    stamps.push(stamp);
   }
-  return found;
+  return { found, stamp: earliest(stamps) };
 }
 
 /** Bytes of a question that a node reads; SKUs are short, so it is some hundred of them. */
@@ -36,20 +40,35 @@ export function watch(skus, { told, ask }, locations = []) {
   let stream = null;
   let poll = null;
   let retry = null;
-  let isStopped = false;
+  let patience = PATIENCE;
 
   const startPolling = () => { poll ??= setInterval(ask, POLL); };
   const stopPolling = () => { clearInterval(poll); poll = null; };
 
+  /** Another connection may lead to another node. Pages that lost theirs together don't come back together. */
+  function replaceAfter(milliseconds) {
+    clearTimeout(retry);
+    retry = setTimeout(() => {
+      patience = Math.min(2 * patience, PATIENCE_MAX);
+      connect();
+    }, milliseconds + Math.random() * POLL);
+  }
+
   function connect() {
     stream?.close();
-    if (isStopped || document.hidden) return;
+    if (document.hidden) return;
+    // Until the stream's first word it isn't known whether there is one.
+    startPolling();
+    replaceAfter(patience);
     stream = new EventSource(path);
     stream.addEventListener("bookmark", (event) => {
       const { stalenessMs, node, position } = JSON.parse(event.data);
       // The stream flows: asking on would only be a load.
       stopPolling();
       certify({ staleness: stalenessMs ?? null, node, position, at: moment() });
+      if ((stalenessMs ?? Infinity) > OLD) return;
+      patience = PATIENCE;
+      replaceAfter(patience);
     });
     for (const kind of ["availability", "price", "item"]) {
       stream.addEventListener(kind, (event) => told(kind, JSON.parse(event.data)));
@@ -58,35 +77,27 @@ export function watch(skus, { told, ask }, locations = []) {
     stream.addEventListener("error", () => {
       startPolling();
       // The browser comes back by itself after a lost connection, but not after a refusal.
-      if (stream.readyState === EventSource.CLOSED && !isStopped) {
-        clearTimeout(retry);
-        retry = setTimeout(connect, 2000 + Math.random() * 2000);
-      }
+      if (stream.readyState === EventSource.CLOSED) replaceAfter(POLL);
     });
+  }
+
+  function disconnect() {
+    stopPolling();
+    clearTimeout(retry);
+    stream?.close();
   }
 
   // A page that nobody sees holds no connection: browsers have few for each server, and nodes have others to serve.
   function seen() {
-    if (document.hidden) {
-      stopPolling();
-      clearTimeout(retry);
-      stream?.close();
-    } else {
-      startPolling();
-      connect();
-      ask();
-    }
+    if (document.hidden) return disconnect();
+    connect();
+    ask();
   }
 
-  // Until the stream's first word it isn't known whether there is one.
-  startPolling();
   connect();
   document.addEventListener("visibilitychange", seen);
   return () => {
-    isStopped = true;
-    stopPolling();
-    clearTimeout(retry);
-    stream?.close();
+    disconnect();
     document.removeEventListener("visibilitychange", seen);
   };
 }
