@@ -8,8 +8,10 @@ import estoque.v1.Commands.ReserveRequest;
 import estoque.v1.LedgerServiceGrpc;
 import estoque.v1.Types.Owner;
 import estoque.v1.Types.StockLine;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayDeque;
 import java.util.UUID;
@@ -17,23 +19,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 class Stock {
+    /** The first is asked until it fails: taking them in turn would wait for a lost one again and again. */
     static final ArrayDeque<ManagedChannel> nodes = new ArrayDeque<>();
     static long seen;
 
     /** Turns to one node after the other until there is an answer. */
     static <Result> Result ask(Function<ManagedChannel, Result> call) throws InterruptedException {
         while (true) {
-            nodes.add(nodes.remove());
+            var context = Context.current().withCancellation();
+            var outer = context.attach();
             try {
                 return call.apply(nodes.peek());
             } catch (StatusRuntimeException error) {
                 switch (error.getStatus().getCode()) {
                     // Perhaps done, perhaps not. The same request id makes it safe to ask again.
-                    case UNAVAILABLE, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED -> Thread.sleep(100);
+                    case UNAVAILABLE, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED -> nodes.add(nodes.remove());
                     default -> throw error;
                 }
+            } finally {
+                // Ends a stream that was left.
+                context.detachAndCancel(outer, null);
             }
+            Thread.sleep(100);
         }
+    }
+
+    static LedgerServiceGrpc.LedgerServiceBlockingStub ledger(ManagedChannel node) {
+        // A node waits 2 s for a leader.
+        return LedgerServiceGrpc.newBlockingStub(node).withDeadlineAfter(3, TimeUnit.SECONDS);
     }
 
     /** Prints what changed behind the last position seen, up to another. Positions are the same on every node. */
@@ -47,6 +60,11 @@ class Stock {
                     System.out.println(entry.getPosition() + " " + entry.getKind() + " " + entry.getRequestId());
                 }
                 seen = message.getPosition();
+                // A node that is cut off has nothing to tell, and shows it only by its age.
+                var stamp = message.getStamp();
+                if (message.hasStamp() && (!stamp.hasStalenessMs() || stamp.getStalenessMs() > 5_000)) {
+                    throw Status.UNAVAILABLE.asRuntimeException();
+                }
             }
             return seen;
         });
@@ -56,7 +74,7 @@ class Stock {
         for (var address : arguments[0].split(",")) {
             // Pings notice a node whose machine is gone without a word.
             nodes.add(ManagedChannelBuilder.forTarget(address).usePlaintext()
-                .keepAliveTime(10, TimeUnit.SECONDS).build());
+                .keepAliveTime(10, TimeUnit.SECONDS).keepAliveTimeout(5, TimeUnit.SECONDS).build());
         }
         var id = UUID.randomUUID().toString();
         var hold = ReserveRequest.newBuilder()
@@ -64,17 +82,17 @@ class Stock {
             .setOwner(Owner.newBuilder().setKind(Owner.Kind.KIND_CUSTOMER).setReference("ada"))
             .addLines(StockLine.newBuilder().setSku(arguments[1]).setLocationId(arguments[2]).setQuantity(2))
             .build();
-        var held = ask(node -> LedgerServiceGrpc.newBlockingStub(node).reserve(hold));
+        var held = ask(node -> ledger(node).reserve(hold));
         System.out.println("held: " + held.getPosition());
         // As if that answer had been lost on its way.
-        var again = ask(node -> LedgerServiceGrpc.newBlockingStub(node).reserve(hold));
+        var again = ask(node -> ledger(node).reserve(hold));
         System.out.println("asked again: " + again.getPosition() + " replayed: " + again.getReplayed());
         seen = held.getPosition() - 1;
         follow(held.getPosition());
 
         var release = ReleaseRequest.newBuilder()
             .setRequestId(id + "-release").setReservationId(id).setActor("example").build();
-        var released = ask(node -> LedgerServiceGrpc.newBlockingStub(node).release(release));
+        var released = ask(node -> ledger(node).release(release));
         // Nobody followed meanwhile, and nothing is missed.
         follow(released.getPosition());
         nodes.forEach(ManagedChannel::shutdownNow);

@@ -20,18 +20,24 @@ import (
 	"google.golang.org/grpc/status"
 )
 
+// The first is asked until it fails: taking them in turn would wait for a lost one again and again.
 var nodes []*grpc.ClientConn
+
+// A node waits 2 s for a leader.
+const commandPatience = 3 * time.Second
 
 // ask turns to one node after the other until there is an answer. After these codes it was perhaps done, perhaps
 // not: the same request id makes it safe to ask again.
-func ask[Answer any](call func(node *grpc.ClientConn) (Answer, error)) Answer {
+func ask[Answer any](patience time.Duration, call func(context.Context, *grpc.ClientConn) (Answer, error)) Answer {
 	for {
-		nodes = append(nodes[1:], nodes[0])
-		answer, err := call(nodes[0])
+		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		answer, err := call(ctx, nodes[0])
+		cancel()
 		switch status.Code(err) {
 		case codes.OK:
 			return answer
 		case codes.Unavailable, codes.DeadlineExceeded, codes.ResourceExhausted:
+			nodes = append(nodes[1:], nodes[0])
 			time.Sleep(100 * time.Millisecond)
 		default:
 			log.Fatal(err)
@@ -40,8 +46,8 @@ func ask[Answer any](call func(node *grpc.ClientConn) (Answer, error)) Answer {
 }
 
 // follow prints what changed behind one position, up to another. Positions are the same on every node.
-func follow(ctx context.Context, position, until uint64) uint64 {
-	return ask(func(node *grpc.ClientConn) (uint64, error) {
+func follow(position, until uint64) uint64 {
+	return ask(time.Hour, func(ctx context.Context, node *grpc.ClientConn) (uint64, error) {
 		request := &estoque.WatchChangesRequest{AfterPosition: position}
 		changes, err := estoque.NewBookServiceClient(node).WatchChanges(ctx, request)
 		for err == nil && position < until {
@@ -51,6 +57,10 @@ func follow(ctx context.Context, position, until uint64) uint64 {
 					fmt.Println(entry.Position, entry.Kind, entry.RequestId)
 				}
 				position = message.Position
+				// A node that is cut off has nothing to tell, and shows it only by its age.
+				if stamp := message.Stamp; stamp != nil && (stamp.StalenessMs == nil || *stamp.StalenessMs > 5_000) {
+					err = status.Error(codes.Unavailable, "cut off")
+				}
 			}
 		}
 		return position, err
@@ -60,33 +70,33 @@ func follow(ctx context.Context, position, until uint64) uint64 {
 func main() {
 	for _, address := range strings.Split(os.Args[1], ",") {
 		// Pings notice a node whose machine is gone without a word.
-		pings := grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second})
+		pings := grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, Timeout: 5 * time.Second})
 		node, err := grpc.Dial(address, grpc.WithInsecure(), pings)
 		if err != nil {
 			log.Fatal(err)
 		}
 		nodes = append(nodes, node)
 	}
-	ctx, random := context.Background(), make([]byte, 16)
+	random := make([]byte, 16)
 	rand.Read(random)
 	id := fmt.Sprintf("%x", random)
-	reserve := func(node *grpc.ClientConn) (*estoque.Answer, error) {
+	reserve := func(ctx context.Context, node *grpc.ClientConn) (*estoque.Answer, error) {
 		return estoque.NewLedgerServiceClient(node).Reserve(ctx, &estoque.ReserveRequest{
 			RequestId: id, ReservationId: id, Actor: "example", TtlMs: 600_000,
 			Owner: &estoque.Owner{Kind: estoque.Owner_KIND_CUSTOMER, Reference: "ada"},
 			Lines: []*estoque.StockLine{{Sku: os.Args[2], LocationId: os.Args[3], Quantity: 2}}})
 	}
-	held := ask(reserve)
+	held := ask(commandPatience, reserve)
 	fmt.Println("held:", held.Position)
 	// As if that answer had been lost on its way.
-	again := ask(reserve)
+	again := ask(commandPatience, reserve)
 	fmt.Println("asked again:", again.Position, "replayed:", again.Replayed)
-	seen := follow(ctx, held.Position-1, held.Position)
+	seen := follow(held.Position-1, held.Position)
 
-	released := ask(func(node *grpc.ClientConn) (*estoque.Answer, error) {
+	released := ask(commandPatience, func(ctx context.Context, node *grpc.ClientConn) (*estoque.Answer, error) {
 		return estoque.NewLedgerServiceClient(node).Release(ctx, &estoque.ReleaseRequest{
 			RequestId: id + "-release", ReservationId: id, Actor: "example"})
 	})
 	// Nobody followed meanwhile, and nothing is missed.
-	follow(ctx, seen, released.Position)
+	follow(seen, released.Position)
 }

@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 const [addresses, sku, location] = process.argv.slice(2)
+// The first is asked until it fails: taking them in turn would wait for a lost one again and again.
 const nodes = addresses.split(',')
 
 function fail(reason) {
@@ -15,16 +16,21 @@ function fail(reason) {
 /** What `use` makes of an answer, from whichever node gives one that waiting won't change. */
 async function ask(path, options, use) {
   for (;;) {
-    nodes.push(nodes.shift())
+    // A node whose machine is gone says nothing at all. One that is there waits 2 s for a leader, and its streams speak each second.
+    const call = new AbortController()
+    const silence = setTimeout(() => call.abort(), 3_000)
     try {
-      // A node whose machine is gone says nothing at all.
-      const answer = await fetch(nodes[0] + path, { ...options, signal: AbortSignal.timeout(60_000) })
-      if (answer.ok) return await use(answer)
+      const answer = await fetch(nodes[0] + path, { ...options, signal: call.signal })
+      if (answer.ok) return await use(answer, () => silence.refresh())
       // After these it was perhaps done, perhaps not. The same requestId makes it safe to ask again.
       if (![429, 502, 503, 504].includes(answer.status)) fail(await answer.text())
     } catch (error) {
       console.error(`${nodes[0]}: ${error.cause ?? error}`)
+    } finally {
+      clearTimeout(silence)
+      call.abort()
     }
+    nodes.push(nodes.shift())
     await sleep(100)
   }
 }
@@ -38,9 +44,10 @@ function post(path, body) {
 async function follow(position, until) {
   const headers = { 'last-event-id': position }
   const path = `/v1/changes?${new URLSearchParams({ sku, location, mode: 'log' })}`
-  await ask(path, { headers }, async answer => {
+  await ask(path, { headers }, async (answer, heard) => {
     let rest = ''
     for await (const text of answer.body.pipeThrough(new TextDecoderStream())) {
+      heard()
       const events = (rest + text).split('\n\n')
       rest = events.pop()
       for (const lines of events) {
@@ -48,6 +55,7 @@ async function follow(position, until) {
         if (event === 'reset') fail(`too much has changed since: read the stock anew, ${data}`)
         if (event === 'availability') console.log(data)
         if (id) headers['last-event-id'] = Number(id)
+        if (event === 'bookmark' && (JSON.parse(data).stalenessMs ?? Infinity) > 5_000) throw new Error('it is cut off')
       }
       if (headers['last-event-id'] >= until) return
     }

@@ -2,7 +2,7 @@
 
     python3 stock.py HOST:PORT[,HOST:PORT…] SKU LOCATION
 """
-import itertools
+import collections
 import sys
 import time
 import uuid
@@ -17,39 +17,53 @@ ASK_AGAIN = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.DEADLINE_EXCEEDED,
 
 addresses, sku, location = sys.argv[1].split(","), sys.argv[2], sys.argv[3]
 # Pings notice a node whose machine is gone without a word.
-nodes = itertools.cycle([grpc.insecure_channel(address, [("grpc.keepalive_time_ms", 10_000)])
-                         for address in addresses])
+PINGS = [("grpc.keepalive_time_ms", 10_000), ("grpc.keepalive_timeout_ms", 5_000), ("grpc.http2.ping_timeout_ms", 5_000)]
+# The first is asked until it fails: taking them in turn would wait for a lost one again and again.
+nodes = collections.deque(grpc.insecure_channel(address, PINGS) for address in addresses)
+
+
+def turn_to_the_next_node():
+    nodes.rotate(-1)
+    time.sleep(0.1)
 
 
 def ask(method, request):
     """The ledger's answer, from whichever node gives one."""
     give_up = time.monotonic() + 30
     while True:
-        ledger = ledger_pb2_grpc.LedgerServiceStub(next(nodes))
         try:
-            return getattr(ledger, method)(request, timeout=5)
+            # A node waits 2 s for a leader.
+            return getattr(ledger_pb2_grpc.LedgerServiceStub(nodes[0]), method)(request, timeout=3)
         except grpc.RpcError as error:
             if error.code() not in ASK_AGAIN or time.monotonic() > give_up:
                 raise
-            time.sleep(0.1)
+        turn_to_the_next_node()
+
+
+def is_cut_off(message):
+    """Such a node has nothing to tell, and shows it only by its age."""
+    return message.HasField("stamp") and (not message.stamp.HasField("staleness_ms") or message.stamp.staleness_ms > 5_000)
 
 
 def follow(position, until):
     """Prints what changed behind one position, up to another. Positions are the same on every node."""
-    while position < until:
-        books = books_pb2_grpc.BookServiceStub(next(nodes))
+    while True:
+        changes = books_pb2_grpc.BookServiceStub(nodes[0]).WatchChanges(books_pb2.WatchChangesRequest(after_position=position))
         try:
-            for message in books.WatchChanges(books_pb2.WatchChangesRequest(after_position=position)):
+            for message in changes:
                 for entry in message.entries:
                     print(entry.position, entry.kind, entry.request_id)
                 position = message.position
                 if position >= until:
+                    return position
+                if is_cut_off(message):
                     break
         except grpc.RpcError as error:
             if error.code() not in ASK_AGAIN:
                 raise
-            time.sleep(0.1)
-    return position
+        finally:
+            changes.cancel()
+        turn_to_the_next_node()
 
 
 hold = commands_pb2.ReserveRequest(

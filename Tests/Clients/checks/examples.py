@@ -1,4 +1,5 @@
 """The examples for clients, run as whoever has just found them would."""
+import json
 import os
 import pathlib
 import re
@@ -8,6 +9,7 @@ import sys
 
 from checks.asking import TIMEOUT, level, stocked
 from checks.cluster import reserve_ports
+from checks.failing import by_grpc, by_http, failing_nodes
 from checks.runner import check
 from estoque.v1 import books_pb2
 
@@ -15,19 +17,22 @@ EXAMPLES = pathlib.Path(__file__).parents[3] / "cluster" / "examples"
 GO_PACKAGES = pathlib.Path("/usr/share/gocode")
 
 
-def holds_once_and_misses_nothing(cluster, *command):
+def run(command, addresses, sku, location, scheme=""):
+    """The lines that an example prints."""
+    # The first address is nobody's: whoever asks has to turn to the next one.
+    with reserve_ports(1)[0] as nobody:
+        done = subprocess.run(
+            [*command, ",".join([f"{scheme}127.0.0.1:{nobody.getsockname()[1]}", *addresses]), sku, location],
+            timeout=60, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout.splitlines()
+
+
+def holds_once_and_misses_nothing(cluster, *command, before=()):
     """Runs an example on new stock, and holds what it tells against the journal."""
     sku, location = stocked(cluster.nodes[0], 5)
-    # The first address is nobody's: whoever asks has to turn to the next one.
-    nobody, = reserve_ports(1)
-    ports = [nobody.getsockname()[1], *(node.rpc_port for node in cluster.nodes)]
-    done = subprocess.run(
-        [*command, ",".join(f"127.0.0.1:{port}" for port in ports), sku, location], timeout=60,
-        stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-    nobody.close()
-    assert done.returncode == 0, done.stdout
-
-    first, again, *followed = done.stdout.splitlines()
+    told = run(command, [*before, *(f"127.0.0.1:{node.rpc_port}" for node in cluster.nodes)], sku, location)
+    first, again, *followed = told
     now = level(cluster.nodes[0], sku, location)
     assert (now.on_hand, now.reserved) == (5, 0), now
     history = cluster.nodes[0].books.ListHistory(books_pb2.ListHistoryRequest(
@@ -36,15 +41,16 @@ def holds_once_and_misses_nothing(cluster, *command):
     # The item, its stock, and one hold of two units that was given back.
     assert [entry.kind for entry in history[1:]] == ["RECEIVE", "RESERVE", "RELEASE"], history
     assert held.movements[0].change.reserved == 2, held
-    assert first == f"held: {held.position}", done.stdout
-    assert re.fullmatch(f"asked again: {held.position} replayed: true", again, re.I), done.stdout
+    assert first == f"held: {held.position}", told
+    assert re.fullmatch(f"asked again: {held.position} replayed: true", again, re.I), told
     changes = [f"{entry.position} {entry.kind} {entry.request_id}" for entry in (held, released)]
-    assert [line for line in followed if line.split()[1] in ("RESERVE", "RELEASE")] == changes, done.stdout
+    assert [line for line in followed if line.split()[1] in ("RESERVE", "RELEASE")] == changes, told
 
 
 @check
 def the_example_in_python_holds_once_and_misses_nothing(cluster):
-    holds_once_and_misses_nothing(cluster, sys.executable, EXAMPLES / "stock.py")
+    with failing_nodes(cluster, by_grpc) as failing:
+        holds_once_and_misses_nothing(cluster, sys.executable, EXAMPLES / "stock.py", before=failing)
 
 
 @check
@@ -68,4 +74,19 @@ def the_example_in_go_holds_once_and_misses_nothing(cluster):
     subprocess.run([EXAMPLES / "stubs", "go", stubs / "src"], check=True, timeout=60)
     subprocess.run(["go", "build", "-o", stubs / "stock", EXAMPLES / "stock.go"], check=True, timeout=300,
                    env={**os.environ, "GO111MODULE": "off", "GOPATH": f"{stubs}:{GO_PACKAGES}"})
-    holds_once_and_misses_nothing(cluster, stubs / "stock")
+    with failing_nodes(cluster, by_grpc) as failing:
+        holds_once_and_misses_nothing(cluster, stubs / "stock", before=failing)
+
+
+@check
+def the_example_in_javascript_holds_once_and_misses_nothing(cluster):
+    if not shutil.which("node"):
+        print("        Node.js is not installed: its example is not tried", flush=True)
+        return
+    sku, location = stocked(cluster.nodes[0], 5)
+    with failing_nodes(cluster, by_http) as failing:
+        addresses = [*failing, *(f"http://127.0.0.1:{node.http_port}" for node in cluster.nodes)]
+        first, again, *followed = run(["node", EXAMPLES / "stock.mjs"], addresses, sku, location, scheme="http://")
+    held, released = map(json.loads, followed)
+    assert (first, again) == (f"held: {held['position']}", f"asked again: {held['position']} replayed: true")
+    assert (held["available"], released["available"]) == (3, 5), followed
