@@ -59,9 +59,25 @@ def by_grpc(failing):
 
 
 @contextlib.contextmanager
+def serving(handler):
+    """The port of a server of HTTP."""
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield server.server_port
+        finally:
+            server.shutdown()
+
+
+class QuietHandler(http.server.BaseHTTPRequestHandler):
+    def log_message(self, *_):
+        pass
+
+
+@contextlib.contextmanager
 def by_http(failing):
     """Its origin."""
-    class Handler(http.server.BaseHTTPRequestHandler):
+    class Handler(QuietHandler):
         def reply(self, parts):
             with contextlib.suppress(OSError):
                 if failing.answers(self.path):
@@ -82,13 +98,11 @@ def by_http(failing):
         def do_GET(self):
             self.reply(b'event: bookmark\ndata: {"stalenessMs":%d}\n\n' % OLD_MS for _ in failing.while_it_is_followed())
 
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+    with serving(Handler) as port:
         try:
-            yield f"http://127.0.0.1:{server.server_port}"
+            yield f"http://127.0.0.1:{port}"
         finally:
             failing.over.set()
-            server.shutdown()
 
 
 @contextlib.contextmanager
@@ -100,3 +114,21 @@ def failing_nodes(cluster, serve):
     assert len(silent.asked) == 1, silent.asked
     # The hold, the same again, and the first stream.
     assert len(cut_off.asked) == 3, cut_off.asked
+
+
+@contextlib.contextmanager
+def leaderless():
+    """The HTTP port of a node that has just lost its leader and passes its probes still; and the writes that it got."""
+    asked = []
+
+    class Handler(QuietHandler):
+        def do_GET(self):
+            self.send_response(200)
+            self.end_headers()
+
+        def do_POST(self):
+            asked.append(self.rfile.read(int(self.headers["content-length"])))
+            self.send_error(504 if len(asked) == 1 else 503)
+
+    with serving(Handler) as port:
+        yield port, asked
