@@ -181,3 +181,53 @@ def a_cart_outlives_its_page_and_belongs_to_its_browser(shop):
         })).status""", kept(page)["hold"])
         assert status == 404, status
         assert reservation(shop, page).lines[0].released == 0
+
+
+@check
+def a_node_that_is_behind_does_not_empty_a_cart(shop):
+    sku, _ = shop.item("Slow cooker", Lisboa=9)
+    with shop.visitor() as visitor:
+        hold(ready(visitor.go(f"/item/{sku}")))
+        expect(visitor.page.locator(".held-note")).to_be_visible()
+        # What such a node says of a new hold, unless it has to catch up first.
+        visitor.page.route(lambda url: "/v1/reservations/" in url and "consistency=linearizable" not in url,
+                           lambda route: route.fulfill(status=404, json={"reason": "RESERVATION_NOT_FOUND"}))
+        expect(visitor.go("/cart").locator(".line-title")).to_have_text("Slow cooker")
+
+
+@check
+def a_second_tab_that_asks_too_early_does_not_empty_a_cart(shop):
+    sku, _ = shop.item("Twin mugs", Lisboa=9)
+    with shop.visitor() as visitor:
+        second = visitor.context.new_page()
+        second.goto(f"{visitor.base}/cart")
+        first = ready(visitor.go(f"/item/{sku}"))
+        holds, questions = [], []
+        first.route("**/v1/holds", lambda route: holds.append(route))
+        second.route("**/v1/reservations/*", lambda route: questions.append((route, route.fetch())), times=1)
+        hold(first)
+        # Its answer is from before the hold, and comes after it.
+        eventually(lambda: first.wait_for_timeout(10) or (holds and questions), 10, "both tabs ask")
+        holds[0].continue_()
+        expect(second.locator(".line-title")).to_have_text("Twin mugs")
+        route, answer = questions[0]
+        assert answer.status == 404
+        route.fulfill(response=answer)
+        second.wait_for_timeout(300)
+        assert kept(first)["hold"] and second.locator(".line-title").count() == 1
+
+
+@check
+def adding_while_it_is_not_known_does_not_empty_a_cart(shop):
+    sku, _ = shop.item("Stacking chair", Lisboa=9)
+    with shop.visitor() as visitor:
+        page = ready(visitor.go(f"/item/{sku}"))
+        hold(page)
+        expect(page.locator(".held-note")).to_be_visible()
+        page.route("**/v1/reservations/*", lambda route: route.abort())
+        page.reload()
+        hold(page)
+        expect(page.locator(".problem")).to_be_visible()
+        page.unroute("**/v1/reservations/*")
+        page.get_by_role("button", name="Try again").click()
+        expect(page.locator(".cart-count")).to_have_text("2")

@@ -17,6 +17,7 @@ from checks.cluster import reserve_ports
 from checks.runner import check, eventually
 from estoque.v1 import commands_pb2
 from pages.accessible import assert_accessible
+from pages.ages import WATCH_AGE
 from pages.shop import WATCH_POLICY, Visitor
 
 #: An agent gives up a call to its cluster after some seconds.
@@ -308,3 +309,15 @@ def a_till_speaks_portuguese_and_can_be_read(shop):
             && Object.keys(en).every((key) => holes(en[key]) === holes(pt[key]));
         }""")
         assert same, "the two languages have other words or other holes"
+
+
+@check
+def a_till_whose_stream_falls_silent_connects_anew(shop):
+    with till(shop) as (page, _, _):
+        page.context.add_init_script(WATCH_AGE)
+        page.reload()
+        page.wait_for_function("() => streams[0]?.readyState === EventSource.OPEN")
+        # The page is told nothing of it, as when the agent's machine has lost its power.
+        page.evaluate("streams[0].close()")
+        page.clock.set_system_time(time.time() + 20)
+        page.wait_for_function("() => streams[1]?.readyState === EventSource.OPEN")

@@ -467,6 +467,7 @@ const KEY = "estoque.cart";
 /** How long a hold lasts, and is extended by. */
 export const TTL = 10 * 60 * 1000;
 const ORDERS_KEPT = 20;
+const RETRY = 2000;
 
 function secret() {
   const bytes = crypto.getRandomValues(new Uint8Array(24));
@@ -477,6 +478,8 @@ class Cart extends EventTarget {
   /** `secret`, the ids of the hold that stands and of the one that may have been taken, and those of orders. */
   #kept = { secret: secret(), hold: null, pending: null, orders: [] };
   #timer = null;
+  /** Grows with whatever tells of the cart: an answer to a question from before is of no use. */
+  #turn = 0;
 
   /** The reservation as the ledger last told, or null. */
   hold = null;
@@ -492,7 +495,11 @@ class Cart extends EventTarget {
     super();
     this.#restore();
     addEventListener("storage", (event) => {
-      if (event.key === KEY) { this.#restore(); this.load(); }
+      if (event.key !== KEY) return;
+      this.#restore();
+      // Another tab is taking a hold, and will tell how it went unless it is closed.
+      if (this.#kept.pending) this.#loadAfter(RETRY);
+      else this.load();
     });
     addEventListener("online", () => this.load());
   }
@@ -519,15 +526,24 @@ class Cart extends EventTarget {
       .filter((line) => line.quantity > 0);
   }
 
+  get #isKnown() { return !["loading", "unknown"].includes(this.phase); }
+
   get orders() { return this.#kept.orders; }
 
   get count() { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + line.quantity, 0) : 0; }
 
+  #loadAfter(milliseconds) {
+    this.#turn += 1;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.load(), milliseconds);
+  }
+
   #become(phase) {
     this.phase = phase;
+    this.#turn += 1;
     clearTimeout(this.#timer);
-    if (phase === "held") this.#timer = setTimeout(() => this.load(), Math.max(this.left + 400, 400));
-    if (phase === "unknown") this.#timer = setTimeout(() => this.load(), 2000);
+    if (phase === "held") this.#loadAfter(Math.max(this.left + 400, 400));
+    if (phase === "unknown") this.#loadAfter(RETRY);
     this.dispatchEvent(new Event("change"));
   }
 
@@ -545,22 +561,26 @@ class Cart extends EventTarget {
     if (this.phase === "empty") this.forget();
   }
 
-  /** Asks what has become of the hold. */
+  /** Asks what has become of the hold; gives the failure if nobody can say. */
   async load() {
+    const turn = ++this.#turn;
     for (const id of [this.#kept.pending, this.#kept.hold]) {
       if (!id) continue;
       try {
-        const { data, date, at } = await get(`/v1/reservations/${segment(id)}`);
+        // A node that is behind would say that there is none, and the cart would be forgotten.
+        const { data, date, at } = await get(`/v1/reservations/${segment(id)}?consistency=linearizable`);
+        if (turn !== this.#turn) return;
         this.#keep({ hold: id, pending: null });
         // The header may have whole seconds: the later end of this one, so that no time is promised that isn't there.
         this.#take(data, date.getTime() + 999, at);
         return;
       } catch (failure) {
+        if (turn !== this.#turn) return;
         if (failure.status === 404) continue;
         this.#become("unknown");
         // Whoever signs in begins the page anew.
         if (failure.status === 401) clearTimeout(this.#timer);
-        return;
+        return failure;
       }
     }
     this.forget();
@@ -614,7 +634,10 @@ class Cart extends EventTarget {
   #wanted() { return this.lines.map(({ sku, location, quantity }) => ({ sku, location, quantity })); }
 
   /** Adds units of an item; without a place, the ledger chooses. */
-  add(sku, quantity, location) {
+  async add(sku, quantity, location) {
+    // A new hold would take the place of one that nobody has seen.
+    const failure = !this.#isKnown && await this.load();
+    if (!this.#isKnown) throw failure || new Failure(0);
     const lines = this.phase === "held" ? this.#wanted() : [];
     const same = lines.find((line) => line.sku === sku && line.location === location);
     if (same) same.quantity += quantity;
@@ -5748,7 +5771,7 @@ export const filled = () => slip.lines.filter((line) => line.quantity > 0 || sli
 name: "tillstatus.js",
 text: ##"""
 // How it stands with the store's agent: by its stream, or by asking while there is none.
-import { get } from "./api.js";
+import { get, moment, since as elapsed } from "./api.js";
 import { announce, say } from "./dom.js";
 import { age, named, t, time } from "./text.js";
 
@@ -5757,6 +5780,8 @@ const text = document.getElementById("standing-text");
 const outbox = document.getElementById("standing-outbox");
 const store = document.getElementById("store-name");
 const POLL = 2000;
+/** The agent speaks every ten seconds at least; a connection that is lost on its way says nothing. */
+const SILENCE = 15_000;
 
 /** What the agent said last; `refusal` is why it says nothing, if it has said that. */
 export const agent = { status: null, isGone: false, refusal: null };
@@ -5830,12 +5855,14 @@ async function ask() {
 export function startStatus() {
   let stream = null;
   let poll = null;
+  let heardAt = null;
   const stopPolling = () => { clearInterval(poll); poll = null; };
   const startPolling = () => { poll ??= setInterval(() => { ask(); if (stream?.readyState === EventSource.CLOSED) connect(); }, POLL); };
   function connect() {
     stream?.close();
+    heardAt = moment();
     stream = new EventSource("/v1/changes");
-    stream.addEventListener("status", (event) => { stopPolling(); take(JSON.parse(event.data)); });
+    stream.addEventListener("status", (event) => { heardAt = moment(); stopPolling(); take(JSON.parse(event.data)); });
     stream.addEventListener("error", startPolling);
   }
   function seen() {
@@ -5849,7 +5876,13 @@ export function startStatus() {
   }
   document.addEventListener("visibilitychange", seen);
   seen();
-  setInterval(drawStatus, 1000);
+  setInterval(() => {
+    if (!document.hidden && heardAt && elapsed(heardAt) > SILENCE) {
+      startPolling();
+      connect();
+    }
+    drawStatus();
+  }, 1000);
 }
 
 """##

@@ -7,6 +7,7 @@ const KEY = "estoque.cart";
 /** How long a hold lasts, and is extended by. */
 export const TTL = 10 * 60 * 1000;
 const ORDERS_KEPT = 20;
+const RETRY = 2000;
 
 function secret() {
   const bytes = crypto.getRandomValues(new Uint8Array(24));
@@ -17,6 +18,8 @@ class Cart extends EventTarget {
   /** `secret`, the ids of the hold that stands and of the one that may have been taken, and those of orders. */
   #kept = { secret: secret(), hold: null, pending: null, orders: [] };
   #timer = null;
+  /** Grows with whatever tells of the cart: an answer to a question from before is of no use. */
+  #turn = 0;
 
   /** The reservation as the ledger last told, or null. */
   hold = null;
@@ -32,7 +35,11 @@ class Cart extends EventTarget {
     super();
     this.#restore();
     addEventListener("storage", (event) => {
-      if (event.key === KEY) { this.#restore(); this.load(); }
+      if (event.key !== KEY) return;
+      this.#restore();
+      // Another tab is taking a hold, and will tell how it went unless it is closed.
+      if (this.#kept.pending) this.#loadAfter(RETRY);
+      else this.load();
     });
     addEventListener("online", () => this.load());
   }
@@ -59,15 +66,24 @@ class Cart extends EventTarget {
       .filter((line) => line.quantity > 0);
   }
 
+  get #isKnown() { return !["loading", "unknown"].includes(this.phase); }
+
   get orders() { return this.#kept.orders; }
 
   get count() { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + line.quantity, 0) : 0; }
 
+  #loadAfter(milliseconds) {
+    this.#turn += 1;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.load(), milliseconds);
+  }
+
   #become(phase) {
     this.phase = phase;
+    this.#turn += 1;
     clearTimeout(this.#timer);
-    if (phase === "held") this.#timer = setTimeout(() => this.load(), Math.max(this.left + 400, 400));
-    if (phase === "unknown") this.#timer = setTimeout(() => this.load(), 2000);
+    if (phase === "held") this.#loadAfter(Math.max(this.left + 400, 400));
+    if (phase === "unknown") this.#loadAfter(RETRY);
     this.dispatchEvent(new Event("change"));
   }
 
@@ -85,22 +101,26 @@ class Cart extends EventTarget {
     if (this.phase === "empty") this.forget();
   }
 
-  /** Asks what has become of the hold. */
+  /** Asks what has become of the hold; gives the failure if nobody can say. */
   async load() {
+    const turn = ++this.#turn;
     for (const id of [this.#kept.pending, this.#kept.hold]) {
       if (!id) continue;
       try {
-        const { data, date, at } = await get(`/v1/reservations/${segment(id)}`);
+        // A node that is behind would say that there is none, and the cart would be forgotten.
+        const { data, date, at } = await get(`/v1/reservations/${segment(id)}?consistency=linearizable`);
+        if (turn !== this.#turn) return;
         this.#keep({ hold: id, pending: null });
         // The header may have whole seconds: the later end of this one, so that no time is promised that isn't there.
         this.#take(data, date.getTime() + 999, at);
         return;
       } catch (failure) {
+        if (turn !== this.#turn) return;
         if (failure.status === 404) continue;
         this.#become("unknown");
         // Whoever signs in begins the page anew.
         if (failure.status === 401) clearTimeout(this.#timer);
-        return;
+        return failure;
       }
     }
     this.forget();
@@ -154,7 +174,10 @@ class Cart extends EventTarget {
   #wanted() { return this.lines.map(({ sku, location, quantity }) => ({ sku, location, quantity })); }
 
   /** Adds units of an item; without a place, the ledger chooses. */
-  add(sku, quantity, location) {
+  async add(sku, quantity, location) {
+    // A new hold would take the place of one that nobody has seen.
+    const failure = !this.#isKnown && await this.load();
+    if (!this.#isKnown) throw failure || new Failure(0);
     const lines = this.phase === "held" ? this.#wanted() : [];
     const same = lines.find((line) => line.sku === sku && line.location === location);
     if (same) same.quantity += quantity;

@@ -1,5 +1,5 @@
 // How it stands with the store's agent: by its stream, or by asking while there is none.
-import { get } from "./api.js";
+import { get, moment, since as elapsed } from "./api.js";
 import { announce, say } from "./dom.js";
 import { age, named, t, time } from "./text.js";
 
@@ -8,6 +8,8 @@ const text = document.getElementById("standing-text");
 const outbox = document.getElementById("standing-outbox");
 const store = document.getElementById("store-name");
 const POLL = 2000;
+/** The agent speaks every ten seconds at least; a connection that is lost on its way says nothing. */
+const SILENCE = 15_000;
 
 /** What the agent said last; `refusal` is why it says nothing, if it has said that. */
 export const agent = { status: null, isGone: false, refusal: null };
@@ -81,12 +83,14 @@ async function ask() {
 export function startStatus() {
   let stream = null;
   let poll = null;
+  let heardAt = null;
   const stopPolling = () => { clearInterval(poll); poll = null; };
   const startPolling = () => { poll ??= setInterval(() => { ask(); if (stream?.readyState === EventSource.CLOSED) connect(); }, POLL); };
   function connect() {
     stream?.close();
+    heardAt = moment();
     stream = new EventSource("/v1/changes");
-    stream.addEventListener("status", (event) => { stopPolling(); take(JSON.parse(event.data)); });
+    stream.addEventListener("status", (event) => { heardAt = moment(); stopPolling(); take(JSON.parse(event.data)); });
     stream.addEventListener("error", startPolling);
   }
   function seen() {
@@ -100,5 +104,11 @@ export function startStatus() {
   }
   document.addEventListener("visibilitychange", seen);
   seen();
-  setInterval(drawStatus, 1000);
+  setInterval(() => {
+    if (!document.hidden && heardAt && elapsed(heardAt) > SILENCE) {
+      startPolling();
+      connect();
+    }
+    drawStatus();
+  }, 1000);
 }
