@@ -2,6 +2,7 @@
 import concurrent.futures
 import contextlib
 import http.server
+import itertools
 import threading
 import urllib.request
 
@@ -33,8 +34,11 @@ class Failing:
 @contextlib.contextmanager
 def by_grpc(failing):
     """Its address."""
-    def command(path, request):
-        return failing.node.channel.unary_unary(path)(request, timeout=TIMEOUT) if failing.answers(path) else b""
+    def command(path, request, context):
+        try:
+            return failing.node.channel.unary_unary(path)(request, timeout=TIMEOUT) if failing.answers(path) else b""
+        except grpc.RpcError as error:
+            context.abort(error.code(), error.details())
 
     def changes(path, request):
         idle = books_pb2.WatchChangesResponse(
@@ -46,7 +50,7 @@ def by_grpc(failing):
         def service(self, call):
             if call.method.endswith("/WatchChanges"):
                 return grpc.unary_stream_rpc_method_handler(lambda request, _: changes(call.method, request))
-            return grpc.unary_unary_rpc_method_handler(lambda request, _: command(call.method, request))
+            return grpc.unary_unary_rpc_method_handler(lambda request, context: command(call.method, request, context))
 
     server = grpc.server(concurrent.futures.ThreadPoolExecutor(8), [Handler()])
     port = server.add_insecure_port("127.0.0.1:0")
@@ -81,8 +85,7 @@ def by_http(failing):
         def reply(self, parts):
             with contextlib.suppress(OSError):
                 if failing.answers(self.path):
-                    self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n")
-                    for part in parts:
+                    for part in itertools.chain([b"HTTP/1.0 200 OK\r\n\r\n" + next(parts)], parts):
                         self.wfile.write(part)
 
         def passed_on(self):
@@ -112,8 +115,8 @@ def failing_nodes(cluster, serve):
     with serve(silent) as first, serve(cut_off) as second:
         yield first, second
     assert len(silent.asked) == 1, silent.asked
-    # The hold, the same again, and the first stream.
-    assert len(cut_off.asked) == 3, cut_off.asked
+    # The hold, the same again, and the first stream; an election may send the client on before.
+    assert 1 <= len(cut_off.asked) <= 3, cut_off.asked
 
 
 @contextlib.contextmanager
