@@ -131,7 +131,9 @@ def leaderless():
 
         def do_POST(self):
             asked.append(self.rfile.read(int(self.headers["content-length"])))
-            self.send_error(504 if len(asked) == 1 else 503)
+            self.send_response(504 if len(asked) == 1 else 503)
+            self.send_header("content-length", "0")
+            self.end_headers()
 
     with serving(Handler) as port:
         yield port, asked
