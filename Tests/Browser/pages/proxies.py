@@ -1,21 +1,18 @@
 """Customers behind nginx and HAProxy, which are told nothing but where the node is."""
 import contextlib
 import os
-import shutil
-import subprocess
 
 from playwright.sync_api import expect
 
-from checks.cluster import listens, reserve_ports
+from checks.cluster import reserve_ports
+from checks.proxying import installed, running
 from checks.runner import check, eventually
 from pages.carts import check_out, hold, reservation
 from pages.faults import CANT_CONFIRM
 from pages.shop import ready, stock_of
 
-# Whatever would be in the machine's own folders is in the check's.
-NGINX = """daemon off; master_process off; pid nginx.id; events {}
+NGINX = """events {}
 http {
-    access_log off; client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;
     %(more)s
     server { listen 127.0.0.1:%(port)d; location / { proxy_pass http://127.0.0.1:%(node)d; } }
 }
@@ -25,32 +22,21 @@ HAPROXY = """listen shop
     bind 127.0.0.1:%(port)d
     server node 127.0.0.1:%(node)d
 """
-PROXIES = {"nginx": (NGINX, ("-p", ".", "-e", "stderr", "-c")), "haproxy": (HAPROXY, ("-n", "100", "-f"))}
+SETTINGS = {"nginx": NGINX, "haproxy": HAPROXY}
 
 
 @contextlib.contextmanager
 def proxy(program, node, more):
     """Its address."""
-    name = os.path.basename(program)
-    settings, flags = PROXIES[name]
-    with reserve_ports(1)[0] as reserved, open(node.directory / f"{name}.log", "ab") as log:
+    with reserve_ports(1)[0] as reserved:
         port = reserved.getsockname()[1]
-        (node.directory / "proxy.conf").write_text(settings % {"port": port, "node": node.http_port, "more": more})
-        process = subprocess.Popen([program, *flags, "proxy.conf"], cwd=node.directory, stdout=log, stderr=log)
-        (node.directory / "proxy.pid").write_text(str(process.pid))
-        try:
-            eventually(lambda: listens(port), 10, f"{name} listens")
+        settings = SETTINGS[os.path.basename(program)] % {"port": port, "node": node.http_port, "more": more}
+        with running(program, settings, node.directory, port):
             yield f"http://127.0.0.1:{port}"
-        finally:
-            process.kill()
-            process.wait()
-            (node.directory / "proxy.pid").unlink()
 
 
 def buys_follows_and_sees_true_ages(shop, name, more=""):
-    program = shutil.which(name, path=os.environ["PATH"] + ":/usr/sbin")
-    if not program:
-        print(f"        {name} is not installed: it is not tried", flush=True)
+    if not (program := installed(name)):
         return
     sku, lisboa = shop.item("Cork coaster", Lisboa=9)
     node = shop.node

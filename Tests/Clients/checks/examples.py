@@ -17,14 +17,14 @@ EXAMPLES = pathlib.Path(__file__).parents[3] / "cluster" / "examples"
 GO_PACKAGES = pathlib.Path("/usr/share/gocode")
 
 
-def run(command, addresses, sku, location, scheme=""):
+def run(command, addresses, sku, location, scheme="", errors=subprocess.STDOUT):
     """The lines that an example prints."""
     # The first address is nobody's: whoever asks has to turn to the next one.
     with reserve_ports(1)[0] as nobody:
         done = subprocess.run(
             [*command, ",".join([f"{scheme}127.0.0.1:{nobody.getsockname()[1]}", *addresses]), sku, location],
-            timeout=60, capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
+            timeout=60, stdout=subprocess.PIPE, stderr=errors, text=True)
+    assert done.returncode == 0, (done.stdout, done.stderr)
     return done.stdout.splitlines()
 
 
@@ -86,7 +86,9 @@ def the_example_in_javascript_holds_once_and_misses_nothing(cluster):
     sku, location = stocked(cluster.nodes[0], 5)
     with failing_nodes(cluster, by_http) as failing:
         addresses = [*failing, *(f"http://127.0.0.1:{node.http_port}" for node in cluster.nodes)]
-        first, again, *followed = run(["node", EXAMPLES / "stock.mjs"], addresses, sku, location, scheme="http://")
+        # It names each node that it leaves.
+        first, again, *followed = run(
+            ["node", EXAMPLES / "stock.mjs"], addresses, sku, location, scheme="http://", errors=subprocess.PIPE)
     held, released = map(json.loads, followed)
     assert (first, again) == (f"held: {held['position']}", f"asked again: {held['position']} replayed: true")
     assert (held["available"], released["available"]) == (3, 5), followed

@@ -1,0 +1,36 @@
+"""nginx and HAProxy, with all their files in a check's folder."""
+import contextlib
+import os
+import shutil
+import subprocess
+
+from checks.cluster import listens
+from checks.runner import eventually
+
+FLAGS = {"nginx": ("-p", ".", "-e", "stderr", "-g", "daemon off; master_process off; pid nginx.id;", "-c"),
+         "haproxy": ("-n", "100", "-f")}
+OWN_FOLDERS = "access_log off; client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;"
+
+
+def installed(name):
+    """Its program; says so if there is none."""
+    program = shutil.which(name, path=os.environ["PATH"] + ":/usr/sbin")
+    if not program:
+        print(f"        {name} is not installed: it is not tried", flush=True)
+    return program
+
+
+@contextlib.contextmanager
+def running(program, settings, directory, *ports):
+    name = os.path.basename(program)
+    (directory / "proxy.conf").write_text(settings.replace("\nhttp {", "\nhttp { " + OWN_FOLDERS))
+    with open(directory / f"{name}.log", "ab") as log:
+        process = subprocess.Popen([program, *FLAGS[name], "proxy.conf"], cwd=directory, stdout=log, stderr=log)
+    (directory / "proxy.pid").write_text(str(process.pid))
+    try:
+        eventually(lambda: all(map(listens, ports)), 10, f"{name} listens")
+        yield
+    finally:
+        process.kill()
+        process.wait()
+        (directory / "proxy.pid").unlink()
