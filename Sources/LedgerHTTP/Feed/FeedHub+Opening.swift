@@ -45,7 +45,7 @@ extension FeedHub {
         if watcher.isPoll { watcher.endsAt = .now() }
         let filter = watcher.request.filter
         let bound = NIOLoopBound((self, watcher), eventLoop: eventLoop)
-        FeedSnapshot.take(filter, of: node, deadline: .now() + .seconds(2)) {
+        FeedSnapshot.take(filter, of: node, on: eventLoop, deadline: .now() + .seconds(2)) {
             [eventLoop] result in
             eventLoop.execute {
                 let (hub, watcher) = bound.value
@@ -127,84 +127,5 @@ extension FeedHub {
         guard !reached.isEmpty else { return }
         ahead.removeAll { $0.cursor <= position }
         for watcher in reached { resume(watcher) }
-    }
-}
-
-/// The state of everything that a watcher names, as events of one position.
-struct FeedSnapshot: Sendable {
-    var events: [FeedEvent]
-    var position: Position
-    var freshness: Freshness
-
-    static func take(
-        _ filter: FeedFilter,
-        of node: any LedgerNode,
-        deadline: NIODeadline,
-        _ completion: @escaping @Sendable (Result<FeedSnapshot, ReadFailure>) -> Void
-    ) {
-        // The age that the stamp tells began no later than this.
-        let asked = NIODeadline.now()
-        let withItems = { @Sendable (found: Stamped<[ItemView?]>) in
-            addLocations(
-                to: items(found, filter, asked: asked),
-                filter.places[...],
-                of: node,
-                deadline,
-                completion
-            )
-        }
-        if let found = node.itemsInView(filter.skus) { return withItems(found) }
-        node.items(filter.skus, consistency: .stale, deadline: deadline) { result in
-            switch result {
-            case .failure(let failure): completion(.failure(failure))
-            case .success(let found): withItems(found)
-            }
-        }
-    }
-
-    private static func items(
-        _ found: Stamped<[ItemView?]>,
-        _ filter: FeedFilter,
-        asked: NIODeadline
-    ) -> FeedSnapshot {
-        let position = found.stamp.position
-        var events: [FeedEvent] = []
-        for (sku, view) in zip(filter.skus, found.value) {
-            if filter.places.isEmpty {
-                let facts = StockFacts(sku, view, whole: true, at: nil)
-                let record = FeedRecord(.stock(facts), at: position)
-                events.append(FeedEvent(record: record, face: .whole))
-            }
-            for place in filter.places {
-                let facts = StockFacts(sku, view, whole: false, at: place)
-                let record = FeedRecord(.stock(facts), at: position)
-                events.append(FeedEvent(record: record, face: .placed))
-            }
-        }
-        let freshness = Freshness(stamp: found.stamp, since: asked)
-        return FeedSnapshot(events: events, position: position, freshness: freshness)
-    }
-
-    /// They may be a little newer than the items; changes behind the items' position come again.
-    private static func addLocations(
-        to snapshot: FeedSnapshot,
-        _ places: ArraySlice<LocationID>,
-        of node: any LedgerNode,
-        _ deadline: NIODeadline,
-        _ completion: @escaping @Sendable (Result<FeedSnapshot, ReadFailure>) -> Void
-    ) {
-        guard let place = places.first else { return completion(.success(snapshot)) }
-        node.find(.location(place), consistency: .stale, deadline: deadline) { result in
-            switch result {
-            case .failure(let failure): completion(.failure(failure))
-            case .success(let found):
-                var snapshot = snapshot
-                if let location = found.value {
-                    let record = FeedRecord(.location(location), at: snapshot.position)
-                    snapshot.events.append(FeedEvent(record: record, face: .whole))
-                }
-                addLocations(to: snapshot, places.dropFirst(), of: node, deadline, completion)
-            }
-        }
     }
 }

@@ -340,6 +340,17 @@ def no_bookmark_claims_to_be_younger_than_it_is(cluster):
 
 
 @check
+def a_watcher_of_as_many_locations_as_are_allowed_is_told_of_each(cluster):
+    node = cluster.followers()[0]
+    sku, first = stocked(node, 5)
+    _, last = stocked(node, 5)
+    places = [first, *(f"s{number}" for number in range(998)), last]
+    with Stream(node, {"sku": sku, "location": places}) as stream:
+        told = [(event.kind, event.data["location"]) for event in stream.changes(1_002)]
+    assert told == [("availability", place) for place in places] + [("location", first), ("location", last)], told[-4:]
+
+
+@check
 def a_wrong_question_to_the_feed_is_refused(cluster):
     node = cluster.leader()
     for path in ("/v1/changes", "/v1/changes:poll"):
