@@ -22,8 +22,11 @@ package struct Storefront: Sendable {
 
     /// Reads settings in JSON; `read` gives a file that they name.
     package init(_ json: [UInt8], read: (String) -> [UInt8]?) throws(Flaw) {
-        guard let value = try? BodyValue.read(ByteBuffer(bytes: json)) else {
-            throw Flaw(description: "must be one JSON object")
+        let value: BodyValue
+        do {
+            value = try JSONReader.object(in: json)
+        } catch {
+            throw Flaw(description: "must be one JSON object, but \(error)")
         }
         do throws(Problem) {
             let settings = try BodyMembers(

@@ -5,10 +5,10 @@ import NIOCore
 enum BatchGetBody {
     /// The SKUs listed, in their order, or what is wrong.
     static func skus(in body: ByteBuffer, max: Int) throws(Problem) -> [SKU] {
-        // The decoder lets a comma pass behind the last element, which JSON doesn't.
+        // The reader lets a comma pass behind the last element, which JSON doesn't.
         let tail = body.readableBytesView.reversed().prefix { $0 != UInt8(ascii: "\"") }
         guard !tail.contains(UInt8(ascii: ",")), let value = try? BodyValue.read(body) else {
-            throw .invalid("skus", "the body must be {\"skus\": [\"…\", …]}")
+            throw .invalid("skus", "must come in a body like {\"skus\": [\"…\", …]}")
         }
         let texts = try BodyMembers(value, knows: ["skus"]).texts(ifAny: "skus") ?? []
         guard !texts.isEmpty else { throw .invalid("skus", "at least one is needed") }

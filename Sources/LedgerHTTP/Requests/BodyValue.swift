@@ -2,14 +2,8 @@ import Ledger
 import LedgerAPI
 import NIOCore
 
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
 /// A JSON body as it came, before anybody knows what is asked.
-indirect enum BodyValue: Decodable, Equatable {
+enum BodyValue: Equatable {
     case object([String: BodyValue])
     case list([BodyValue])
     case text(String)
@@ -21,55 +15,11 @@ indirect enum BodyValue: Decodable, Equatable {
 
     /// Reads a body, which must be an object.
     static func read(_ body: ByteBuffer) throws(Problem) -> BodyValue {
-        let value: BodyValue
         do {
-            value = try JSONDecoder().decode(BodyValue.self, from: Data(body.readableBytesView))
+            return try JSONReader.object(in: Array(body.readableBytesView))
         } catch {
-            throw Problem(.malformed, detail: notAnObject)
+            throw Problem(.malformed, detail: "the body must be a JSON object, but \(error)")
         }
-        guard case .object = value else { throw Problem(.malformed, detail: notAnObject) }
-        return value
-    }
-
-    private static let notAnObject = "the body must be a JSON object"
-
-    init(from decoder: any Decoder) throws {
-        let single = try decoder.singleValueContainer()
-        // Each wrong guess costs an error, and most values are texts.
-        if let text = try? single.decode(String.self) {
-            self = .text(text)
-            return
-        }
-        if let members = try? decoder.container(keyedBy: Name.self) {
-            var values: [String: BodyValue] = [:]
-            for name in members.allKeys {
-                values[name.stringValue] = try members.decode(BodyValue.self, forKey: name)
-            }
-            self = .object(values)
-            return
-        }
-        if var elements = try? decoder.unkeyedContainer() {
-            var values: [BodyValue] = []
-            while !elements.isAtEnd { values.append(try elements.decode(BodyValue.self)) }
-            self = .list(values)
-            return
-        }
-        if single.decodeNil() {
-            self = .null
-        } else if let bool = try? single.decode(Bool.self) {
-            self = .bool(bool)
-        } else if let number = try? single.decode(Int64.self) {
-            self = .whole(number)
-        } else {
-            self = .fraction
-        }
-    }
-
-    private struct Name: CodingKey {
-        let stringValue: String
-        var intValue: Int? { nil }
-        init?(stringValue: String) { self.stringValue = stringValue }
-        init?(intValue: Int) { nil }
     }
 }
 

@@ -99,9 +99,10 @@ def paths_are_taken_as_they_are(cluster):
 def bodies_that_are_no_json_are_refused(cluster):
     node = cluster.nodes[0]
     deep = b"{\"skus\":" + b"[" * 60_000 + b"]" * 60_000 + b"}"
+    nests = b"{\"skus\":[" + b",".join([b"[" * 500 + b"]" * 500] * 120) + b"]}"
     for body in (b"\xff\xfe", b"{\"skus\":[\"\xff\"]}", b"{\"skus\":[\"\\ud800\"]}", b"{\"skus\":[\"a\"]",
                  b"{\"skus\":[\"a\"]}}", b"{\"skus\":[\"a\",]}", b"{\"skus\":[\"a\0\"]}", b"{skus:[]}",
-                 b"{\"skus\":[\"\\u0000\"]}", b"{\"skus\":[1e999]}", b"null", b"\"\"", b"[]", b"{}", deep,
+                 b"{\"skus\":[\"\\u0000\"]}", b"{\"skus\":[1e999]}", b"null", b"\"\"", b"[]", b"{}", deep, nests,
                  b"{\"skus\":{\"0\":\"a\"}}", b"{\"skus\":[[\"a\"]]}", b"\xef\xbb\xbf" + b"\xef\xbb\xbf{}"):
         answer = http_ask(node, "/v1/availability:batchGet", "POST", body,
                           {"Content-Type": "application/json"})
