@@ -89,27 +89,40 @@ struct BackupCreate: AsyncParsableCommand {
             if let data = source.data {
                 try StoppedNode(data: data).backUp(to: output.descriptor)
             } else {
-                try await fetch(to: output.descriptor)
+                try await connection.withClient { try await fetch(from: $0, to: output) }
             }
         try output.finish()
         return label
     }
 
-    private func fetch(to output: FileDescriptor) async throws -> BackupLabel {
-        let receiver = BackupReceiver(output, isUnconfirmed: source.withoutQuorum)
+    /// Copies of two nodes differ in their pages, so one that breaks off can't be gone on with.
+    private func fetch(
+        from client: EstoqueClient,
+        to output: FreshFile
+    ) async throws -> BackupLabel {
         var request = ProtoBackupRequest()
         request.withoutQuorum = source.withoutQuorum
-        try await connection.withClient { client in
+        var others = try connection.nodes().count - 1
+        while true {
             // The stream itself has no deadline; this keeps to --timeout.
             _ = try await source.position(at: client)
-            try await client.stream(
-                ServicePath.backup,
-                request,
-                isRepeatable: true,
-                onMessage: receiver.take
-            )
+            let receiver = BackupReceiver(output.descriptor, isUnconfirmed: source.withoutQuorum)
+            do {
+                try await client.stream(
+                    ServicePath.backup,
+                    request,
+                    isRepeatable: true,
+                    onMessage: receiver.take
+                )
+            } catch {
+                guard error.code == .unavailable, others > 0, receiver.hasBegun, output.beginAnew()
+                else { throw error }
+                others -= 1
+                Terminal.err("The backup broke off, and begins anew at another node.")
+                continue
+            }
+            return try receiver.finish()
         }
-        return try receiver.finish()
     }
 }
 
@@ -128,6 +141,8 @@ private final class BackupReceiver: Sendable {
         state = Mutex(State(output: output))
         self.isUnconfirmed = isUnconfirmed
     }
+
+    var hasBegun: Bool { state.withLock { $0.packer != nil } }
 
     /// False when it can't be written.
     func take(_ message: ProtoBackupResponse) -> Bool {

@@ -48,6 +48,15 @@ final class FreshFile {
         close()
     }
 
+    /// Drops what was written; false where it has left already, as into a pipe.
+    func beginAnew() -> Bool {
+        switch end {
+        case .leave, .close: false
+        case .rename, .copy:
+            ftruncate(descriptor.rawValue, 0) == 0 && lseek(descriptor.rawValue, 0, SEEK_SET) == 0
+        }
+    }
+
     /// All is written: makes it durable, and the file's content.
     func finish() throws(ImportFileError) {
         do {

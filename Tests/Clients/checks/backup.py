@@ -7,6 +7,7 @@ import threading
 
 from checks.asking import ask, level, line, make, new_id, stocked
 from checks.cluster import Cluster, Node, reserve_ports
+from checks.relay import relay
 from checks.runner import check, eventually
 
 
@@ -124,6 +125,19 @@ def a_backup_taken_while_selling_makes_a_new_cluster(cluster):
         ask(first, "Fulfill", reservation_id=hold.reservation_id)
         assert level(first, sku, location).reserved == 0
         grown_and_sound(cluster, first, ("r2", "r3"), sku, location)
+
+
+@check
+def a_backup_that_breaks_off_begins_anew_at_another_node(cluster):
+    lost, other = cluster.followers()
+    file = lost.directory / "anew.backup"
+    with reserve_ports(1)[0] as reserved, relay(port := reserved.getsockname()[1], lost.rpc_port, bytes_max=20_000):
+        nodes = f"127.0.0.1:{port},127.0.0.1:{other.rpc_port}"
+        assert run(cluster, "backup", "create", file, "--node", nodes)["node"] == other.name
+        assert run(cluster, "backup", "verify", file)["isWell"]
+        # What has gone into a pipe can't be taken back.
+        piped = subprocess.run([cluster.binary, "backup", "create", "-", "--node", nodes], capture_output=True, timeout=60)
+        assert piped.returncode == 69, piped.stderr
 
 
 @contextlib.contextmanager
