@@ -231,3 +231,50 @@ def adding_while_it_is_not_known_does_not_empty_a_cart(shop):
         page.unroute("**/v1/reservations/*")
         page.get_by_role("button", name="Try again").click()
         expect(page.locator(".cart-count")).to_have_text("2")
+
+
+def lose_answers(page, press):
+    """The ledger does what `press` asks for, and the page never hears of it."""
+    page.route("**/v1/holds", lambda route: (route.fetch(), route.abort()))
+    press()
+    expect(page.locator('.problem[data-reason="UNREACHABLE"]')).to_be_visible()
+    page.unroute("**/v1/holds")
+
+
+@check
+def a_hold_whose_answers_are_lost_is_taken_once(shop):
+    sku, lisboa = shop.item("Salt cellar", Lisboa=9)
+    with shop.visitor() as visitor:
+        page = ready(visitor.go(f"/item/{sku}"))
+
+        def try_again(units):
+            page.get_by_role("button", name="Try again").click()
+            expect(page.locator(".held-note")).to_be_visible()
+            expect(page.locator(".cart-count")).to_have_text(str(units))
+            assert asking.level(shop.node, sku, lisboa).reserved == units
+
+        lose_answers(page, lambda: hold(page, 2))
+        try_again(2)
+        # A phone that is online again looks for its cart by itself.
+        lose_answers(page, lambda: hold(page, 1))
+        page.evaluate("dispatchEvent(new Event('online'))")
+        expect(page.locator(".cart-count")).to_have_text("3")
+        try_again(3)
+        # Whoever goes on with something else gets the cart that the page shows, and no other beside it.
+        page = visitor.go("/cart")
+        lose_answers(page, page.get_by_role("button", name="One more").click)
+        page.get_by_role("button", name="One less").click()
+        expect(page.locator(".cart-count")).to_have_text("2")
+        assert asking.level(shop.node, sku, lisboa).reserved == 2
+
+
+@check
+def a_hold_that_is_answered_late_shows_no_more_time_than_it_has(shop):
+    sku, _ = shop.item("Egg timer", Lisboa=9)
+    with shop.visitor() as visitor:
+        page = ready(visitor.go(f"/item/{sku}"))
+        page.route("**/v1/holds", lambda route: (route.fetch(), route.abort()), times=3)
+        hold(page)
+        expect(page.locator(".held-note")).to_be_visible()
+        # The pauses between four attempts take 2.8 s.
+        assert page.evaluate("import('/assets/cart.js').then(({ cart, TTL }) => TTL - cart.left)") >= 2_800

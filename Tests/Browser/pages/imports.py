@@ -92,6 +92,20 @@ def an_import_goes_on_without_its_page_and_after_the_node_was_ended(shop):
 
 
 @check
+def a_file_that_arrives_late_does_not_take_the_place_of_the_one_to_import(shop):
+    with desk(shop) as (visitor, _):
+        page = visitor.page
+        slow = []
+        page.route("**/v1/imports?*", lambda route: slow.append(route), times=1)
+        page.locator("#file").set_input_files({"name": "wrong.csv", "mimeType": "text/csv", "buffer": b"id,name\nporto,Porto\n"})
+        eventually(lambda: page.evaluate("true") and slow, 10, "it is on its way")
+        bring(page, "locations", "right.csv", "id,name\nlisbon,Lisboa\n")
+        slow[0].continue_()
+        expect(page.locator("#earlier li")).to_have_count(2, timeout=30_000)
+        expect(page.locator("#h-current")).to_have_text("right.csv")
+
+
+@check
 def the_import_page_speaks_portuguese_on_a_phone(shop):
     with desk(shop, locale="pt-BR", viewport={"width": 320, "height": 640}) as (visitor, _):
         page = visitor.page

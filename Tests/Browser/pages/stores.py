@@ -1,13 +1,16 @@
 """Stores that sell while they are cut off: what the pages say of them."""
 import json
 import re
+import time
 
+import grpc
 from playwright.sync_api import expect
 
 from checks.asking import TIMEOUT, line, make_store, new_name
 from checks.runner import check
-from estoque.v1 import commands_pb2, stores_pb2
-from pages.shop import ready
+from estoque.v1 import commands_pb2, stores_pb2, stores_pb2_grpc
+from pages.alone import alone
+from pages.shop import ready, stock_of
 
 
 def tell(shop, kind, /, **fields):
@@ -73,3 +76,26 @@ def a_product_says_since_when_its_store_does_not_report(shop):
         # What is allotted to the store is out of what the ledger may still promise.
         expect(note).to_have_text("Store not reporting since 14:02, 12 units guaranteed")
         expect(page.locator(f'.place:has(input[value="{other}"]) .place-silent')).to_be_empty()
+
+
+@check
+def the_pages_show_all_stores_of_a_large_chain(shop):
+    # One more than a page of a list has, and too long for one question.
+    places = [f"shopping-centre-north-{number:03}" for number in range(501)]
+    files = {"locations": ["id,name", *(f"{place},{place}" for place in places)], "items": ["sku,title", "tea,Tea"],
+             "stock": ["sku,location,receive,document", *(f"tea,{place},9,opening" for place in places)]}
+    with alone(shop) as node, shop.visitor_at(f"http://{node.http}") as visitor, grpc.insecure_channel(node.rpc) as channel:
+        for kind, rows in files.items():
+            (file := node.directory / f"{kind}.csv").write_text("\n".join(rows))
+            node.run("import", kind, str(file))
+        register = stores_pb2_grpc.StoreServiceStub(channel).RegisterStore
+        for place in places:
+            register(make_store("RegisterStore", location_id=place, instance=place), timeout=TIMEOUT)
+        expect(visitor.go("/ops").locator("#stores tbody tr")).to_have_count(501, timeout=30_000)
+        page = ready(visitor.go("/item/tea"))
+        expect(stock_of(page, places[-1])).to_have_text("9 in stock")
+        node.run("stock", "sell", f"tea@{places[-1]}=2")
+        expect(stock_of(page, places[-1])).to_have_text("7 in stock")
+        expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")
+        page.clock.set_system_time(time.time() + 120)
+        expect(page.locator(".place-silent").last).to_contain_text("Store not reporting")

@@ -250,6 +250,32 @@ def a_till_hands_over_orders_and_moves_goods_between_stores(shop):
 
 
 @check
+def arrivals_whose_answers_are_lost_are_booked_once_each_at_the_till(shop):
+    with till(shop) as (page, sku, place):
+        elsewhere, transfer = asking.new_location(shop.node, name="Braga"), asking.new_name("transfer")
+        asking.ask(shop.node, "Receive", lines=[line(sku, elsewhere, 9)])
+        asking.ask(shop.node, "CreateTransfer", transfer_id=transfer, from_location_id=elsewhere,
+                   to_location_id=place, lines=[commands_pb2.ItemLine(sku=sku, quantity=9)])
+        page.get_by_role("radio", name="Deliveries").click()
+
+        def arrive_unanswered(quantity):
+            asking.ask(shop.node, "ShipTransfer", transfer_id=transfer, lines=[commands_pb2.ItemLine(sku=sku, quantity=quantity)])
+            page.route("**/arrive", lambda route: (route.fetch(), route.abort()), times=1)
+            page.get_by_role("button", name="All of it has arrived").click()
+            expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
+            expect(page.locator(".waiting")).to_have_count(0)
+
+        # Nobody asks again for the first shipment.
+        arrive_unanswered(4)
+        arrive_unanswered(5)
+        page.route("**/arrive", lambda route: route.fulfill(status=503, json={"reason": "OVERLOADED"}), times=1)
+        with page.expect_response("**/arrive"):
+            page.keyboard.press("F9")
+        page.get_by_role("button", name="Ask again").click()
+        expect(page.locator('.told[data-kind="done"]')).to_contain_text("29 on the shelf now")
+
+
+@check
 def a_till_that_is_cut_off_says_so_and_what_it_may_still_sell(shop):
     with till(shop, viewport={"width": 390, "height": 844}, color_scheme="dark") as (page, sku, place):
         for node in shop.cluster.nodes:

@@ -42,6 +42,8 @@ def hides_a_node_without_a_leader(cluster, name, file):
                 f"http://127.0.0.1:{http}/v1/holds", json.dumps(hold).encode(), {"content-type": "application/json"})
             urllib.request.urlopen(request, timeout=TIMEOUT).close()
         assert asked, "no hold was sent there"
+        many = "&".join(f"location=shopping-centre-{number:03}" for number in range(480))
+        urllib.request.urlopen(f"http://127.0.0.1:{http}/v1/changes:poll?sku={sku}&{many}", timeout=TIMEOUT).close()
         with grpc.insecure_channel(f"127.0.0.1:{rpc}") as channel:
             found = reads_pb2_grpc.StockServiceStub(channel).GetStockLevel(reads_pb2.GetStockLevelRequest(
                 sku=sku, location_id=location, consistency={"level": "LEVEL_LINEARIZABLE"}), timeout=TIMEOUT)

@@ -8,7 +8,7 @@ extension EmbeddedFile {
 name: "agents.js",
 text: ##"""
 // Stores that sell while they are cut off: how much of each is known, and what waits for a person.
-import { get } from "./api.js";
+import { get, list } from "./api.js";
 import { h } from "./dom.js";
 import { table } from "./nodes.js";
 import { age, named, number, t, time } from "./text.js";
@@ -16,7 +16,6 @@ import { age, named, number, t, time } from "./text.js";
 /** Older than this, what is known of a store is said to be old. */
 const OLD = 60_000;
 const EVERY = 5_000;
-const STORES = 500;
 const CONFLICTS = 50;
 let askedAt = -Infinity;
 let shown = "";
@@ -75,8 +74,8 @@ function conflictsTable({ conflicts, nextPageToken }) {
 
 function draw(panel) {
   const [stores, conflicts] = last;
-  panel.hidden = stores.stores.length === 0;
-  panel.querySelector("#stores").replaceChildren(storesTable(stores.stores));
+  panel.hidden = stores.length === 0;
+  panel.querySelector("#stores").replaceChildren(storesTable(stores));
   panel.querySelector("#conflicts").replaceChildren(...conflictsTable(conflicts));
 }
 
@@ -85,8 +84,8 @@ export async function refreshStores(panel) {
   const now = performance.now();
   if (now - askedAt > EVERY) {
     askedAt = now;
-    last = await Promise.all([`/v1/stores?page_size=${STORES}`, `/v1/conflicts?page_size=${CONFLICTS}`]
-      .map(async (path) => (await get(path)).data));
+    const [stores, conflicts] = await Promise.all([list("/v1/stores", "stores"), get(`/v1/conflicts?page_size=${CONFLICTS}`)]);
+    last = [stores.rows, conflicts.data];
   }
   if (!last) return;
   const key = JSON.stringify([last, document.documentElement.lang]);
@@ -180,6 +179,20 @@ function stamp(headers, asked) {
 export const including = (position, path) => (position ? `${path}${path.includes("?") ? "&" : "?"}consistency=session&min_position=${position}` : path);
 
 export const get = (path, patience = 4000) => ask(path, {}, patience);
+
+const PAGE_SIZE = 500;
+const PAGES_MAX = 20;
+
+/** The answers with all pages of a node's list, and their `member`s as `rows`. */
+export async function list(path, member, position) {
+  const answers = [];
+  let token = null;
+  do {
+    answers.push(await get(including(position, `${path}?page_size=${PAGE_SIZE}${token ? `&page_token=${segment(token)}` : ""}`)));
+    token = answers.at(-1).data.nextPageToken;
+  } while (token && answers.length < PAGES_MAX);
+  return { answers, rows: answers.flatMap(({ data }) => data[member]) };
+}
 
 export const post = (path, body, patience = 8000, headers = {}) => ask(path, {
   method: "POST", headers: { "content-type": "application/json", ...headers }, body: JSON.stringify(body),
@@ -461,7 +474,7 @@ text: ##"""
 // One hold on everything in the cart: taken, changed, extended, confirmed or given back in one step each.
 //
 // The browser keeps identities only. The secret is random and makes the cart the reader's: there are no accounts.
-import { Failure, command, get, segment, since, uuid } from "./api.js";
+import { Failure, command, get, moment, segment, since, uuid } from "./api.js";
 
 const KEY = "estoque.cart";
 /** How long a hold lasts, and is extended by. */
@@ -480,6 +493,8 @@ class Cart extends EventTarget {
   #timer = null;
   /** Grows with whatever tells of the cart: an answer to a question from before is of no use. */
   #turn = 0;
+  /** How many units the cart was to have after the last addition. */
+  #aim = null;
 
   /** The reservation as the ledger last told, or null. */
   hold = null;
@@ -586,6 +601,12 @@ class Cart extends EventTarget {
     this.forget();
   }
 
+  /** Like `load`, but fails if nobody can say. */
+  async #find() {
+    const failure = await this.load();
+    if (!this.#isKnown) throw failure ?? new Failure(0);
+  }
+
   /** An empty cart. */
   forget() {
     this.#keep({ hold: null, pending: null });
@@ -609,35 +630,41 @@ class Cart extends EventTarget {
   }
 
   async #send(path, body) {
-    const { data, at } = await command(path, { cart: this.#kept.secret, ...body });
+    // The answer to a later attempt may be that of the first.
+    const at = moment();
+    const { data } = await command(path, { cart: this.#kept.secret, ...body });
     this.#take(data.hold, Date.parse(data.time), at);
   }
 
-  /** Holds exactly these lines, in place of what is held; all or none. */
-  #replace(lines) {
-    return this.#do(async () => {
-      const reservation = uuid();
-      // Kept before it is sent, so that a page that is closed meanwhile finds it again.
-      this.#keep({ pending: reservation });
-      try {
-        await this.#send("/v1/holds", {
-          reservation, lines, ttlMs: TTL, ...(this.phase === "held" ? { replaces: this.#kept.hold } : {}),
-        });
-        this.#keep({ hold: reservation, pending: null });
-      } catch (failure) {
-        if (!failure.isUncertain) this.#keep({ pending: null });
-        throw failure;
-      }
-    });
+  async #hold(lines) {
+    // One id until a hold is known to have it: where an answer was lost, the ledger takes no second hold beside the first.
+    const reservation = this.#kept.pending ?? uuid();
+    // Kept before it is sent, so that a page that is closed meanwhile finds it again.
+    this.#keep({ pending: reservation });
+    try {
+      await this.#send("/v1/holds", {
+        reservation, lines, ttlMs: TTL, ...(this.phase === "held" ? { replaces: this.#kept.hold } : {}),
+      });
+      this.#keep({ hold: reservation, pending: null });
+    } catch (failure) {
+      if (failure.reason !== "RESERVATION_EXISTS") throw failure;
+      await this.#find();
+      await this.#hold(lines);
+    }
   }
+
+  /** Holds exactly these lines, in place of what is held; all or none. */
+  #replace(lines) { return this.#do(() => this.#hold(lines)); }
 
   #wanted() { return this.lines.map(({ sku, location, quantity }) => ({ sku, location, quantity })); }
 
-  /** Adds units of an item; without a place, the ledger chooses. */
-  async add(sku, quantity, location) {
+  /** Adds units of an item; without a place, the ledger chooses. What `isRepeated` may have been found done since. */
+  async add(sku, quantity, location, isRepeated) {
+    if (!isRepeated) this.#aim = null;
     // A new hold would take the place of one that nobody has seen.
-    const failure = !this.#isKnown && await this.load();
-    if (!this.#isKnown) throw failure || new Failure(0);
+    if (!this.#isKnown) await this.#find();
+    if (this.count === this.#aim) return;
+    this.#aim = this.count + quantity;
     const lines = this.phase === "held" ? this.#wanted() : [];
     const same = lines.find((line) => line.sku === sku && line.location === location);
     if (same) same.quantity += quantity;
@@ -1903,6 +1930,8 @@ const SENDING = 600_000;
 let current = null;
 let shown = "";
 let timer;
+/** Grows with each question: the answer to an earlier one may be of another file. */
+let turn = 0;
 
 const parameters = (values) => Object.entries(values).map(([name, value]) => `${segment(name)}=${segment(value)}`).join("&");
 const post = (path, options = {}, patience = PATIENCE) => ask(path, { method: "POST", ...options }, patience);
@@ -1939,17 +1968,23 @@ function complain(failure) {
   $("state").append(notice);
 }
 
-async function act(path) {
+/** Shows the file that an answer tells of, unless the reader has turned to another meanwhile. */
+async function turnTo(asking, failed = complain) {
+  clearTimeout(timer);
+  const mine = turn += 1;
   try {
-    follow((await post(path)).data);
+    const { data } = await asking;
+    if (mine === turn) follow(data);
+    else earlier();
   } catch (failure) {
-    complain(failure);
+    if (mine === turn) failed(failure);
   }
 }
 
+const act = (path) => turnTo(post(path));
+
 /** Shows a file, and how it gets on for as long as it does. */
 function follow(state) {
-  clearTimeout(timer);
   draw(state);
   if (location.hash !== `#${state.id}`) history.replaceState(null, "", `#${state.id}`);
   if (state.phase !== "checking" && state.phase !== "importing") {
@@ -1959,31 +1994,24 @@ function follow(state) {
   timer = setTimeout(() => open(state.id), 400);
 }
 
-async function open(id) {
-  try {
-    follow((await get(`/v1/imports/${segment(id)}`)).data);
-  } catch (failure) {
+function open(id) {
+  turnTo(get(`/v1/imports/${segment(id)}`), (failure) => {
     // A node that is starting again goes on with it; one that doesn't know the file never will.
     if (failure.status === 404) complain(failure);
     else if (!refuse(failure)) timer = setTimeout(() => open(id), 2000);
-  }
+  });
 }
 
 async function send(file) {
   if (!file) return;
-  clearTimeout(timer);
   const kind = new FormData(drop).get("kind");
   current = null;
   shown = "";
   $("current").hidden = false;
   say($("h-current"), file.name);
   $("state").replaceChildren(h("p", { class: "muted" }, t("importSending", { name: file.name })));
-  try {
-    const options = { body: file, headers: { "content-type": "application/octet-stream" } };
-    follow((await post(`/v1/imports?${parameters({ kind, name: file.name })}`, options, SENDING)).data);
-  } catch (failure) {
-    complain(failure);
-  }
+  const options = { body: file, headers: { "content-type": "application/octet-stream" } };
+  await turnTo(post(`/v1/imports?${parameters({ kind, name: file.name })}`, options, SENDING));
   $("file").value = "";
 }
 
@@ -3197,9 +3225,10 @@ export function picture(item) {
 name: "places.js",
 text: ##"""
 // Where a product is: the picker of shops, and what is said when the chosen one has none.
-import { get, including, segment } from "./api.js";
+import { list, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
+import { earliest } from "./freshness.js";
 import { silentSince } from "./silence.js";
 import { calendarDay, t, time } from "./text.js";
 
@@ -3209,8 +3238,8 @@ const NAMED = 3;
 export const nameOf = (place) => place.name || place.location;
 
 export async function locationsOf(sku, position) {
-  const { data, stamp } = await get(including(position, `/v1/items/${segment(sku)}/locations?page_size=500`));
-  return { locations: data.locations, stamp };
+  const { rows, answers } = await list(`/v1/items/${segment(sku)}/locations`, "locations", position);
+  return { locations: rows, stamp: earliest(answers.map(({ stamp }) => stamp)) };
 }
 
 /** What is said of a store that doesn't report: what is still promised is out of its reach. */
@@ -3224,15 +3253,15 @@ function silence(place) {
 export function picker(choose) {
   const rows = new Map();
   const chosen = h("strong", {}, t("anywhere"));
-  const list = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
-  const node = h("details", { class: "picker" }, h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), list);
+  const group = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
+  const node = h("details", { class: "picker" }, h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), group);
   function row(id, name, hint) {
     const stock = stockLine("stock place-stock");
     const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
     const note = h("span", { class: "place-silent" });
     // A finger has chosen, and the button is near again; arrow keys only pass by.
     const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
-    list.append(h("label", { class: "place", onclick }, radio,
+    group.append(h("label", { class: "place", onclick }, radio,
       h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint), note), stock.node));
     rows.set(id, { radio, stock, note });
     return rows.get(id);
@@ -3461,20 +3490,20 @@ function orderForm(item) {
     if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
   }
 
-  async function hold(amount) {
+  async function hold(amount, isRepeated = false) {
     const seemedThere = chosen()?.available - taken >= amount;
     isHolding = true;
     draw();
     result.replaceChildren();
     try {
-      await cart.add(item.sku, amount, place || undefined);
+      await cart.add(item.sku, amount, place || undefined, isRepeated);
       taken += amount;
       result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t("held", { count: amount })), " ",
         h("a", { href: "/cart" }, t("toCart"))));
     } catch (failure) {
       result.replaceChildren(problem(failure, {
         titleOf: (sku) => (sku === item.sku && item.title) || sku, added: amount, seemedThere,
-        retry: failure.isUncertain ? () => hold(amount) : null,
+        retry: failure.isUncertain ? () => hold(amount, true) : null,
         takeLeft: (left) => { quantity.set(left); hold(left); },
       }));
     } finally {
@@ -3612,20 +3641,19 @@ export function offerSignOut() {
 name: "silence.js",
 text: ##"""
 // Stores that were not heard of for a while: what they have sold since, nobody else knows.
-import { get, moment, since } from "./api.js";
+import { list, moment, since } from "./api.js";
 
 const SILENT = 60_000;
 const EVERY = 15_000;
-const LOCATIONS = 500;
 let asked = null;
 let agents = new Map();
 
 /** Asks when agents of stores were last heard of, if that was not asked just now. */
 export async function askSilence() {
   if (asked && since(asked) < EVERY) return;
-  asked = moment();
-  const { data, at } = await get(`/v1/locations?page_size=${LOCATIONS}`);
-  agents = new Map(data.locations.filter((place) => place.agent).map((place) => [place.location, { ...place.agent, at }]));
+  const at = asked = moment();
+  const { rows } = await list("/v1/locations", "locations");
+  agents = new Map(rows.filter((place) => place.agent).map((place) => [place.location, { ...place.agent, at }]));
 }
 
 /** Since when a store is silent; null when it is not, or has no agent. */
@@ -3700,6 +3728,8 @@ export function watch(skus, { told, ask }, locations = []) {
     if (document.hidden) return;
     // Until the stream's first word it isn't known whether there is one.
     startPolling();
+    // No question has room for all shops of a large chain.
+    if (path.length > QUERY_MAX) return;
     replaceAfter(patience);
     stream = new EventSource(path);
     stream.addEventListener("bookmark", (event) => {
@@ -4686,8 +4716,12 @@ import { titleOf } from "./tillshelf.js";
 import { isLocked, tell } from "./tillstate.js";
 
 /** Whether nobody knows what became of a request: the agent says of these that it did nothing. */
-export const isUnknown = (failure) => failure.isUncertain
+const isUnknown = (failure) => failure.isUncertain
   && !["STORE_FROZEN", "NOT_READY", "OUTBOX_FULL", "DISK_FULL", "OVERLOADED"].includes(failure.reason);
+
+/** The same for a request that `wasUnknown` already: that the agent does nothing now doesn't say what it did before. */
+export const staysUnknown = (failure, wasUnknown) => isUnknown(failure)
+  || (wasUnknown && (failure.isUncertain || [401, 403].includes(failure.status)));
 
 /** The one thing that an answer offers to do. */
 export const offer = (name, act) => h("button", {
@@ -5430,7 +5464,7 @@ text: ##"""
 import { post, uuid } from "./api.js";
 import { announce } from "./dom.js";
 import { t } from "./text.js";
-import { done, failed, isUnknown, offer, refuse } from "./tillanswer.js";
+import { done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
 import { areMeant } from "./tillask.js";
 import { NUMBER } from "./tillbars.js";
 import { askCount, bookCount, counted } from "./tillcount.js";
@@ -5475,8 +5509,7 @@ async function deliver(more) {
     if (slip.mode === "return") slip.mode = "sell";
   } catch (failure) {
     beep();
-    // That the agent does nothing now doesn't say what it did before.
-    if (isUnknown(failure) || (wasUnknown && (failure.isUncertain || [401, 403].includes(failure.status)))) told = unknownView;
+    if (staysUnknown(failure, wasUnknown)) told = unknownView;
     else {
       Object.assign(slip, { request: null, body: null });
       told = () => failed(failure, null, failure.reason === "INSUFFICIENT_STOCK" && offer("tillInHand", () => start({ inHand: true })));
@@ -5983,7 +6016,7 @@ text: ##"""
 import { get, post, segment, uuid } from "./api.js";
 import { announce, h } from "./dom.js";
 import { number, t } from "./text.js";
-import { done, failed, isUnknown } from "./tillanswer.js";
+import { done, failed, staysUnknown } from "./tillanswer.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
 import { known, look } from "./tillshelf.js";
 import { agent } from "./tillstatus.js";
@@ -6054,6 +6087,10 @@ export async function askWaiting() {
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
     };
+    // A card that comes back is about other goods, such as a transfer's second shipment.
+    const listed = new Set(Object.values(cards).flat().map((card) => pending(card.act, card.id)));
+    for (const name of Object.keys(requests)) if (!listed.has(name)) delete requests[name];
+    keep();
     tellOrders(cards.pickups);
     const unseen = Object.values(cards).flat().flatMap((card) => card.lines).map((line) => line.sku).filter((sku) => !known.has(sku));
     await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
@@ -6064,13 +6101,13 @@ export async function askWaiting() {
 /** How many wait in a list. */
 export const waitingCount = (list) => cards[list].length;
 
-async function act(list, card) {
+/** `earlier` is the request of which nobody knows what became of it, if there is one. */
+async function act(list, card, earlier = requests[pending(card.act, card.id)]) {
   if (sending) return;
   const { path, said } = ACTS[card.act];
   const name = pending(card.act, card.id);
   // The same body under the same name, for as long as nobody knows.
-  requests[name] ??= { key: uuid(), lines: card.lines };
-  const { key, lines } = requests[name];
+  const { key, lines } = requests[name] = earlier ?? { key: uuid(), lines: card.lines };
   sending = name;
   told = null;
   keep();
@@ -6082,8 +6119,9 @@ async function act(list, card) {
     told = { list, view: () => done(said, data) };
     announce(t(said));
   } catch (failure) {
-    if (!isUnknown(failure)) delete requests[name];
-    told = { list, view: () => failed(failure, () => act(list, card)) };
+    const isOpen = staysUnknown(failure, earlier !== undefined);
+    if (!isOpen) delete requests[name];
+    told = { list, view: () => failed(isOpen ? { isUncertain: true } : failure, () => act(list, card, { key, lines })) };
   }
   sending = null;
   keep();

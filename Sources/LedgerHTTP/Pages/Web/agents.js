@@ -1,5 +1,5 @@
 // Stores that sell while they are cut off: how much of each is known, and what waits for a person.
-import { get } from "./api.js";
+import { get, list } from "./api.js";
 import { h } from "./dom.js";
 import { table } from "./nodes.js";
 import { age, named, number, t, time } from "./text.js";
@@ -7,7 +7,6 @@ import { age, named, number, t, time } from "./text.js";
 /** Older than this, what is known of a store is said to be old. */
 const OLD = 60_000;
 const EVERY = 5_000;
-const STORES = 500;
 const CONFLICTS = 50;
 let askedAt = -Infinity;
 let shown = "";
@@ -66,8 +65,8 @@ function conflictsTable({ conflicts, nextPageToken }) {
 
 function draw(panel) {
   const [stores, conflicts] = last;
-  panel.hidden = stores.stores.length === 0;
-  panel.querySelector("#stores").replaceChildren(storesTable(stores.stores));
+  panel.hidden = stores.length === 0;
+  panel.querySelector("#stores").replaceChildren(storesTable(stores));
   panel.querySelector("#conflicts").replaceChildren(...conflictsTable(conflicts));
 }
 
@@ -76,8 +75,8 @@ export async function refreshStores(panel) {
   const now = performance.now();
   if (now - askedAt > EVERY) {
     askedAt = now;
-    last = await Promise.all([`/v1/stores?page_size=${STORES}`, `/v1/conflicts?page_size=${CONFLICTS}`]
-      .map(async (path) => (await get(path)).data));
+    const [stores, conflicts] = await Promise.all([list("/v1/stores", "stores"), get(`/v1/conflicts?page_size=${CONFLICTS}`)]);
+    last = [stores.rows, conflicts.data];
   }
   if (!last) return;
   const key = JSON.stringify([last, document.documentElement.lang]);

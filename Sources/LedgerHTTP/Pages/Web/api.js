@@ -79,6 +79,20 @@ export const including = (position, path) => (position ? `${path}${path.includes
 
 export const get = (path, patience = 4000) => ask(path, {}, patience);
 
+const PAGE_SIZE = 500;
+const PAGES_MAX = 20;
+
+/** The answers with all pages of a node's list, and their `member`s as `rows`. */
+export async function list(path, member, position) {
+  const answers = [];
+  let token = null;
+  do {
+    answers.push(await get(including(position, `${path}?page_size=${PAGE_SIZE}${token ? `&page_token=${segment(token)}` : ""}`)));
+    token = answers.at(-1).data.nextPageToken;
+  } while (token && answers.length < PAGES_MAX);
+  return { answers, rows: answers.flatMap(({ data }) => data[member]) };
+}
+
 export const post = (path, body, patience = 8000, headers = {}) => ask(path, {
   method: "POST", headers: { "content-type": "application/json", ...headers }, body: JSON.stringify(body),
 }, patience);

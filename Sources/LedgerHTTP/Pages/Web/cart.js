@@ -1,7 +1,7 @@
 // One hold on everything in the cart: taken, changed, extended, confirmed or given back in one step each.
 //
 // The browser keeps identities only. The secret is random and makes the cart the reader's: there are no accounts.
-import { Failure, command, get, segment, since, uuid } from "./api.js";
+import { Failure, command, get, moment, segment, since, uuid } from "./api.js";
 
 const KEY = "estoque.cart";
 /** How long a hold lasts, and is extended by. */
@@ -20,6 +20,8 @@ class Cart extends EventTarget {
   #timer = null;
   /** Grows with whatever tells of the cart: an answer to a question from before is of no use. */
   #turn = 0;
+  /** How many units the cart was to have after the last addition. */
+  #aim = null;
 
   /** The reservation as the ledger last told, or null. */
   hold = null;
@@ -126,6 +128,12 @@ class Cart extends EventTarget {
     this.forget();
   }
 
+  /** Like `load`, but fails if nobody can say. */
+  async #find() {
+    const failure = await this.load();
+    if (!this.#isKnown) throw failure ?? new Failure(0);
+  }
+
   /** An empty cart. */
   forget() {
     this.#keep({ hold: null, pending: null });
@@ -149,35 +157,41 @@ class Cart extends EventTarget {
   }
 
   async #send(path, body) {
-    const { data, at } = await command(path, { cart: this.#kept.secret, ...body });
+    // The answer to a later attempt may be that of the first.
+    const at = moment();
+    const { data } = await command(path, { cart: this.#kept.secret, ...body });
     this.#take(data.hold, Date.parse(data.time), at);
   }
 
-  /** Holds exactly these lines, in place of what is held; all or none. */
-  #replace(lines) {
-    return this.#do(async () => {
-      const reservation = uuid();
-      // Kept before it is sent, so that a page that is closed meanwhile finds it again.
-      this.#keep({ pending: reservation });
-      try {
-        await this.#send("/v1/holds", {
-          reservation, lines, ttlMs: TTL, ...(this.phase === "held" ? { replaces: this.#kept.hold } : {}),
-        });
-        this.#keep({ hold: reservation, pending: null });
-      } catch (failure) {
-        if (!failure.isUncertain) this.#keep({ pending: null });
-        throw failure;
-      }
-    });
+  async #hold(lines) {
+    // One id until a hold is known to have it: where an answer was lost, the ledger takes no second hold beside the first.
+    const reservation = this.#kept.pending ?? uuid();
+    // Kept before it is sent, so that a page that is closed meanwhile finds it again.
+    this.#keep({ pending: reservation });
+    try {
+      await this.#send("/v1/holds", {
+        reservation, lines, ttlMs: TTL, ...(this.phase === "held" ? { replaces: this.#kept.hold } : {}),
+      });
+      this.#keep({ hold: reservation, pending: null });
+    } catch (failure) {
+      if (failure.reason !== "RESERVATION_EXISTS") throw failure;
+      await this.#find();
+      await this.#hold(lines);
+    }
   }
+
+  /** Holds exactly these lines, in place of what is held; all or none. */
+  #replace(lines) { return this.#do(() => this.#hold(lines)); }
 
   #wanted() { return this.lines.map(({ sku, location, quantity }) => ({ sku, location, quantity })); }
 
-  /** Adds units of an item; without a place, the ledger chooses. */
-  async add(sku, quantity, location) {
+  /** Adds units of an item; without a place, the ledger chooses. What `isRepeated` may have been found done since. */
+  async add(sku, quantity, location, isRepeated) {
+    if (!isRepeated) this.#aim = null;
     // A new hold would take the place of one that nobody has seen.
-    const failure = !this.#isKnown && await this.load();
-    if (!this.#isKnown) throw failure || new Failure(0);
+    if (!this.#isKnown) await this.#find();
+    if (this.count === this.#aim) return;
+    this.#aim = this.count + quantity;
     const lines = this.phase === "held" ? this.#wanted() : [];
     const same = lines.find((line) => line.sku === sku && line.location === location);
     if (same) same.quantity += quantity;

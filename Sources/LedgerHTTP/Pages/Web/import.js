@@ -14,6 +14,8 @@ const SENDING = 600_000;
 let current = null;
 let shown = "";
 let timer;
+/** Grows with each question: the answer to an earlier one may be of another file. */
+let turn = 0;
 
 const parameters = (values) => Object.entries(values).map(([name, value]) => `${segment(name)}=${segment(value)}`).join("&");
 const post = (path, options = {}, patience = PATIENCE) => ask(path, { method: "POST", ...options }, patience);
@@ -50,17 +52,23 @@ function complain(failure) {
   $("state").append(notice);
 }
 
-async function act(path) {
+/** Shows the file that an answer tells of, unless the reader has turned to another meanwhile. */
+async function turnTo(asking, failed = complain) {
+  clearTimeout(timer);
+  const mine = turn += 1;
   try {
-    follow((await post(path)).data);
+    const { data } = await asking;
+    if (mine === turn) follow(data);
+    else earlier();
   } catch (failure) {
-    complain(failure);
+    if (mine === turn) failed(failure);
   }
 }
 
+const act = (path) => turnTo(post(path));
+
 /** Shows a file, and how it gets on for as long as it does. */
 function follow(state) {
-  clearTimeout(timer);
   draw(state);
   if (location.hash !== `#${state.id}`) history.replaceState(null, "", `#${state.id}`);
   if (state.phase !== "checking" && state.phase !== "importing") {
@@ -70,31 +78,24 @@ function follow(state) {
   timer = setTimeout(() => open(state.id), 400);
 }
 
-async function open(id) {
-  try {
-    follow((await get(`/v1/imports/${segment(id)}`)).data);
-  } catch (failure) {
+function open(id) {
+  turnTo(get(`/v1/imports/${segment(id)}`), (failure) => {
     // A node that is starting again goes on with it; one that doesn't know the file never will.
     if (failure.status === 404) complain(failure);
     else if (!refuse(failure)) timer = setTimeout(() => open(id), 2000);
-  }
+  });
 }
 
 async function send(file) {
   if (!file) return;
-  clearTimeout(timer);
   const kind = new FormData(drop).get("kind");
   current = null;
   shown = "";
   $("current").hidden = false;
   say($("h-current"), file.name);
   $("state").replaceChildren(h("p", { class: "muted" }, t("importSending", { name: file.name })));
-  try {
-    const options = { body: file, headers: { "content-type": "application/octet-stream" } };
-    follow((await post(`/v1/imports?${parameters({ kind, name: file.name })}`, options, SENDING)).data);
-  } catch (failure) {
-    complain(failure);
-  }
+  const options = { body: file, headers: { "content-type": "application/octet-stream" } };
+  await turnTo(post(`/v1/imports?${parameters({ kind, name: file.name })}`, options, SENDING));
   $("file").value = "";
 }
 

@@ -1,7 +1,8 @@
 // Where a product is: the picker of shops, and what is said when the chosen one has none.
-import { get, including, segment } from "./api.js";
+import { list, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
+import { earliest } from "./freshness.js";
 import { silentSince } from "./silence.js";
 import { calendarDay, t, time } from "./text.js";
 
@@ -11,8 +12,8 @@ const NAMED = 3;
 export const nameOf = (place) => place.name || place.location;
 
 export async function locationsOf(sku, position) {
-  const { data, stamp } = await get(including(position, `/v1/items/${segment(sku)}/locations?page_size=500`));
-  return { locations: data.locations, stamp };
+  const { rows, answers } = await list(`/v1/items/${segment(sku)}/locations`, "locations", position);
+  return { locations: rows, stamp: earliest(answers.map(({ stamp }) => stamp)) };
 }
 
 /** What is said of a store that doesn't report: what is still promised is out of its reach. */
@@ -26,15 +27,15 @@ function silence(place) {
 export function picker(choose) {
   const rows = new Map();
   const chosen = h("strong", {}, t("anywhere"));
-  const list = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
-  const node = h("details", { class: "picker" }, h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), list);
+  const group = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
+  const node = h("details", { class: "picker" }, h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), group);
   function row(id, name, hint) {
     const stock = stockLine("stock place-stock");
     const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
     const note = h("span", { class: "place-silent" });
     // A finger has chosen, and the button is near again; arrow keys only pass by.
     const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
-    list.append(h("label", { class: "place", onclick }, radio,
+    group.append(h("label", { class: "place", onclick }, radio,
       h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint), note), stock.node));
     rows.set(id, { radio, stock, note });
     return rows.get(id);

@@ -142,20 +142,20 @@ function orderForm(item) {
     if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
   }
 
-  async function hold(amount) {
+  async function hold(amount, isRepeated = false) {
     const seemedThere = chosen()?.available - taken >= amount;
     isHolding = true;
     draw();
     result.replaceChildren();
     try {
-      await cart.add(item.sku, amount, place || undefined);
+      await cart.add(item.sku, amount, place || undefined, isRepeated);
       taken += amount;
       result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t("held", { count: amount })), " ",
         h("a", { href: "/cart" }, t("toCart"))));
     } catch (failure) {
       result.replaceChildren(problem(failure, {
         titleOf: (sku) => (sku === item.sku && item.title) || sku, added: amount, seemedThere,
-        retry: failure.isUncertain ? () => hold(amount) : null,
+        retry: failure.isUncertain ? () => hold(amount, true) : null,
         takeLeft: (left) => { quantity.set(left); hold(left); },
       }));
     } finally {

@@ -59,6 +59,8 @@ export function watch(skus, { told, ask }, locations = []) {
     if (document.hidden) return;
     // Until the stream's first word it isn't known whether there is one.
     startPolling();
+    // No question has room for all shops of a large chain.
+    if (path.length > QUERY_MAX) return;
     replaceAfter(patience);
     stream = new EventSource(path);
     stream.addEventListener("bookmark", (event) => {

@@ -9,8 +9,12 @@ import { titleOf } from "./tillshelf.js";
 import { isLocked, tell } from "./tillstate.js";
 
 /** Whether nobody knows what became of a request: the agent says of these that it did nothing. */
-export const isUnknown = (failure) => failure.isUncertain
+const isUnknown = (failure) => failure.isUncertain
   && !["STORE_FROZEN", "NOT_READY", "OUTBOX_FULL", "DISK_FULL", "OVERLOADED"].includes(failure.reason);
+
+/** The same for a request that `wasUnknown` already: that the agent does nothing now doesn't say what it did before. */
+export const staysUnknown = (failure, wasUnknown) => isUnknown(failure)
+  || (wasUnknown && (failure.isUncertain || [401, 403].includes(failure.status)));
 
 /** The one thing that an answer offers to do. */
 export const offer = (name, act) => h("button", {

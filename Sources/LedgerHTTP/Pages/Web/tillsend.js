@@ -2,7 +2,7 @@
 import { post, uuid } from "./api.js";
 import { announce } from "./dom.js";
 import { t } from "./text.js";
-import { done, failed, isUnknown, offer, refuse } from "./tillanswer.js";
+import { done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
 import { areMeant } from "./tillask.js";
 import { NUMBER } from "./tillbars.js";
 import { askCount, bookCount, counted } from "./tillcount.js";
@@ -47,8 +47,7 @@ async function deliver(more) {
     if (slip.mode === "return") slip.mode = "sell";
   } catch (failure) {
     beep();
-    // That the agent does nothing now doesn't say what it did before.
-    if (isUnknown(failure) || (wasUnknown && (failure.isUncertain || [401, 403].includes(failure.status)))) told = unknownView;
+    if (staysUnknown(failure, wasUnknown)) told = unknownView;
     else {
       Object.assign(slip, { request: null, body: null });
       told = () => failed(failure, null, failure.reason === "INSUFFICIENT_STOCK" && offer("tillInHand", () => start({ inHand: true })));

@@ -2,7 +2,7 @@
 import { get, post, segment, uuid } from "./api.js";
 import { announce, h } from "./dom.js";
 import { number, t } from "./text.js";
-import { done, failed, isUnknown } from "./tillanswer.js";
+import { done, failed, staysUnknown } from "./tillanswer.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
 import { known, look } from "./tillshelf.js";
 import { agent } from "./tillstatus.js";
@@ -73,6 +73,10 @@ export async function askWaiting() {
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
     };
+    // A card that comes back is about other goods, such as a transfer's second shipment.
+    const listed = new Set(Object.values(cards).flat().map((card) => pending(card.act, card.id)));
+    for (const name of Object.keys(requests)) if (!listed.has(name)) delete requests[name];
+    keep();
     tellOrders(cards.pickups);
     const unseen = Object.values(cards).flat().flatMap((card) => card.lines).map((line) => line.sku).filter((sku) => !known.has(sku));
     await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
@@ -83,13 +87,13 @@ export async function askWaiting() {
 /** How many wait in a list. */
 export const waitingCount = (list) => cards[list].length;
 
-async function act(list, card) {
+/** `earlier` is the request of which nobody knows what became of it, if there is one. */
+async function act(list, card, earlier = requests[pending(card.act, card.id)]) {
   if (sending) return;
   const { path, said } = ACTS[card.act];
   const name = pending(card.act, card.id);
   // The same body under the same name, for as long as nobody knows.
-  requests[name] ??= { key: uuid(), lines: card.lines };
-  const { key, lines } = requests[name];
+  const { key, lines } = requests[name] = earlier ?? { key: uuid(), lines: card.lines };
   sending = name;
   told = null;
   keep();
@@ -101,8 +105,9 @@ async function act(list, card) {
     told = { list, view: () => done(said, data) };
     announce(t(said));
   } catch (failure) {
-    if (!isUnknown(failure)) delete requests[name];
-    told = { list, view: () => failed(failure, () => act(list, card)) };
+    const isOpen = staysUnknown(failure, earlier !== undefined);
+    if (!isOpen) delete requests[name];
+    told = { list, view: () => failed(isOpen ? { isUncertain: true } : failure, () => act(list, card, { key, lines })) };
   }
   sending = null;
   keep();
