@@ -172,6 +172,9 @@ package enum ServicePath {
 extension CommandMethod {
     /// Reads the method's request; throws the problem to answer with.
     package func request(from bytes: RawSpan) throws(Problem) -> IncomingRequest {
+        if let short = LongLists.shortened(bytes, 0..<bytes.byteCount) {
+            _ = try slowRequest(from: short)
+        }
         if let request = try? RequestReader.request(
             self,
             bytes,

@@ -7,11 +7,11 @@ extension SessionCodec {
     package static func sessionRequests(
         from bytes: RawSpan
     ) throws(Problem) -> [TaggedRequest] {
-        if let requests = try? entries(bytes, taggedRequest) {
-            return try limited(requests)
-        }
+        try checkCount(bytes)
+        if let requests = try? entries(bytes, taggedRequest) { return requests }
         let proto: ProtoSessionRequest = try message(bytes)
-        return try limited(proto.commands.map { TaggedRequest(tag: $0.tag, $0.command) })
+        guard proto.commands.count <= APILimits.commandsPerMessageMax else { throw tooMany }
+        return proto.commands.map { TaggedRequest(tag: $0.tag, $0.command) }
     }
 
     /// Reads a `BatchRequest`, tagging the commands with their indices; throws the problem to
@@ -19,16 +19,16 @@ extension SessionCodec {
     package static func batchRequests(
         from bytes: RawSpan
     ) throws(Problem) -> [TaggedRequest] {
+        try checkCount(bytes)
         var index: UInt64 = 0
         let requests = try? entries(bytes) { (bytes, range) throws(UnusualMessage) in
             defer { index += 1 }
             return TaggedRequest(tag: index, request: try command(bytes, range))
         }
-        if let requests { return try limited(requests) }
+        if let requests { return requests }
         let proto: ProtoBatchRequest = try message(bytes)
-        return try limited(
-            proto.commands.enumerated().map { TaggedRequest(tag: UInt64($0), $1) }
-        )
+        guard proto.commands.count <= APILimits.commandsPerMessageMax else { throw tooMany }
+        return proto.commands.enumerated().map { TaggedRequest(tag: UInt64($0), $1) }
     }
 
     /// Reads a `SessionResponse` or a `BatchResponse`; nil when it is none, or an answer in it makes
@@ -58,17 +58,17 @@ extension SessionCodec {
         }
     }
 
-    private static func limited(
-        _ requests: [TaggedRequest]
-    ) throws(Problem) -> [TaggedRequest] {
-        guard requests.count <= APILimits.commandsPerMessageMax else {
-            let violation = FieldViolation(
-                field: "commands",
-                description: "must be at most \(APILimits.commandsPerMessageMax)"
-            )
-            throw Problem(InvalidRequest(violations: [violation]))
+    /// Counts as far as the fast readers could read.
+    private static func checkCount(_ bytes: RawSpan) throws(Problem) {
+        if LongLists.has(moreThan: APILimits.commandsPerMessageMax, of: 1, in: bytes) {
+            throw tooMany
         }
-        return requests
+    }
+
+    private static var tooMany: Problem {
+        let most = "must be at most \(APILimits.commandsPerMessageMax)"
+        let violation = FieldViolation(field: "commands", description: most)
+        return Problem(InvalidRequest(violations: [violation]))
     }
 
     /// The entries of a list that is all there is in the message, in field 1.
@@ -111,11 +111,21 @@ extension SessionCodec {
         _ bytes: RawSpan,
         _ range: Range<Int>
     ) throws(UnusualMessage) -> Result<IncomingRequest, InvalidRequest> {
+        if let short = LongLists.shortened(bytes, range),
+            case .failure(let invalid) = try slowCommand(short)
+        {
+            return .failure(invalid)
+        }
         if let request = try? RequestReader.command(bytes, range) {
             return .success(IncomingRequest(request: request))
         }
-        let copy = bytes.withUnsafeBytes { [UInt8]($0[range]) }
-        guard let proto = try? ProtoCommand(serializedBytes: copy) else { throw UnusualMessage() }
+        return try slowCommand(bytes.withUnsafeBytes { [UInt8]($0[range]) })
+    }
+
+    private static func slowCommand(
+        _ bytes: [UInt8]
+    ) throws(UnusualMessage) -> Result<IncomingRequest, InvalidRequest> {
+        guard let proto = try? ProtoCommand(serializedBytes: bytes) else { throw UnusualMessage() }
         return Result { () throws(InvalidRequest) in try IncomingRequest(proto) }
     }
 
