@@ -1,7 +1,6 @@
 """Stores that sell while they are cut off: what the pages say of them."""
 import json
 import re
-import time
 
 import grpc
 from playwright.sync_api import expect
@@ -52,6 +51,19 @@ def stores_show_how_much_is_known_of_each_and_what_waits(shop):
         expect(page.get_by_role("heading", name="Lojas", level=2)).to_be_visible()
 
 
+def silence(page, place):
+    """Lists of locations are as they would be an hour and a half after this store was heard of last."""
+    def silent(route):
+        answer = route.fetch()
+        body = answer.json()
+        for found in body["locations"]:
+            if found["location"] == place:
+                found["agent"] = {"lastSeen": "2026-01-15T14:02:30.000000Z", "silentMs": 5_400_000}
+        route.fulfill(response=answer, body=json.dumps(body))
+
+    page.route(re.compile(r"/v1/locations\?"), silent)
+
+
 @check
 def a_product_says_since_when_its_store_does_not_report(shop):
     sku, place, other = shop.item("Cork stool", Evora=20, Beja=3)
@@ -60,17 +72,7 @@ def a_product_says_since_when_its_store_does_not_report(shop):
     tell(shop, "GrantAllotment", location_id=place, epoch=1,
          lines=[commands_pb2.ItemLine(sku=sku, quantity=8)])
     with shop.visitor(locale="en-GB", timezone_id="Europe/Lisbon") as visitor:
-
-        def silent(route):
-            """The same, an hour and a half after the one store was heard of last."""
-            answer = route.fetch()
-            body = answer.json()
-            for found in body["locations"]:
-                if found["location"] == place:
-                    found["agent"] = {"lastSeen": "2026-01-15T14:02:30.000000Z", "silentMs": 5_400_000}
-            route.fulfill(response=answer, body=json.dumps(body))
-
-        visitor.page.route(re.compile(r"/v1/locations\?"), silent)
+        silence(visitor.page, place)
         page = ready(visitor.go(f"/item/{sku}"))
         note = page.locator(f'.place:has(input[value="{place}"]) .place-silent')
         # What is allotted to the store is out of what the ledger may still promise.
@@ -92,10 +94,10 @@ def the_pages_show_all_stores_of_a_large_chain(shop):
         for place in places:
             register(make_store("RegisterStore", location_id=place, instance=place), timeout=TIMEOUT)
         expect(visitor.go("/ops").locator("#stores tbody tr")).to_have_count(501, timeout=30_000)
+        silence(visitor.page, places[-1])
         page = ready(visitor.go("/item/tea"))
         expect(stock_of(page, places[-1])).to_have_text("9 in stock")
         node.run("stock", "sell", f"tea@{places[-1]}=2")
         expect(stock_of(page, places[-1])).to_have_text("7 in stock")
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")
-        page.clock.set_system_time(time.time() + 120)
         expect(page.locator(".place-silent").last).to_contain_text("Store not reporting")
