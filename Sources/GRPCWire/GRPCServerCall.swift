@@ -34,6 +34,7 @@ package final class GRPCServerCall: WireStream {
     private let headers: HPACKHeaders
     private var requestHandler: GRPCRouter.RequestHandler?
     private var request: ByteBuffer?
+    private var aside: WorkAside?
     private var isAnswerBegun = false
     /// Whether the call has ended, from whichever side.
     package private(set) var isFinished = false
@@ -71,6 +72,28 @@ package final class GRPCServerCall: WireStream {
         switch handler {
         case .request(let handle): requestHandler = handle
         case .stream(let handle): handle(self)
+        }
+    }
+
+    /// Works on a message on another thread, and goes on on the loop unless the call has ended meanwhile.
+    ///
+    /// Until then the message counts as unread, and later ones of this call wait.
+    package func workAside<Value: Sendable>(
+        on message: ByteBuffer,
+        _ work: @escaping @Sendable (ByteBuffer) -> Value,
+        then goOn: @escaping (Value) -> Void
+    ) {
+        guard !isFinished else { return }
+        precondition(aside == nil, "no message comes while one is worked on")
+        pauseReading(holding: message.readableBytes)
+        let (handle, bound) = (handle, NIOLoopBound(goOn, eventLoop: eventLoop))
+        aside = WorkAside {
+            let value = work(message)
+            handle.run { call in
+                guard call.aside.take() != nil else { return }
+                bound.value(value)
+                call.resumeReading()
+            }
         }
     }
 
@@ -146,6 +169,7 @@ package final class GRPCServerCall: WireStream {
         onEvent = nil
         requestHandler = nil
         request = nil
+        aside.take()?.drop()
         stopListening()
     }
 

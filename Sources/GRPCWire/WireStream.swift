@@ -14,6 +14,7 @@ package class WireStream {
 
     private var deframer: MessageDeframer
     private var uncreditedBytes = 0
+    private var heldBytes = 0
     private var isPumping = false
     private var isReadingPaused = false
     private var isEndDelivered = false
@@ -68,14 +69,19 @@ package class WireStream {
     // MARK: Reading
 
     /// Stops the delivery of messages, and with it the credit that lets the peer send more.
-    package final func pauseReading() {
+    ///
+    /// So many bytes that were delivered count as unread meanwhile.
+    package final func pauseReading(holding bytes: Int = 0) {
         isReadingPaused = true
+        heldBytes = bytes
+        account()
     }
 
     /// Delivers what has gathered and reads on.
     package final func resumeReading() {
         guard isReadingPaused else { return }
         isReadingPaused = false
+        heldBytes = 0
         if !isPumping && !isDeaf { pump() }
     }
 
@@ -98,14 +104,15 @@ package class WireStream {
         guard !isDeaf else { return }
         isDeaf = true
         deframer.discard()
-        account(bufferedBytes: 0)
+        account()
     }
 
     private var accountedBytes = 0
 
-    private func account(bufferedBytes: Int) {
-        wire.bufferedInputBytes += bufferedBytes - accountedBytes
-        accountedBytes = bufferedBytes
+    private func account() {
+        let bytes = isDeaf ? 0 : deframer.bufferedBytes + heldBytes
+        wire.bufferedInputBytes += bytes - accountedBytes
+        accountedBytes = bytes
     }
 
     private func pump() {
@@ -120,7 +127,7 @@ package class WireStream {
             return
         }
         guard !isDeaf else { return }
-        account(bufferedBytes: deframer.bufferedBytes)
+        account()
         if wire.bufferedInputBytes > wire.limits.bufferedInputBytesMax {
             inputFailed(GRPCStatus(.resourceExhausted, "too many unread bytes on this connection"))
             return

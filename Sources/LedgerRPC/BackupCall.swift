@@ -9,11 +9,7 @@ import SwiftProtobuf
 
 extension LedgerServices {
     func registerBackup(_ books: any LedgerBooks, in router: inout GRPCRouter) {
-        router.serverStreaming(ServicePath.backup) { bytes, call in
-            guard let request = ProtoBackupRequest(wire: bytes) else {
-                call.fail(GRPCStatus(.notAMessage))
-                return
-            }
+        router.method(ServicePath.backup, ProtoBackupRequest.self) { request, call in
             BackupCall(services: self, call: call).start(
                 books,
                 request.withoutQuorum ? .stale : .linearizable

@@ -10,11 +10,7 @@ extension LedgerServices {
     static let clusterPath = "/estoque.v1.ClusterService/"
 
     func registerCluster(in router: inout GRPCRouter) {
-        router.unary(Self.clusterPath + "GetStatus") { bytes, call in
-            guard let request = ProtoGetStatusRequest(wire: bytes) else {
-                call.fail(GRPCStatus(.notAMessage))
-                return
-            }
+        router.method(Self.clusterPath + "GetStatus", ProtoGetStatusRequest.self) { request, call in
             if request.ofLeader {
                 respondWithLeaderStatus(to: call)
             } else {

@@ -80,11 +80,7 @@ extension LedgerServices {
         path: String = path,
         _ handle: @escaping @Sendable (Message, GRPCServerCall) throws(InvalidRequest) -> Void
     ) {
-        router.unary(path + method) { bytes, call in
-            guard let message = Message(wire: bytes) else {
-                call.fail(GRPCStatus(.notAMessage))
-                return
-            }
+        router.method(path + method, type) { message, call in
             do throws(InvalidRequest) {
                 try handle(message, call)
             } catch {

@@ -20,6 +20,8 @@ private final class SessionCall {
     private let call: GRPCServerCall
     private let loop: any EventLoop
     private var inFlight = 0
+    /// A message is being read and submitted; its commands are counted afterwards, though they may be answered before.
+    private var isTakingIn = false
     /// Encoded answers that wait for the end of the turn.
     private var answers: [UInt8] = []
     private var isSendScheduled = false
@@ -54,46 +56,28 @@ private final class SessionCall {
     }
 
     private func receive(_ bytes: ByteBuffer) {
-        let requests: [TaggedRequest]
-        do throws(Problem) {
-            requests = try SessionCodec.sessionRequests(from: bytes.readableBytesSpan)
-        } catch {
-            end(error)
-            return
-        }
-        var valid: [IncomingRequest] = []
-        var tags: [UInt64] = []
-        valid.reserveCapacity(requests.count)
-        tags.reserveCapacity(requests.count)
-        for tagged in requests {
-            inFlight += 1
-            switch admit(tagged) {
-            case .failure(let problem):
-                take(.failed(problem), tag: tagged.tag)
-            case .success(let request):
-                valid.append(request)
-                tags.append(tagged.tag)
-            }
-        }
-        submit(valid, tags: tags)
-    }
-
-    private func admit(_ tagged: TaggedRequest) -> Result<IncomingRequest, Problem> {
-        guard !isDraining else {
-            // Else a client that goes on sending would hold up the shutdown to its bitter end.
-            return .failure(.notReady(retryDelay: services.limits.retryDelay))
-        }
-        guard inFlight <= services.limits.commandsInFlightMax else {
-            return .failure(.overloaded(retryDelay: services.limits.retryDelay))
-        }
-        return tagged.request.mapError(Problem.init)
-    }
-
-    private func submit(_ requests: [IncomingRequest], tags: [UInt64]) {
-        let deadline = call.deadline ?? .now() + services.limits.patience
+        let intake = SessionIntake(
+            services: services,
+            asker: services.asker(of: call),
+            deadline: services.deadline(of: call),
+            isDraining: isDraining,
+            room: services.limits.commandsInFlightMax - inFlight
+        )
         let bound = NIOLoopBound(self, eventLoop: loop)
-        services.submit(requests, of: call, deadline: deadline) { [loop] index, result in
-            loop.runNowOrLater(bound) { $0.take(result, tag: tags[index]) }
+        isTakingIn = true
+        call.work(on: bytes) { [loop] bytes in
+            intake.submit(bytes) { result, tag in
+                loop.runNowOrLater(bound) { $0.take(result, tag: tag) }
+            }
+        } then: { [self] result in
+            isTakingIn = false
+            switch result {
+            case .failure(let problem): end(problem)
+            case .success(let taken):
+                inFlight += taken.submitted
+                answers += taken.refusals
+                if answers.isEmpty { finishIfDone() } else { sendSoon() }
+            }
         }
     }
 
@@ -101,6 +85,10 @@ private final class SessionCall {
         inFlight -= 1
         guard !isOver else { return }
         SessionCodec.append(result, tag: tag, to: &answers)
+        sendSoon()
+    }
+
+    private func sendSoon() {
         guard !isSendScheduled else { return }
         isSendScheduled = true
         let bound = NIOLoopBound(self, eventLoop: loop)
@@ -116,7 +104,7 @@ private final class SessionCall {
     }
 
     private func finishIfDone() {
-        guard hasClientEnded || isDraining, inFlight == 0, answers.isEmpty, !isOver
+        guard hasClientEnded || isDraining, !isTakingIn, inFlight == 0, answers.isEmpty, !isOver
         else { return }
         isOver = true
         if hasClientEnded {
@@ -129,5 +117,79 @@ private final class SessionCall {
     private func end(_ problem: Problem) {
         isOver = true
         call.fail(GRPCStatus(problem))
+    }
+}
+
+/// What a Session does with one message, on any thread, by how things stood when it came.
+private struct SessionIntake {
+    struct Taken {
+        var submitted: Int
+        /// The encoded answers of the other commands.
+        var refusals: [UInt8]
+    }
+
+    let services: LedgerServices
+    let asker: LedgerServices.Asker
+    let deadline: NIODeadline
+    let isDraining: Bool
+    /// So many more may be in flight.
+    let room: Int
+
+    func submit(
+        _ bytes: ByteBuffer,
+        completion: @escaping @Sendable (CommandResult, _ tag: UInt64) -> Void
+    ) -> Result<Taken, Problem> {
+        let commands: [TaggedRequest]
+        do throws(Problem) {
+            commands = try SessionCodec.sessionRequests(from: bytes.readableBytesSpan)
+        } catch {
+            return .failure(error)
+        }
+        var valid: [IncomingRequest] = []
+        var tags: [UInt64] = []
+        var refusals: [UInt8] = []
+        valid.reserveCapacity(commands.count)
+        tags.reserveCapacity(commands.count)
+        for tagged in commands {
+            switch admit(tagged, behind: valid.count) {
+            case .failure(let problem):
+                SessionCodec.append(.failed(problem), tag: tagged.tag, to: &refusals)
+            case .success(let request):
+                valid.append(request)
+                tags.append(tagged.tag)
+            }
+        }
+        services.submit(valid, by: asker, deadline: deadline) { [tags] in completion($1, tags[$0]) }
+        return .success(Taken(submitted: valid.count, refusals: refusals))
+    }
+
+    private func admit(
+        _ tagged: TaggedRequest,
+        behind admitted: Int
+    ) -> Result<IncomingRequest, Problem> {
+        guard !isDraining else {
+            // Else a client that goes on sending would hold up the shutdown to its bitter end.
+            return .failure(.notReady(retryDelay: services.limits.retryDelay))
+        }
+        guard admitted < room else {
+            return .failure(.overloaded(retryDelay: services.limits.retryDelay))
+        }
+        return tagged.request.mapError(Problem.init)
+    }
+}
+
+extension EventLoop {
+    /// Does some work with what is bound to this loop: at once when it is the loop that calls, else as
+    /// its next task.
+    @inline(__always)
+    fileprivate func runNowOrLater<Value>(
+        _ bound: NIOLoopBound<Value>,
+        _ work: @escaping @Sendable (Value) -> Void
+    ) {
+        if inEventLoop {
+            work(bound.value)
+        } else {
+            execute { work(bound.value) }
+        }
     }
 }

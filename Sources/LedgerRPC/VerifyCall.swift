@@ -7,11 +7,7 @@ import Replica
 
 extension LedgerServices {
     func registerVerify(_ books: any LedgerBooks, in router: inout GRPCRouter) {
-        router.serverStreaming(ServicePath.verify) { bytes, call in
-            guard ProtoVerifyRequest(wire: bytes) != nil else {
-                call.fail(GRPCStatus(.notAMessage))
-                return
-            }
+        router.method(ServicePath.verify, ProtoVerifyRequest.self) { _, call in
             verify(books, for: call)
         }
     }

@@ -8,11 +8,7 @@ import SwiftProtobuf
 
 extension LedgerServices {
     func registerWatch(_ books: any LedgerBooks, in router: inout GRPCRouter) {
-        router.serverStreaming(ServicePath.watchChanges) { bytes, call in
-            guard let request = ProtoWatchChangesRequest(wire: bytes) else {
-                call.fail(GRPCStatus(.notAMessage))
-                return
-            }
+        router.method(ServicePath.watchChanges, ProtoWatchChangesRequest.self) { request, call in
             let start =
                 request.fromNow
                 ? node.status.applied : Position(request.afterPosition)

@@ -77,7 +77,8 @@ package final class ReplicaNode: LedgerNode {
             LedgerEntry.encode(request, into: &entry)
             return entry
         }
-        onLoop { loop in
+        // A session's next message must not overtake a long one.
+        onLoop(inOrder: true) { loop in
             loop.submit(entries, deadline: deadline) { index, verdict in
                 switch verdict {
                 case .result(let result): completion(index, result)
@@ -239,10 +240,13 @@ package final class ReplicaNode: LedgerNode {
     }
 
     /// Runs `work` on the loop: now, when this is the loop, else with whatever else has gathered.
-    func onLoop(_ work: @escaping @Sendable (ReplicaLoop) -> Void) {
+    ///
+    /// `inOrder` puts it ahead of whatever this thread gives the event loop next, also where another thread has
+    /// begun to fill the inbox and has yet to wake the loop.
+    func onLoop(inOrder: Bool = false, _ work: @escaping @Sendable (ReplicaLoop) -> Void) {
         if eventLoop.inEventLoop {
             work(loop.value)
-        } else if shared.inbox.add(work) {
+        } else if shared.inbox.add(work) || inOrder {
             eventLoop.execute { [shared, loop] in
                 for work in shared.inbox.takeAll() {
                     work(loop.value)

@@ -15,11 +15,13 @@ struct SendPace {
     private static let period: UInt64 = 100_000_000
     /// So many requests are worth a write of their own, whatever is under way.
     static let worthAWrite = 16
+    /// An entry of so many bytes may keep a node's loop for tens of milliseconds.
+    static let longEntryBytes = 64 << 10
 
     /// The furthest first, and of equals the one that got there first.
     private var ranking: [(peer: NodeID, match: LogIndex)] = []
     private var term = Term.zero
-    /// The commit that a peer's readers wait for.
+    /// The commit that a peer is to learn at once: its readers wait for it, or it is of a long entry.
     private var awaited: [NodeID: LogIndex] = [:]
     private var lastWrite: (through: LogIndex, at: NodeInstant)?
     private var writes: UInt64 = 0
@@ -51,7 +53,11 @@ struct SendPace {
     }
 
     mutating func note(sent message: PeerMessage, to peer: NodeID) {
-        if case .readIndexReply(_, let index?) = message { awaited[peer] = index }
+        if case .readIndexReply(_, let index?) = message { hurry(peer, through: index) }
+    }
+
+    private mutating func hurry(_ peer: NodeID, through index: LogIndex) {
+        awaited[peer] = max(index, awaited[peer] ?? index)
     }
 
     /// The fewest requests that are proposed now.
@@ -64,6 +70,12 @@ struct SendPace {
 
     /// Asked once of each message, in their order.
     mutating func mayWait(_ envelope: Envelope, among members: Configuration) -> Bool {
+        // Nodes that apply it at the same time don't hear each other's silence; a notice that waited would wait for all of it.
+        if case .append(let append) = envelope.message,
+            let long = append.entries.last(where: { $0.payload.count >= Self.longEntryBytes })
+        {
+            hurry(envelope.to, through: long.index)
+        }
         guard isBusy, envelope.term == term else { return false }
         switch envelope.message {
         case .heartbeat(let beat):
@@ -75,7 +87,7 @@ struct SendPace {
         }
     }
 
-    /// So it is up to the message that tells the peer of the commit that its readers need.
+    /// So it is up to the message that tells the peer of the commit that is awaited.
     private mutating func isAwaited(_ commit: LogIndex, by peer: NodeID) -> Bool {
         guard let index = awaited[peer] else { return false }
         if commit >= index { awaited[peer] = nil }

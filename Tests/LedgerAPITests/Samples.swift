@@ -149,6 +149,7 @@ enum Samples {
         [.version(7), .levels(levels), .levels([])]
         + [.held, .confirmed, .fulfilled, .released, .expired].map { .reservation(held($0)) }
         + furtherOutcomes + storeOutcomes + [.batch([.version(1)] + furtherOutcomes), .batch([])]
+        + [.batch([.version(0), .levels(levels), .levels([]), .reservation(held(.held))])]
 
     static func answer(
         _ outcome: Outcome,

@@ -17,6 +17,7 @@ final class LedgerBackedNode: LedgerNode {
         var held: [@Sendable () -> Void]?
         var onHeld: (@Sendable () -> Void)?
         var lists: [StoreTable: StoreList] = [:]
+        var onSubmit: (@Sendable () -> Void)?
     }
 
     let eventLoop: any EventLoop = MultiThreadedEventLoopGroup.singleton.next()
@@ -75,11 +76,15 @@ final class LedgerBackedNode: LedgerNode {
         set { state.withLock { $0.lists = newValue } }
     }
 
+    /// Has something done first by whichever thread submits.
+    func onSubmit(_ work: @escaping @Sendable () -> Void) { state.withLock { $0.onSubmit = work } }
+
     func submit(
         _ requests: [Request],
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
+        state.withLock { $0.onSubmit }?()
         guard case .submitFacts? = requests.first?.command else {
             apply(requests, completion)
             return

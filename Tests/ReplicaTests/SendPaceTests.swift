@@ -40,9 +40,11 @@ struct SendPaceTests {
             }
         }
 
-        mutating func append(commit: LogIndex = 0) -> [NodeID] {
+        mutating func append(commit: LogIndex = 0, bytes: Int = 100) -> [NodeID] {
             let previous = LogPosition(index: 9, term: 1)
-            return send(.append(Append(previous: previous, commit: commit, entries: [])))
+            let payload = [UInt8](repeating: 0, count: bytes)
+            let entry = Entry(term: 1, index: 10, kind: .command, payload: payload)
+            return send(.append(Append(previous: previous, commit: commit, entries: [entry])))
         }
 
         mutating func beat(commit: LogIndex = 0, sequence: UInt64) -> [NodeID] {
@@ -120,5 +122,17 @@ struct SendPaceTests {
         #expect(leader.beat(commit: 7, sequence: 0) == ["n3"])
         #expect(leader.append(commit: 8) == ["n2", "n3"])
         #expect(leader.append(commit: 9) == ["n2"])
+    }
+
+    @Test func `nothing waits from a long entry to the notice of its commit`() throws {
+        var leader = try Leader()
+        leader.hear("n2", match: 9)
+        #expect(leader.append(commit: 8, bytes: SendPace.longEntryBytes - 1) == ["n2"])
+        #expect(leader.append(commit: 8, bytes: SendPace.longEntryBytes) == ["n2", "n3"])
+        // A reader that needs less changes nothing.
+        leader.pace.note(sent: .readIndexReply(id: 1, index: 9), to: "n3")
+        #expect(leader.beat(commit: 9, sequence: 0) == ["n2", "n3"])
+        #expect(leader.beat(commit: 10, sequence: 0) == ["n2", "n3"])
+        #expect(leader.beat(commit: 11, sequence: 0) == [])
     }
 }

@@ -50,11 +50,7 @@ extension ProtoAnswer {
             allotments.allotments = views.map(ProtoAllotment.init)
         case .done: done = ProtoDone()
         case .batch(let outcomes):
-            batch.answers = outcomes.map { outcome in
-                var part = answer
-                part.outcome = outcome
-                return ProtoAnswer(part)
-            }
+            batch.answers = outcomes.map { ProtoAnswer(answer.part($0)) }
         case .refused: preconditionFailure("a refusal has messages of its own")
         }
     }

@@ -21,9 +21,17 @@ extension Answer {
     var isPlain: Bool {
         switch outcome {
         case .version, .levels, .reservation, .facts: !validated
-        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .batch, .refused:
+        case .batch(let outcomes): !validated && outcomes.allSatisfy { part($0).isPlain }
+        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .refused:
             false
         }
+    }
+
+    /// The answer to one command of an atomic batch.
+    func part(_ outcome: Outcome) -> Answer {
+        var part = self
+        part.outcome = outcome
+        return part
     }
 
     func write(to bytes: inout OutputSpan<UInt8>) {
@@ -43,7 +51,11 @@ extension Answer {
             bytes.append(field: 6) { reservation.write(to: &$0) }
         case .facts(let receipt):
             bytes.append(field: 14) { receipt.write(to: &$0) }
-        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .batch, .refused:
+        case .batch(let outcomes):
+            bytes.append(field: 11) { bytes in
+                for outcome in outcomes { bytes.append(field: 1) { part(outcome).write(to: &$0) } }
+            }
+        case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .refused:
             preconditionFailure("the generated messages write what isn't plain")
         }
     }
@@ -56,7 +68,9 @@ extension Answer {
             case .levels(let views): FieldBytes.message + views.count * LevelView.bytesMax
             case .reservation(let reservation): FieldBytes.message + reservation.bytesMax
             case .facts(let receipt): FieldBytes.message + receipt.bytesMax
-            case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .batch, .refused:
+            case .batch(let outcomes):
+                outcomes.reduce(FieldBytes.message) { $0 + FieldBytes.message + part($1).bytesMax }
+            case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .refused:
                 0
             }
         return 3 * FieldBytes.number + outcomeMax

@@ -7,11 +7,7 @@ import Replica
 extension LedgerServices {
     func registerAccess(in router: inout GRPCRouter) {
         guard let access else { return }
-        router.unary(ServicePath.listAccess) { bytes, call in
-            guard ProtoListAccessRequest(wire: bytes) != nil else {
-                call.fail(GRPCStatus(.notAMessage))
-                return
-            }
+        router.method(ServicePath.listAccess, ProtoListAccessRequest.self) { _, call in
             var response = ProtoListAccessResponse()
             response.position = node.status.applied.rawValue
             response.grants = access.all.map(ProtoAccessGrant.init)

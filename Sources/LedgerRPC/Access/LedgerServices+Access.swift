@@ -41,20 +41,26 @@ extension LedgerServices {
         }
     }
 
-    /// Has done what the caller may ask for; the completion is called once for each, on any thread.
-    ///
-    /// Who calls is looked up each time: what was taken from somebody is taken from open sessions, too.
+    /// Who asks for commands, or why they may not; nil where everybody may do everything.
+    typealias Asker = Result<AccessGrant, Problem>?
+
+    /// Looked up for each message, on the call's loop: what was taken from somebody is taken from open sessions, too.
+    func asker(of call: GRPCServerCall) -> Asker {
+        doorkeeper.map { caller(call, $0, to: .commands) }
+    }
+
+    /// Has done what the caller may ask for; the completion is called once for each. Both on any thread.
     func submit(
         _ incoming: [IncomingRequest],
-        of call: GRPCServerCall,
+        by asker: Asker,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, CommandResult) -> Void
     ) {
-        guard let doorkeeper else {
+        guard let doorkeeper, let asker else {
             return submit(incoming, deadline: deadline, completion: completion)
         }
         let grant: AccessGrant
-        switch caller(call, doorkeeper, to: .commands) {
+        switch asker {
         case .success(let known): grant = known
         case .failure(let problem):
             for index in incoming.indices { completion(index, .failed(problem)) }
@@ -87,10 +93,8 @@ extension LedgerServices {
 
     /// Whether what is answered without the log may be: otherwise the usual way says why not.
     func mayHear(_ incoming: IncomingRequest, from call: GRPCServerCall) -> Bool {
-        guard let doorkeeper else { return true }
-        guard case .success(let grant) = caller(call, doorkeeper, to: .commands) else {
-            return false
-        }
+        guard let asker = asker(of: call) else { return true }
+        guard case .success(let grant) = asker else { return false }
         return grant.reachToCheck(of: incoming.request.command)?.isEmpty ?? false
     }
 

@@ -81,7 +81,8 @@ extension LedgerServices {
                     }
                 }
                 do throws(Problem) {
-                    submit([try read()], of: handle.onLoop, deadline: deadline, completion: done)
+                    let asker = asker(of: handle.onLoop)
+                    submit([try read()], by: asker, deadline: deadline, completion: done)
                 } catch {
                     done(0, .failed(error))
                 }

@@ -11,14 +11,10 @@ import Replica
 /// has the fact as this node reads it, with its link, and applies only while that is still put aside.
 extension LedgerServices {
     func registerReplay(of books: any LedgerBooks, in router: inout GRPCRouter) {
-        router.unary(CommandMethod.replayFact.path) { bytes, call in
-            do throws(Problem) {
-                let copy = bytes.readableBytesSpan.withUnsafeBytes { [UInt8]($0) }
-                let (incoming, drops) = try IncomingRequest.replay(from: copy)
-                replay(incoming, drops: drops, books, for: call)
-            } catch {
-                call.fail(GRPCStatus(error))
-            }
+        router.method(CommandMethod.replayFact.path) { bytes throws(Problem) in
+            try IncomingRequest.replay(from: Array(bytes.readableBytesView))
+        } then: { read, call in
+            replay(read.0, drops: read.1, books, for: call)
         }
     }
 

@@ -1,0 +1,95 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import NIOCore
+import Synchronization
+
+/// Several commands at once, each for itself, answered together.
+extension LedgerServices {
+    func registerBatch(in router: inout GRPCRouter) {
+        router.unary(ServicePath.batch) { bytes, call in
+            let (asker, deadline, handle) = (asker(of: call), deadline(of: call), call.handle)
+            call.work(on: bytes) { bytes in
+                do throws(Problem) {
+                    let commands = try SessionCodec.batchRequests(from: bytes.readableBytesSpan)
+                    guard !commands.isEmpty else {
+                        throw Problem(InvalidRequest(field: "commands", "must be at least one"))
+                    }
+                    let batch = BatchCall(handle, count: commands.count)
+                    submit(commands, of: batch, by: asker, deadline: deadline)
+                } catch {
+                    handle.fail(GRPCStatus(error))
+                }
+            }
+        }
+    }
+
+    private func submit(
+        _ commands: [TaggedRequest],
+        of batch: BatchCall,
+        by asker: Asker,
+        deadline: NIODeadline
+    ) {
+        var requests: [IncomingRequest] = []
+        var indices: [Int] = []
+        requests.reserveCapacity(commands.count)
+        indices.reserveCapacity(commands.count)
+        for (index, command) in commands.enumerated() {
+            switch command.request {
+            case .failure(let invalid):
+                batch.take(.failed(Problem(invalid)), at: index)
+            case .success(let request):
+                requests.append(request)
+                indices.append(index)
+            }
+        }
+        submit(requests, by: asker, deadline: deadline) { [indices] place, result in
+            batch.take(result, at: indices[place])
+        }
+    }
+}
+
+/// One Batch on its way: gathers the answers of its commands, in their order, and responds with the
+/// last of them.
+///
+/// Each is encoded by the thread that brings it, so that the loop isn't left with thousands at once.
+private final class BatchCall: Sendable {
+    private struct Answers {
+        /// Those that came before the ones of earlier commands.
+        var early: [[UInt8]?]
+        /// The response's bytes, up to the command before this one.
+        var written = 0
+        var bytes: [UInt8] = []
+    }
+
+    private let call: GRPCServerCallHandle
+    private let answers: Mutex<Answers>
+
+    init(_ call: GRPCServerCallHandle, count: Int) {
+        self.call = call
+        var answers = Answers(early: Array(repeating: nil, count: count))
+        answers.bytes.reserveCapacity(count * 160 + 1_024)
+        self.answers = Mutex(answers)
+    }
+
+    func take(_ result: CommandResult, at index: Int) {
+        let response = answers.withLock { answers -> [UInt8]? in
+            guard index == answers.written else {
+                var bytes: [UInt8] = []
+                SessionCodec.append(result, tag: UInt64(index), to: &bytes)
+                answers.early[index] = bytes
+                return nil
+            }
+            SessionCodec.append(result, tag: UInt64(index), to: &answers.bytes)
+            answers.written += 1
+            while answers.written < answers.early.count,
+                let next = answers.early[answers.written].take()
+            {
+                answers.bytes += next
+                answers.written += 1
+            }
+            return answers.written == answers.early.count ? answers.bytes : nil
+        }
+        if let response { call.respond(ByteBuffer(bytes: response)) }
+    }
+}
