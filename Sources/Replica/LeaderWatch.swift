@@ -13,11 +13,14 @@ struct LeaderWatch {
     private var failures = 0
     /// When consensus was told that the leader is late; nil while it isn't.
     private var toldAt: NodeInstant?
+    private var lookedAt = NodeInstant(nanoseconds: 0)
 
     /// So many entries in that time come through no poor line: the leader answers late since it is busy.
     private static let busyEntries = 100
     /// A connection that broke, and the attempt at the next: the first alone may be anybody's fault.
     private static let failuresMax = 2
+    /// Looks come with every tick; for so long without one this node was away, and asked nothing.
+    private static let absenceNanoseconds: UInt64 = 100_000_000
     /// What can't be changed is asked for again so often.
     private static let repeatNanoseconds: UInt64 = 10_000_000_000
 
@@ -34,6 +37,11 @@ struct LeaderWatch {
 
     /// Gives what consensus is to be told now, if anything: whether the leader is late.
     mutating func look(_ status: Status, patience: UInt64, at now: NodeInstant) -> Bool? {
+        let absence = now.nanoseconds(since: lookedAt)
+        lookedAt = now
+        if absence >= Self.absenceNanoseconds {
+            answeredAsOf = min(now, answeredAsOf.advanced(byNanoseconds: absence))
+        }
         guard status.role == .follower, let known = status.leader else { return nil }
         if known != leader || status.term != term {
             leader = known

@@ -15,8 +15,6 @@ struct SendPace {
     private static let period: UInt64 = 100_000_000
     /// So many requests are worth a write of their own, whatever is under way.
     static let worthAWrite = 16
-    /// An entry of so many bytes may keep a node's loop for tens of milliseconds.
-    static let longEntryBytes = 64 << 10
 
     /// The furthest first, and of equals the one that got there first.
     private var ranking: [(peer: NodeID, match: LogIndex)] = []
@@ -70,9 +68,9 @@ struct SendPace {
 
     /// Asked once of each message, in their order.
     mutating func mayWait(_ envelope: Envelope, among members: Configuration) -> Bool {
-        // Nodes that apply it at the same time don't hear each other's silence; a notice that waited would wait for all of it.
+        // A notice of its commit that was held back would wait for as long as this node applies it.
         if case .append(let append) = envelope.message,
-            let long = append.entries.last(where: { $0.payload.count >= Self.longEntryBytes })
+            let long = append.entries.last(where: { $0.payload.count >= Entry.longPayloadBytes })
         {
             hurry(envelope.to, through: long.index)
         }

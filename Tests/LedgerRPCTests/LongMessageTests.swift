@@ -2,6 +2,7 @@ import Dispatch
 import GRPCWire
 import Ledger
 import LedgerAPI
+import LedgerClient
 import LedgerRPC
 import NIOCore
 import NIOPosix
@@ -15,7 +16,7 @@ import Testing
     private func renaming(_ number: Int, isValid: Bool = true) -> Request {
         let title = String(repeating: "x", count: isValid ? 400 : 600) + "\(number)"
         let command = Command.upsertItem(UpsertItem(sku: Shop.tea, title: title))
-        return Request(id: .mint(), actor: Actor(unchecked: "admin"), command: command)
+        return Request(id: .mint(), actor: Ledger.Actor(unchecked: "admin"), command: command)
     }
 
     private func sessionMessage(_ tags: Range<Int>) -> ByteBuffer {
@@ -74,7 +75,7 @@ import Testing
         }
         try await connected { _, client in
             let answer = try await client.call(ServicePath.batch, ByteBuffer(bytes: bytes))
-            let results = SessionCodec.results(from: answer.readableBytesSpan)
+            let results = SessionCodec.results(from: answer.message.readableBytesSpan)
             #expect(results?.map(\.tag) == Array(0..<UInt64(count)))
             #expect(results?.map(\.word) == (1...count / 2).flatMap { ["\($0)", "malformed"] })
         }
@@ -96,8 +97,9 @@ import Testing
         limits.commandsInFlightMax = 150
         try await connected(limits: limits) { _, client in
             let (words, _) = await session([0..<200, 200..<350].map(sessionMessage), on: client)
-            let done = (1...300).map { "\($0)" }
-            #expect(words == done[..<150] + repeatElement("overloaded", count: 50) + done[150...])
+            var expected = (1...300).map { "\($0)" }
+            expected.insert(contentsOf: repeatElement("overloaded", count: 50), at: 150)
+            #expect(words == expected)
         }
     }
 

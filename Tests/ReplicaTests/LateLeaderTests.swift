@@ -1,3 +1,4 @@
+import Ledger
 import Raft
 import Testing
 
@@ -26,6 +27,41 @@ struct LateLeaderTests {
         cluster.delays = [:]
         cluster.run(ticks: 300)
         #expect(cluster.ids.allSatisfy { cluster.nodes[$0]?.raftStatus.leader == cluster.leader })
+    }
+
+    /// As when all of them apply one long entry, and the leader is the last to be done.
+    @Test func `the time that followers were away is not held against their leader`() throws {
+        var (cluster, leader) = try threeWithLeader()
+        let term = cluster.nodes[leader]?.raftStatus.term
+        cluster.pass(seconds: 2)
+        cluster.cut = [leader]
+        cluster.run(ticks: 20)
+        cluster.cut = []
+        cluster.run(ticks: 100)
+        #expect(cluster.leader == leader)
+        #expect(cluster.nodes[leader]?.raftStatus.term == term)
+    }
+
+    @Test(arguments: [(10, false), (1_000, true)])
+    func `followers apply a long entry with their leader, though the next is on its way`(
+        lines: Int,
+        isTold: Bool
+    ) throws {
+        var (cluster, leader) = try threeWithLeader()
+        let line = StockLine(String(repeating: "x", count: 64), "shop", 1)
+        let receipt = Command.receive(Receive(lines: Array(repeating: line, count: lines)))
+        let token = cluster.submit(receipt, id: "first", at: leader)
+        cluster.flush(leader)
+        let ofTheFirst = cluster.inbox
+        _ = cluster.submit(.item("tea"), id: "second", at: leader)
+        cluster.flush(leader)
+        cluster.inbox = ofTheFirst
+        cluster.settle()
+        #expect(cluster.verdicts[token] != nil)
+        let applied = cluster.nodes[leader]?.appliedIndex
+        for follower in cluster.followers {
+            #expect((cluster.nodes[follower]?.appliedIndex == applied) == isTold)
+        }
     }
 
     @Test func `a follower behind a poor line doesn't unseat a leader that others hear`() throws {

@@ -127,8 +127,8 @@ struct SendPaceTests {
     @Test func `nothing waits from a long entry to the notice of its commit`() throws {
         var leader = try Leader()
         leader.hear("n2", match: 9)
-        #expect(leader.append(commit: 8, bytes: SendPace.longEntryBytes - 1) == ["n2"])
-        #expect(leader.append(commit: 8, bytes: SendPace.longEntryBytes) == ["n2", "n3"])
+        #expect(leader.append(commit: 8, bytes: Entry.longPayloadBytes - 1) == ["n2"])
+        #expect(leader.append(commit: 8, bytes: Entry.longPayloadBytes) == ["n2", "n3"])
         // A reader that needs less changes nothing.
         leader.pace.note(sent: .readIndexReply(id: 1, index: 9), to: "n3")
         #expect(leader.beat(commit: 9, sequence: 0) == ["n2", "n3"])

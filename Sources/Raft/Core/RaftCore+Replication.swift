@@ -127,10 +127,15 @@ extension RaftCore {
     /// Tells an idle peer of a commit, so that reads there are fresh.
     ///
     /// Where appends are on their way their answers lead to a next message, which will tell it for
-    /// nothing.
+    /// nothing. That is too late for what takes long to apply: a peer that does so at the same time as
+    /// its leader doesn't miss the heartbeats.
     private mutating func noticeCommit(to place: Int, _ effects: inout Effects) {
         let peer = peers[place]
-        guard peer.inFlight.isEmpty, min(peer.match, commitIndex) > peer.toldCommit else { return }
+        let commit = min(peer.match, commitIndex)
+        guard commit > peer.toldCommit else { return }
+        let first = max(peer.toldCommit.next, log.window.first)
+        let isLong = log.window.byteCount(from: first, through: commit) >= Entry.longPayloadBytes
+        guard peer.inFlight.isEmpty || isLong else { return }
         sendHeartbeat(to: place, 0, &effects)
     }
 

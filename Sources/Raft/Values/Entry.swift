@@ -39,6 +39,9 @@ public struct Entry: Hashable, Sendable {
         self.payload = payload
     }
 
+    /// So many bytes of payload may take tens of milliseconds to apply, in which a node says and hears nothing.
+    public static let longPayloadBytes = 64 << 10
+
     /// Index and term together.
     @inlinable public var position: LogPosition { LogPosition(index: index, term: term) }
 }
