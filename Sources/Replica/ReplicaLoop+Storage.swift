@@ -219,6 +219,7 @@ extension ReplicaLoop {
         for submission in submissions.removeAll() {
             submission.done(submission.index, .result(.unknown))
         }
+        advanceBulkLane()
         failReaders()
         let admins = self.admins
         self.admins = [:]

@@ -29,6 +29,7 @@ final class ReplicaLoop {
     var effects = ReplicaEffects()
     var pace = SendPace()
     var submissions = Submissions()
+    let bulkLane: BulkLane
     /// What is left of each turn's verdicts, the oldest first; while there is any, a slice is due.
     var untold = Deque<ArraySlice<(token: SubmitToken, verdict: SubmitVerdict)>>()
     var readers: [ReadTicket: (ReadFailure?) -> Void] = [:]
@@ -121,6 +122,7 @@ final class ReplicaLoop {
         storedPosition = Position(core.appliedIndex.rawValue)
         storeWatch = StoreWatch(patienceMilliseconds: limits.storePatienceMilliseconds)
         rest = LoopRest(on: eventLoop)
+        bulkLane = BulkLane(bytesMax: core.settings.queuedBytesMax)
         hearings = Gathering(on: eventLoop)
         leaderQuestions = Gathering(on: eventLoop)
         self.onHalt = onHalt
@@ -238,8 +240,25 @@ final class ReplicaLoop {
 
     // MARK: - Requests
 
-    /// Takes encoded entries in; `done` is called once for each, with its index.
+    /// Takes the encoded entries of one actor, or several, in; `done` is called once for each, with its index.
     func submit(
+        _ entries: [[UInt8]],
+        of actor: Actor?,
+        deadline: NIODeadline,
+        done: @escaping (Int, SubmitVerdict) -> Void
+    ) {
+        if bulkLane.takes(entries, of: actor, deadline: deadline, done: done) {
+            advanceBulkLane()
+        } else {
+            handIn(entries, deadline: deadline, done: done)
+        }
+    }
+
+    func advanceBulkLane() {
+        if bulkLane.isDue { bulkLane.advance(now: .now(), handIn: handIn) }
+    }
+
+    private func handIn(
         _ entries: [[UInt8]],
         deadline: NIODeadline,
         done: @escaping (Int, SubmitVerdict) -> Void
@@ -281,7 +300,7 @@ final class ReplicaLoop {
         )
         var bytes: [UInt8] = []
         entry.encode(into: &bytes)
-        submit([bytes], deadline: deadline) { _, verdict in
+        handIn([bytes], deadline: deadline) { _, verdict in
             switch verdict {
             case .boundary(let position): done(position)
             case .result(.answered(let answer)): done(answer.position)

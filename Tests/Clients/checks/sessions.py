@@ -6,7 +6,7 @@ import time
 
 import grpc
 
-from checks.asking import batch, failing, level, line, make, stocked
+from checks.asking import batch, failing, level, line, make, new_id, stocked
 from checks.cluster import CHANNEL_OPTIONS
 from checks.runner import check
 from estoque.v1 import commands_pb2, ledger_pb2_grpc
@@ -46,6 +46,17 @@ def a_session_answers_every_command_by_its_tag(cluster):
         assert (len(done), len(refusals)) == (500, 100), (len(done), len(refusals))
         assert {r.problem.reason for r in refusals} == {"INSUFFICIENT_STOCK"}
         assert level(node, sku, location).on_hand == 0
+
+
+@check
+def a_long_message_is_done_in_its_order_and_before_the_next(cluster):
+    for node in (cluster.leader(), cluster.followers()[0]):
+        sku = new_id()
+        attributes = {f"note-{number}": "x" * 1_000 for number in range(10)}
+        commands = [tagged(tag, "UpsertItem", sku=sku, title=f"Tea {tag}", state=1, attributes=attributes)
+                    for tag in range(1, 62)]
+        answers = session(node, [commands[:-1], commands[-1:]])
+        assert [answers[tag].answer.version for tag in range(1, 62)] == list(range(1, 62)), answers
 
 
 @check

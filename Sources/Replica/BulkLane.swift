@@ -1,0 +1,120 @@
+import DequeModule
+import Ledger
+import NIOCore
+
+/// Lets long submissions into the log piece by piece, so that other callers' requests get between.
+///
+/// Entries are applied in their order, and a sale behind megabytes of them would wait for seconds. What the same
+/// actor submits later stays behind; a submission of several actors (nil) may be anybody's.
+final class BulkLane {
+    typealias Completion = (Int, SubmitVerdict) -> Void
+
+    private final class Bulk {
+        let actor: Actor?
+        let deadline: NIODeadline
+        let done: Completion
+        var entries: Deque<[UInt8]>
+        /// The place of the first of them in the submission.
+        var next = 0
+        /// What the rest is told once an entry went unanswered, since it may count on that one.
+        var refusal: SubmitResult?
+
+        init(
+            _ entries: [[UInt8]],
+            _ actor: Actor?,
+            _ deadline: NIODeadline,
+            _ done: @escaping Completion
+        ) {
+            self.entries = Deque(entries)
+            self.actor = actor
+            self.deadline = deadline
+            self.done = done
+        }
+    }
+
+    /// So many bytes of the lane are unanswered at once: what others may have to wait for.
+    static let windowBytes = 128 << 10
+    static let longBytes = 2 * windowBytes
+
+    private let bytesMax: Int
+    private var bulks = Deque<Bulk>()
+    /// How many of them each actor has.
+    private var actors: [Actor?: Int] = [:]
+    private var waitingBytes = 0
+    private var unansweredBytes = 0
+
+    init(bytesMax: Int) { self.bytesMax = bytesMax }
+
+    /// Half of the window at least is free, so that pieces are worth a write.
+    var isDue: Bool { !bulks.isEmpty && unansweredBytes <= Self.windowBytes / 2 }
+
+    /// False for a submission that need not wait.
+    func takes(
+        _ entries: [[UInt8]],
+        of actor: Actor?,
+        deadline: NIODeadline,
+        done: @escaping Completion
+    ) -> Bool {
+        guard entries.count > (bulks.isEmpty ? 1 : 0) else { return false }
+        let bytes = entries.reduce(0) { $0 + $1.count }
+        guard entries.count > 1 && bytes >= Self.longBytes || hasWaiting(of: actor) else {
+            return false
+        }
+        guard waitingBytes + bytes <= bytesMax else {
+            for index in entries.indices { done(index, .result(.overloaded)) }
+            return true
+        }
+        waitingBytes += bytes
+        actors[actor, default: 0] += 1
+        bulks.append(Bulk(entries, actor, deadline, done))
+        return true
+    }
+
+    private func hasWaiting(of actor: Actor?) -> Bool {
+        !bulks.isEmpty && (actor == nil || actors[actor] != nil || actors[nil] != nil)
+    }
+
+    /// Fills the window, the oldest submission first.
+    func advance(now: NIODeadline, handIn: ([[UInt8]], NIODeadline, @escaping Completion) -> Void) {
+        while unansweredBytes < Self.windowBytes, let bulk = bulks.first {
+            let refusal = bulk.refusal ?? (bulk.deadline <= now ? .overloaded : nil)
+            let first = bulk.next
+            let piece = takePiece(
+                of: bulk,
+                bytes: refusal == nil ? Self.windowBytes - unansweredBytes : .max
+            )
+            if let refusal {
+                for place in piece.indices { bulk.done(first + place, .result(refusal)) }
+                continue
+            }
+            let lengths = piece.map(\.count)
+            unansweredBytes += lengths.reduce(0, +)
+            handIn(piece, bulk.deadline) { [self] place, verdict in
+                unansweredBytes -= lengths[place]
+                switch verdict {
+                case .result(.answered), .boundary: break
+                case .result(.overloaded): bulk.refusal = .overloaded
+                case .result: bulk.refusal = .noLeader
+                }
+                bulk.done(first + place, verdict)
+            }
+        }
+    }
+
+    /// The next entries of the oldest submission, until they have so many bytes.
+    private func takePiece(of bulk: Bulk, bytes: Int) -> [[UInt8]] {
+        var piece: [[UInt8]] = []
+        var taken = 0
+        while taken < bytes, let entry = bulk.entries.popFirst() {
+            taken += entry.count
+            piece.append(entry)
+        }
+        waitingBytes -= taken
+        bulk.next += piece.count
+        if bulk.entries.isEmpty {
+            bulks.removeFirst()
+            actors[bulk.actor] = actors[bulk.actor].flatMap { $0 > 1 ? $0 - 1 : nil }
+        }
+        return piece
+    }
+}

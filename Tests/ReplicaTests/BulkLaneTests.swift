@@ -1,0 +1,121 @@
+import Ledger
+import NIOCore
+import Testing
+
+@testable import Replica
+
+struct BulkLaneTests {
+    /// A lane before a log that answers when it is told to. An entry has a kibibyte, and begins with its name.
+    private final class Node {
+        static let window = BulkLane.windowBytes / 1_024
+        let lane = BulkLane(bytesMax: 1_000 * 1_024)
+        var now = NIODeadline.uptimeNanoseconds(0)
+        private(set) var log: [String] = []
+        private(set) var unanswered: [(SubmitVerdict) -> Void] = []
+        /// What each submission was told, in the order of its entries.
+        private(set) var told: [String: [SubmitResult?]] = [:]
+
+        func submit(_ name: String, count: Int, by actor: String?) {
+            let entries = (0..<count).map { index in
+                let text = Array("\(name)\(index)".utf8)
+                return text + repeatElement(0, count: 1_024 - text.count)
+            }
+            told[name] = Array(repeating: nil, count: count)
+            let done: BulkLane.Completion = { [self] index, verdict in
+                #expect(told[name]?[index] == .some(nil))
+                if case .result(let result) = verdict { told[name]?[index] = result }
+            }
+            let (actor, deadline) = (actor.map { Actor(unchecked: $0) }, now + .seconds(1))
+            if lane.takes(entries, of: actor, deadline: deadline, done: done) {
+                advance()
+            } else {
+                handIn(entries, deadline, done)
+            }
+        }
+
+        func answer(_ count: Int, _ result: SubmitResult = Node.done) {
+            for _ in 0..<count where !unanswered.isEmpty {
+                unanswered.removeFirst()(.result(result))
+                advance()
+            }
+        }
+
+        static let done = SubmitResult.answered(
+            Answer(position: Position(1), logTime: LogTime(microseconds: 1), outcome: .done)
+        )
+
+        private func advance() {
+            if lane.isDue { lane.advance(now: now, handIn: handIn) }
+        }
+
+        private func handIn(
+            _ entries: [[UInt8]],
+            _: NIODeadline,
+            _ done: @escaping BulkLane.Completion
+        ) {
+            log += entries.map { String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self) }
+            for index in entries.indices { unanswered.append { done(index, $0) } }
+        }
+    }
+
+    private let node = Node()
+
+    private func names(_ name: String, _ count: Int) -> [String] {
+        (0..<count).map { "\(name)\($0)" }
+    }
+
+    @Test func `a sale waits for a window of a long submission, and for all of a shorter one`() {
+        node.submit("short", count: 2 * Node.window - 1, by: "erp")
+        #expect(node.unanswered.count == 2 * Node.window - 1)
+        node.answer(1_000)
+        node.submit("long", count: 900, by: "erp")
+        for round in 0..<8 {
+            node.submit("sale\(round)-", count: 1, by: "till")
+            #expect(node.log.last == "sale\(round)-0")
+            #expect((Node.window / 2...Node.window + 2).contains(node.unanswered.count))
+            node.answer(100)
+        }
+        node.answer(1_000)
+        #expect(node.log.filter { $0.hasPrefix("long") } == names("long", 900))
+        #expect(node.told["long"] == Array(repeating: Node.done, count: 900))
+    }
+
+    @Test(arguments: [("erp", "erp"), ("erp", nil), (nil, "till")] as [(String?, String?)])
+    func `what may be the same actor's keeps its order`(first: String?, second: String?) {
+        node.submit("long", count: 500, by: first)
+        node.submit("short", count: 1, by: second)
+        node.answer(1_000)
+        #expect(node.log == names("long", 500) + ["short0"])
+        // Nobody is remembered once the lane has nothing of theirs.
+        node.submit("other", count: 500, by: "another")
+        node.submit("later", count: 1, by: second ?? first)
+        #expect(node.log.last == "later0")
+    }
+
+    @Test(arguments: [(SubmitResult.unknown, SubmitResult.noLeader), (.overloaded, .overloaded)])
+    func `nothing more is done of a submission that has lost an entry`(
+        result: SubmitResult,
+        rest: SubmitResult
+    ) {
+        node.submit("lost", count: 300, by: "erp")
+        node.submit("next", count: 300, by: "erp")
+        node.answer(Node.window, result)
+        node.answer(1_000)
+        #expect(node.log == names("lost", Node.window) + names("next", 300))
+        #expect(node.told["lost"] == (0..<300).map { $0 < Node.window ? result : rest })
+        #expect(node.told["next"] == Array(repeating: Node.done, count: 300))
+    }
+
+    @Test func `what finds no room, or waits past its deadline, is refused undone`() {
+        node.submit("late", count: 900, by: "erp")
+        node.submit("more", count: 300, by: "other")
+        #expect(node.told["more"] == Array(repeating: .overloaded, count: 300))
+        node.now = node.now + .seconds(1)
+        node.answer(1_000)
+        #expect(node.told["late"] == (0..<900).map { $0 < Node.window ? Node.done : .overloaded })
+        #expect(node.log == names("late", Node.window))
+        node.submit("again", count: 1_000, by: "other")
+        node.answer(1_000)
+        #expect(node.told["again"] == Array(repeating: Node.done, count: 1_000))
+    }
+}
