@@ -5,7 +5,7 @@ import Testing
 @testable import Replica
 
 struct BulkLaneTests {
-    /// A lane before a log that answers when it is told to. An entry has a kibibyte, and begins with its name.
+    /// A lane before a log that answers when it is told to; an entry has a kibibyte, and begins with its name.
     private final class Node {
         static let window = BulkLane.windowBytes / 1_024
         let lane = BulkLane(bytesMax: 1_000 * 1_024)

@@ -49,7 +49,7 @@ extension LedgerServices {
         doorkeeper.map { caller(call, $0, to: .commands) }
     }
 
-    /// Has done what the caller may ask for; the completion is called once for each. Both on any thread.
+    /// Has done what the caller may ask for; the completion is called once for each, both on any thread.
     func submit(
         _ incoming: [IncomingRequest],
         by asker: Asker,

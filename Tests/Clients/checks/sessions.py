@@ -16,7 +16,7 @@ LEADER_CHANGED = ("OUTCOME_UNKNOWN", "NOT_LEADER")
 
 
 def tagged(tag, kind, /, **fields):
-    name = {"Sell": "sell", "Receive": "receive", "Reserve": "reserve"}[kind]
+    name = {"Sell": "sell", "Receive": "receive", "Reserve": "reserve", "UpsertItem": "upsert_item"}[kind]
     command = commands_pb2.Command(**{name: make(kind, **fields)})
     return commands_pb2.TaggedCommand(tag=tag, command=command)
 
