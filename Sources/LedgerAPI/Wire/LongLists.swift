@@ -3,7 +3,7 @@ import Ledger
 
 /// Finds lists that are far too long without decoding them.
 ///
-/// Messages are decoded on the loop that sends heartbeats, and 4 MiB have room for two million entries.
+/// 4 MiB have room for two million entries: seconds of work that other long messages would wait for, and 800 MB.
 enum LongLists {
     /// One more than the longest list of a command may have, so that it is refused as the whole one would be.
     private static let kept = LedgerLimits.linesMax + 1
