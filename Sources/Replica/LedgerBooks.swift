@@ -127,7 +127,7 @@ package protocol LedgerBooks: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, BookFailure>) -> Void
     )
 
-    /// Applied changes behind a cursor, in order, about `limit` (1 to 5,000) rows of them.
+    /// Applied changes behind a cursor, in order, about `limit` (1 to 5,000) rows of them, or fewer long ones.
     ///
     /// With a location only those that its agent has to know of. All rows of an entry come together. While there
     /// is none the answer waits for the first, and comes without any when `patience` is over.

@@ -47,14 +47,14 @@ struct ChangeBookTests {
         }
 
         /// A turn of the loop that has brought a sale at each location; nil: an item was changed.
-        mutating func write(_ locations: [LocationID?], entries: Int? = nil) {
+        mutating func write(_ locations: [LocationID?], entries: Int? = nil, lines: Int = 1) {
             let rows = locations.map { location in
                 last += 1
                 // The rows of one entry, or an entry each.
                 var row = JournalRow.sample(last, at: location, entries.map(UInt64.init) ?? last)
                 // With a movement it is told by its beginning, without one by all of it.
                 if let location, !last.isMultiple(of: 3) {
-                    row.movements = [movement(at: location)]
+                    row.movements = Array(repeating: movement(at: location), count: lines)
                 }
                 return row
             }
@@ -137,7 +137,6 @@ struct ChangeBookTests {
         #expect(desk.book.standing.waiting == 0)
     }
 
-    /// Whoever is told fewer rows than it asked for takes them for all that there are.
     @Test(arguments: [0, 100, 195, 199, 201] as [UInt64])
     func `as many rows are read as were asked for, wherever a turn ends`(after: UInt64) throws {
         var desk = try Desk()
@@ -156,6 +155,17 @@ struct ChangeBookTests {
         desk.ask("s1", after: .sequence(0), of: "s1", limit: 2)
         desk.ask("all", after: .sequence(0), limit: 2)
         #expect(desk.answers() == ["s1": [1, 3, 4], "all": [1, 2, 3, 4]])
+    }
+
+    @Test func `long rows come a few at a time, but an entry's together`() throws {
+        var desk = try Desk()
+        for _ in 0..<3 { desk.write(["s1", "s1", "s1"], lines: 1_500) }
+        desk.write(Array(repeating: "s1", count: 9), entries: 18, lines: 1_500)
+        for location in [nil, "s1"] as [LocationID?] {
+            desk.ask("first", after: .sequence(0), of: location)
+            desk.ask("entry", after: .sequence(9), of: location)
+            #expect(desk.answers() == ["first": [1, 2, 3, 4], "entry": Array(10...18)])
+        }
     }
 
     /// Its item has no name here, so reading it whole fails.

@@ -7,15 +7,19 @@ extension StoreReader {
         "changes that old have left the database: read the present anew, or ask for history"
     )
 
-    /// About `limit` rows behind a sequence, all of each entry's; empty at the journal's end.
+    /// What a ``ChangeRoom`` of `limit` rows takes behind a sequence, and all of each entry's; empty at the journal's end.
     package func changes(
         after sequence: UInt64,
         limit: Int
     ) throws(StoreError) -> [HistoryEntry] {
         try snapshot { (reader) throws(StoreError) in
             guard sequence >= (try self.rows.cut().sequence) else { throw Self.cutOff }
-            var rows = try reader.journal(sequence + 1...UInt64.max, limit: limit)
-            if rows.count == limit, let last = rows.last {
+            var room = ChangeRoom(rows: limit)
+            var rows = try reader.journal(sequence + 1...UInt64.max, limit: limit) { row in
+                room.take(row)
+                return room.isFull
+            }
+            if room.isFull, let last = rows.last {
                 // The rest of the last entry, which has a bounded number of rows.
                 let end = try reader.firstRow(
                     after: last.position,

@@ -208,7 +208,8 @@ package final class StoreReader {
     /// Up to `limit` journal rows with sequences in `range`, in order.
     package func journal(
         _ range: ClosedRange<UInt64>,
-        limit: Int
+        limit: Int,
+        until isLast: (JournalRow) -> Bool = { _ in false }
     ) throws(StoreError) -> [JournalRow] {
         let statement = try connection.prepare(
             """
@@ -222,11 +223,11 @@ package final class StoreReader {
         var found: [JournalRow] = []
         while try statement.step() {
             let sequence = statement.unsigned(0)
-            found.append(
-                try statement.withBytes(1) { bytes throws(StoreError) in
-                    try bytes.bytes.journalRow(sequence)
-                }
-            )
+            let row = try statement.withBytes(1) { bytes throws(StoreError) in
+                try bytes.bytes.journalRow(sequence)
+            }
+            found.append(row)
+            if isLast(row) { break }
         }
         return found
     }

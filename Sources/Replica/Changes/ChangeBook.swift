@@ -224,6 +224,7 @@ struct ChangeBook: Sendable {
     ) throws(StoreError) -> ([SharedChange], isAll: Bool) {
         if question.location != nil { try route(reader) }
         var found: [SharedChange] = []
+        var room = ChangeRoom(rows: question.limit)
         var sequence = sequence
         while true {
             if let location = question.location {
@@ -234,11 +235,10 @@ struct ChangeBook: Sendable {
                 sequence += 1
             }
             let change = try change(sequence, reader)
-            if found.count >= question.limit,
-                change.entry.row.position != found.last?.entry.row.position
-            {
+            if room.isFull, change.entry.row.position != found.last?.entry.row.position {
                 return (found, false)
             }
+            room.take(change.entry.row)
             found.append(change)
         }
         return (found, true)
