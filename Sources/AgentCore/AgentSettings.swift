@@ -17,8 +17,11 @@ package struct AgentSettings: Equatable, Sendable {
     /// Submissions of facts that may be on their way at once.
     package var submissionsMax = 4
     package var factsPerSubmission = LedgerLimits.factsMax
-    /// Bytes of payload in one submission, where it has more than one fact.
-    package var submissionBytesMax = 524_288
+    /// Bytes of payload that may be on their way, unless they are a single fact's.
+    ///
+    /// Two seconds of a line of 64 kbit/s, and some milliseconds of every node's loop. What the line can't carry
+    /// within ``callTimeout`` never arrives.
+    package var bytesUnderWayMax = 16 << 10
     /// How long a till waits for a grant, at most; then it is answered as if the cluster were gone.
     package var grantWait = Milliseconds(2_000)
     /// After so long without an answer a call counts as failed.

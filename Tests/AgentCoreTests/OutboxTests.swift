@@ -56,6 +56,30 @@ struct OutboxTests {
         shop.expectAgreement()
     }
 
+    /// A stocktake's facts are long: 64 of them never got through a slow line in the time of a call.
+    @Test("No more bytes are on their way than may be, or one fact", arguments: [1, 500, 1_000])
+    func boundsBytes(bytesMax: Int) {
+        var settings = AgentSettings()
+        (settings.bytesUnderWayMax, settings.factsPerSubmission) = (bytesMax, 2)
+        settings.policy = .overdraw
+        var shop = Shop(settings: settings)
+        shop.cut()
+        for _ in 0..<20 { shop.sell(1) }
+        shop.handle([.connected(to: nil)])
+        var most = 0
+        while !shop.calls.isEmpty {
+            let lengths = submissions(shop.calls).flatMap(\.facts).map(\.fact.bytes.count)
+            #expect(lengths.count == 1 || lengths.reduce(0, +) <= bytesMax)
+            most = max(most, lengths.count)
+            let call = shop.calls.removeFirst()
+            shop.handle([.answered(call: call.id, shop.centre.answer(call.question))])
+        }
+        #expect((most == 1) == (bytesMax == 1))
+        shop.isWired = true
+        shop.settle()
+        shop.expectAgreement()
+    }
+
     @Test("Submissions that overtake each other are told again from where the ledger is")
     func survivesOvertaking() {
         var settings = AgentSettings()

@@ -70,7 +70,7 @@ extension AgentCore {
         guard head.frozen == nil else { return }
         switch (call.purpose, answer) {
         case (.register, .applied(let answer, credit: _)): try registered(answer)
-        case (.submit(let after, let through), .applied(let answer, let credit)):
+        case (.submit(let after, let through, _), .applied(let answer, let credit)):
             link.credit = credit ?? link.credit
             hear(answer)
             try submitted(answer, after: after, through: through)

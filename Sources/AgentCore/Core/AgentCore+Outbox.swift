@@ -10,13 +10,9 @@ extension AgentCore {
                 after: link.sentThrough,
                 limit: min(settings.factsPerSubmission, LedgerLimits.factsMax, link.room)
             )
-            guard let first = rows.first else { return }
-            var bytes = 0
-            let fitting = rows.prefix { row in
-                bytes += row.fact.bytes.count
-                return row.sequence == first.sequence || bytes <= settings.submissionBytesMax
-            }
-            submit(Array(fitting), after: link.sentThrough, first.previous)
+            let fitting = settings.sendable(rows, behind: link.bytesUnderWay)
+            guard let first = fitting.first else { return }
+            submit(fitting, after: link.sentThrough, first.previous)
         }
     }
 
@@ -50,7 +46,8 @@ extension AgentCore {
         )
         link.lastSubmission = clock.steady
         link.sentThrough = through
-        call(.submit(after: after, through: through), .submit(submission))
+        let bytes = rows.reduce(0) { $0 + $1.fact.bytes.count }
+        call(.submit(after: after, through: through, bytes: bytes), .submit(submission))
     }
 
     mutating func submitted(
@@ -143,5 +140,17 @@ extension AgentCore {
         staged.forgetFacts(through: end)
         head.firstKept = end + 1
         if end == oldest.sequence { head.acknowledgements.removeFirst(old.count) }
+    }
+}
+
+extension AgentSettings {
+    /// The first of some facts that may follow so many bytes that are under way; behind none, one at least.
+    package func sendable(_ rows: [OutboxRow], behind underWay: Int = 0) -> [OutboxRow] {
+        var bytes = underWay
+        let fitting = rows.prefix { row in
+            defer { bytes += row.fact.bytes.count }
+            return bytes == 0 || bytes + row.fact.bytes.count <= bytesUnderWayMax
+        }
+        return Array(fitting)
     }
 }

@@ -6,7 +6,7 @@ struct CentreLink: Sendable {
     enum Purpose: Equatable, Sendable {
         case register
         /// Facts after the first and through the last number; equal: none, only how things stand.
-        case submit(after: UInt64, through: UInt64)
+        case submit(after: UInt64, through: UInt64, bytes: Int)
         case grant([SKU])
         case page
         case item(SKU, flaggedAt: Int64)
@@ -61,8 +61,14 @@ struct CentreLink: Sendable {
 
     var factsUnderWay: Int {
         calls.reduce(0) { sum, call in
-            guard case .submit(let after, let through) = call.purpose else { return sum }
+            guard case .submit(let after, let through, _) = call.purpose else { return sum }
             return sum + Int(clamping: through - after)
+        }
+    }
+
+    var bytesUnderWay: Int {
+        calls.reduce(0) { sum, call in
+            if case .submit(_, _, let bytes) = call.purpose { sum + bytes } else { sum }
         }
     }
 

@@ -15,7 +15,6 @@ package struct Salvage: Sendable {
         package var last: UInt64
     }
 
-    private static let bytesMax = 524_288
     private let directory: AgentDirectory
     private let location: LocationID
 
@@ -39,7 +38,9 @@ package struct Salvage: Sendable {
         var sequence = head.acknowledged
         var previous = head.acknowledgedHash
         while sequence < head.sequence {
-            let facts = try Self.some(try rows.facts(after: sequence, limit: LedgerLimits.factsMax))
+            let facts = AgentSettings().sendable(
+                try rows.facts(after: sequence, limit: LedgerLimits.factsMax)
+            )
             guard let first = facts.first, let last = facts.last, first.previous == previous else {
                 throw StoreError(.corrupt, "the chain breaks behind fact \(sequence)")
             }
@@ -66,17 +67,6 @@ package struct Salvage: Sendable {
                 )
             },
             isSalvage: true
-        )
-    }
-
-    /// As many as one submission has room for.
-    private static func some(_ rows: [OutboxRow]) throws(StoreError) -> [OutboxRow] {
-        var bytes = 0
-        return Array(
-            rows.prefix { row in
-                bytes += row.fact.bytes.count
-                return bytes <= bytesMax || bytes == row.fact.bytes.count
-            }
         )
     }
 }

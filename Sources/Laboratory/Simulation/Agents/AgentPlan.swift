@@ -58,6 +58,8 @@ struct AgentPlan: Sendable {
         settings.policy = chance.once(in: 3) ? .overdraw : .block
         settings.factsPerSubmission = chance.pick([1, 3, 256])
         settings.submissionsMax = chance.pick([1, 4])
+        // Facts are short here: this is room for two or three.
+        if stores == 2 { settings.bytesUnderWayMax = 500 }
         // What says that all is well is said less often where weeks are to pass.
         settings.headEvery = Milliseconds(max(3_000, scale / 1_000_000 * 2))
         settings.reviewEvery = Milliseconds(max(60_000, scale / 1_000_000 * 10))
