@@ -110,6 +110,22 @@ import Testing
         #expect(places.map(\.priority) == [15, -15])
     }
 
+    @Test(arguments: [10, 1_000])
+    func `sends items with long descriptions a few at a time`(length: Int) async throws {
+        let cluster = FakeCluster()
+        let words = String(repeating: "x", count: length)
+        let text =
+            "sku,title,attribute:about\n" + (0..<20).map { "i\($0),Thing,\(words)\n" }.joined()
+        let told = try await runImport(
+            text,
+            as: ItemRows.self,
+            into: cluster,
+            limits: .small(entriesPerBatch: 100)
+        )
+        #expect(told.tally.imported == 20)
+        #expect((cluster.calls > 1) == (length == 1_000))
+    }
+
     @Test func `empties a field only when that is said`() async throws {
         let cluster = FakeCluster()
         Self.pan(cluster)

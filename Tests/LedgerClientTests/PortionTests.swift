@@ -13,15 +13,24 @@ struct PortionTests {
 
     @Test func `it doubles until it fills its time, and follows the line at once when that slows`()
     {
-        var portion = Portion(25...1_000, in: .seconds(1))
+        var portion = Portion(25...1_000, in: .seconds(1), timeout: .seconds(8))
         #expect(rows(of: &portion, perSecond: 256).prefix(6) == [25, 50, 100, 200, 256, 256])
         #expect(rows(of: &portion, perSecond: 50_000).prefix(4) == [256, 512, 1_000, 1_000])
         #expect(rows(of: &portion, perSecond: 125).prefix(3) == [1_000, 125, 125])
-        #expect(rows(of: &portion, perSecond: 1).prefix(3) == [125, 25, 25])
+        #expect(rows(of: &portion, perSecond: 10).prefix(3) == [125, 25, 25])
+    }
+
+    @Test func `rows too long for the line come singly, and short ones from afar do not`() {
+        var portion = Portion(64...500, in: .seconds(1), timeout: .seconds(8))
+        #expect(rows(of: &portion, perSecond: 1).prefix(3) == [64, 4, 4])
+        for _ in 0..<3 { portion.note(portion.rows, took: .seconds(8)) }
+        #expect(portion.rows == 1)
+        for _ in 0..<10 { portion.note(portion.rows, took: .milliseconds(1_500)) }
+        #expect(portion.rows == 64)
     }
 
     @Test func `a short call that was quick changes nothing`() {
-        var portion = Portion(25...1_000, in: .seconds(1))
+        var portion = Portion(25...1_000, in: .seconds(1), timeout: .seconds(8))
         _ = rows(of: &portion, perSecond: 50_000)
         portion.note(3, took: .zero)
         #expect(portion.rows == 1_000)

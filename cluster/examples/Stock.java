@@ -74,7 +74,9 @@ class Stock {
         for (var address : arguments[0].split(",")) {
             // Pings notice a node whose machine is gone without a word.
             nodes.add(ManagedChannelBuilder.forTarget(address).usePlaintext()
-                .keepAliveTime(10, TimeUnit.SECONDS).keepAliveTimeout(5, TimeUnit.SECONDS).build());
+                .keepAliveTime(10, TimeUnit.SECONDS).keepAliveTimeout(5, TimeUnit.SECONDS)
+                // All changes of an atomic batch come in one message.
+                .maxInboundMessageSize(1 << 30).build());
         }
         var id = UUID.randomUUID().toString();
         var hold = ReserveRequest.newBuilder()

@@ -71,7 +71,9 @@ func main() {
 	for _, address := range strings.Split(os.Args[1], ",") {
 		// Pings notice a node whose machine is gone without a word.
 		pings := grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, Timeout: 5 * time.Second})
-		node, err := grpc.Dial(address, grpc.WithInsecure(), pings)
+		// All changes of an atomic batch come in one message.
+		room := grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(1 << 30))
+		node, err := grpc.Dial(address, grpc.WithInsecure(), pings, room)
 		if err != nil {
 			log.Fatal(err)
 		}

@@ -18,8 +18,10 @@ ASK_AGAIN = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.DEADLINE_EXCEEDED,
 addresses, sku, location = sys.argv[1].split(","), sys.argv[2], sys.argv[3]
 # Pings notice a node whose machine is gone without a word.
 PINGS = [("grpc.keepalive_time_ms", 10_000), ("grpc.keepalive_timeout_ms", 5_000), ("grpc.http2.ping_timeout_ms", 5_000)]
+# All changes of an atomic batch come in one message.
+ROOM = [("grpc.max_receive_message_length", 1 << 30)]
 # The first is asked until it fails: taking them in turn would wait for a lost one again and again.
-nodes = collections.deque(grpc.insecure_channel(address, PINGS) for address in addresses)
+nodes = collections.deque(grpc.insecure_channel(address, PINGS + ROOM) for address in addresses)
 
 
 def turn_to_the_next_node():

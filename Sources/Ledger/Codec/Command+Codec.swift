@@ -47,6 +47,13 @@ extension Command {
         return hash.value
     }
 
+    /// How many bytes it has in the log.
+    package var byteCount: Int {
+        var bytes: [UInt8] = []
+        write(to: &bytes)
+        return bytes.count
+    }
+
     /// Set in a command's tag when its options follow: fields that most of its kind don't use.
     ///
     /// Without them it has the same bytes as before there were any.

@@ -56,6 +56,8 @@ public struct ClientOptions: Sendable {
         var limits = GRPCLimits()
         limits.handshakeTimeout = TimeAmount(connectTimeout)
         limits.streamWindowBytes = aheadBytesMax
+        // A page, or all that one entry has changed, is many times as long as a request may be.
+        limits.receivedMessageBytesMax = 1 << 30
         limits.keepaliveInterval = .seconds(10)
         limits.keepaliveTimeout = .seconds(5)
         return limits

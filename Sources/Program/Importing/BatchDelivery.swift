@@ -41,17 +41,19 @@ struct BatchDelivery {
         entries[index].content = .command(command, identity)
     }
 
-    /// What has not been answered, or the first of it.
+    /// What has not been answered, or the first of it, by ``Command/weight``.
     ///
     /// - Precondition: nothing is outdated.
     mutating func requests(actor: Ledger.Actor, atMost requestsMax: Int) -> [Request] {
         asked.removeAll(keepingCapacity: true)
         var requests: [Request] = []
-        for index in entries.indices where told[index] == nil && asked.count < requestsMax {
+        var weight = 0
+        for index in entries.indices where told[index] == nil && weight < requestsMax {
             guard case .command(let command, let identity) = entries[index].content else {
                 continue
             }
             asked.append(index)
+            weight += command.weight
             requests.append(Request(id: identity.requestID, actor: actor, command: command))
         }
         return requests

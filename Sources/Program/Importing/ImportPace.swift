@@ -40,7 +40,11 @@ struct ImportPace: Sendable {
     init(after start: Position, limits: ImportLimits, now: ContinuousClock.Instant) {
         self.limits = limits
         let fewest = Step.gentle.requestsPerCallMax
-        portion = Portion(fewest...max(fewest, limits.entriesPerBatchMax), in: .seconds(1))
+        portion = Portion(
+            fewest...max(fewest, limits.entriesPerBatchMax),
+            in: .seconds(1),
+            timeout: limits.patience
+        )
         seen = start
         judged = start
         answeredAt = now
@@ -87,4 +91,9 @@ struct ImportPace: Sendable {
         own.removeAll { $0 <= through }
         judged = through
     }
+}
+
+extension Command {
+    /// For how many commands it counts in a call: 25 items with descriptions are too long for a slow line.
+    var weight: Int { 1 + byteCount / 256 }
 }

@@ -159,7 +159,8 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             shared.pace.withLock { $0.end(floor, at: [], now: .now) }
             throw error
         }
-        shared.pace.withLock { $0.note(requests.count, took: .now - sent) }
+        let weight = requests.reduce(0) { $0 + $1.command.weight }
+        shared.pace.withLock { $0.note(weight, took: .now - sent) }
         let positions = results.compactMap { result in
             switch result {
             case .success(let answer): answer.position

@@ -11,7 +11,7 @@ package final class LedgerClientCentre: StoreCentre {
     private let current: Mutex<EstoqueClient>
     private let known = Mutex(KnownCluster())
     /// Facts and tills wait behind a page for as long as it takes the line.
-    private let pageSize = Mutex(Portion(64...500, in: .seconds(1)))
+    private let pageSize: Mutex<Portion>
     private let location: LocationID
     private let timeout: Duration
 
@@ -30,6 +30,7 @@ package final class LedgerClientCentre: StoreCentre {
         current = Mutex(makeClient())
         self.location = location
         self.timeout = timeout
+        pageSize = Mutex(Portion(64...500, in: .seconds(1), timeout: timeout))
     }
 
     private var client: EstoqueClient { current.withLock { $0 } }

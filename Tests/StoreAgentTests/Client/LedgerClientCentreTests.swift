@@ -54,6 +54,23 @@ struct LedgerClientCentreTests {
         func add(_ cursor: UInt64) { list.withLock { $0.append(cursor) } }
     }
 
+    private func serve(
+        _ router: GRPCRouter,
+        timeout: Duration
+    ) async throws -> (GRPCServer, LedgerClientCentre) {
+        let server = try await GRPCServer.start(
+            on: MultiThreadedEventLoopGroup.singleton,
+            host: "127.0.0.1",
+            port: 0,
+            router: router
+        )
+        let node = NodeAddress(host: "127.0.0.1", port: server.localAddress.port ?? 0)
+        let centre = LedgerClientCentre(at: LocationID(unchecked: "s1"), timeout: timeout) {
+            EstoqueClient(nodes: [node], actor: Actor(unchecked: "s1"))
+        }
+        return (server, centre)
+    }
+
     @Test func `pages grow while they come quickly, and shrink when one doesn't come`() async throws
     {
         let sizes = Cursors()
@@ -64,16 +81,7 @@ struct LedgerClientCentreTests {
             guard asked?.pageToken != "slow" else { return }
             call.respond(ProtoSearchItemsResponse.with { $0.nextPageToken = "more" }.wireBytes)
         }
-        let server = try await GRPCServer.start(
-            on: MultiThreadedEventLoopGroup.singleton,
-            host: "127.0.0.1",
-            port: 0,
-            router: router
-        )
-        let node = NodeAddress(host: "127.0.0.1", port: server.localAddress.port ?? 0)
-        let centre = LedgerClientCentre(at: LocationID(unchecked: "s1"), timeout: .seconds(2)) {
-            EstoqueClient(nodes: [node], actor: Actor(unchecked: "s1"))
-        }
+        let (server, centre) = try await serve(router, timeout: .seconds(2))
         for token in Array(repeating: "more", count: 6) + ["slow", "more"] {
             _ = await centre.answer(
                 CentreCall(id: 1, question: .page(.items, token: token, atLeast: Position(0)))
@@ -84,6 +92,23 @@ struct LedgerClientCentreTests {
         #expect(sizes.all.first == 64)
         #expect(sizes.all.dropLast().last == 500)
         #expect((64...250).contains(try #require(sizes.all.last)))
+    }
+
+    @Test func `a page is taken though it is longer than a request may be`() async throws {
+        var router = GRPCRouter()
+        router.unary(ServicePath.searchItems) { _, call in
+            let token = String(repeating: "x", count: 5 << 20)
+            call.respond(ProtoSearchItemsResponse.with { $0.nextPageToken = token }.wireBytes)
+        }
+        let (server, centre) = try await serve(router, timeout: .seconds(30))
+        let answer = await centre.answer(
+            CentreCall(id: 1, question: .page(.items, token: nil, atLeast: Position(0)))
+        )
+        await centre.close()
+        await server.shutdown(within: .zero)
+        let length =
+            if case .page(let page) = answer { page.nextToken?.utf8.count } else { 0 as Int? }
+        #expect(length == 5 << 20)
     }
 
     /// A loss would make the agent register anew, which is a write; and all who were at the node would do it at once.
