@@ -472,6 +472,7 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
         // The mistakes that tests switch on; nothing of them is in a release build.
         .define("KNOWN_BUGS", .when(configuration: .debug)),
         // Specializes generic code of other modules: without it the rules reach rows through witness tables.
+        // It passes over a function that has a key path to something internal, so the rules write closures.
         .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
         .swiftLanguageMode(.v6),
         .treatAllWarnings(as: .error),

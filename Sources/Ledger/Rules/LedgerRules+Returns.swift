@@ -68,7 +68,7 @@ extension LedgerRules {
         }
         let names = sold.map { LineName(sku: $0.sku, location: $0.location) }
         let sums = LineSums(asked, known: names)
-        let excesses = sums.excesses(over: sold.map(\.left))
+        let excesses = sums.excesses(over: sold.map { $0.left })
         guard excesses.isEmpty else { return .refused(.exceedsSoldQuantity(excesses)) }
         let back = command.lines.map {
             StockLine(sku: $0.sku, location: $0.location ?? $0.soldAt, quantity: $0.quantity)

@@ -38,7 +38,7 @@ extension LedgerRules {
         var booked: Booking?
         if !known.isEmpty {
             let command =
-                unknown.isEmpty ? fact.command : fact.command.keeping(known.map(\.index))
+                unknown.isEmpty ? fact.command : fact.command.keeping(known.map { $0.index })
             if try isClosed(known, at: key, &state) { fate.insert(.closedPlace) }
             booked = try book(command, mark, key, &fate, origin, &state, &sheet, &changes)
             if booked == nil {
@@ -57,10 +57,10 @@ extension LedgerRules {
         }
         for line in known { try use(line, of: fact, &agent, &fate, &state, &sheet) }
         try sheet.write(to: &state, &changes)
-        let amiss = sheet.movements.filter(\.after.isAmiss)
-        if amiss.contains(where: \.after.isOversold) { fate.insert(.oversold) }
+        let amiss = sheet.movements.filter { $0.after.isAmiss }
+        if amiss.contains(where: { $0.after.isOversold }) { fate.insert(.oversold) }
         if amiss.contains(where: { $0.after.onHand < 0 }) { fate.insert(.negativeOnHand) }
-        let oversold = amiss.filter(\.after.isOversold).map(\.key)
+        let oversold = amiss.filter { $0.after.isOversold }.map { $0.key }
         // What is to be cured is told in rows after this one, but this one says that it is.
         var cures: [Reservation] = []
         if agent.settings.releasesHolds, !oversold.isEmpty {

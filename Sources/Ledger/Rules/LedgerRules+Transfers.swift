@@ -44,7 +44,7 @@ extension LedgerRules {
         case .refused(let refusal): return .refused(refusal)
         case .open(let found): transfer = found
         }
-        let left = transfer.lines.map(\.unshipped)
+        let left = transfer.lines.map { $0.unshipped }
         let quantities: [Quantity]
         if command.lines.isEmpty {
             guard left.contains(where: { $0 > 0 }) else { return .refused(.exceedsRequested([])) }
@@ -137,7 +137,7 @@ extension LedgerRules {
         }
         let names = transfer.names(at: transfer.to)
         let sums = LineSums(lines.map { $0.at(transfer.to, $0.sum) }, known: names)
-        let excesses = sums.excesses(over: transfer.lines.map(\.inTransit))
+        let excesses = sums.excesses(over: transfer.lines.map { $0.inTransit })
         guard excesses.isEmpty else { return .refused(.exceedsInTransit(excesses)) }
         let rejected = LineSums(lines.map { $0.at(transfer.to, $0.rejected) }, known: names)
         let lost = LineSums(lines.map { $0.at(transfer.to, $0.lost) }, known: names)

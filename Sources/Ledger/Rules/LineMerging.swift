@@ -53,7 +53,7 @@ extension LedgerRules {
             if let refusal = try unusable(found, to: purpose, &state) {
                 return .refused(refusal)
             }
-            if let slot = table.slot(of: found.key, in: merged, by: \.key) {
+            if let slot = table.slot(of: found.key, in: merged, by: { $0.key }) {
                 // At most `linesMax` quantities of at most `quantityMax`: no overflow.
                 merged[slot].quantity += line.quantity
             } else {

@@ -63,7 +63,7 @@ extension LedgerRules {
         case .expired: return .refused(.reservationExpired(id))
         case .fulfilled, .released: return .refused(.reservationClosed(id, reservation.state))
         }
-        guard !lines.isEmpty else { return .taken(reservation, reservation.lines.map(\.open)) }
+        guard !lines.isEmpty else { return .taken(reservation, reservation.lines.map { $0.open }) }
         return match(lines, with: reservation)
     }
 
@@ -71,7 +71,7 @@ extension LedgerRules {
     private static func match(_ lines: [StockLine], with reservation: Reservation) -> OpenLines {
         let names = reservation.lines.map { LineName(sku: $0.sku, location: $0.location) }
         let sums = LineSums(lines, known: names)
-        let excesses = sums.excesses(over: reservation.lines.map(\.open))
+        let excesses = sums.excesses(over: reservation.lines.map { $0.open })
         guard excesses.isEmpty else { return .refused(.exceedsOpenQuantity(excesses)) }
         return .taken(reservation, sums.quantities)
     }

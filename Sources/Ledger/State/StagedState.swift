@@ -5,18 +5,19 @@
 struct StagedState<Base: LedgerState>: LedgerRows {
     typealias Failure = Base.Failure
 
+    /// A batch may write 100,000 levels, and each would take the room of the largest case.
     private enum Write {
-        case header(LedgerHeader)
-        case item(Item, ItemKey)
-        case location(Location, LocationKey)
         case level(StockLevel, LevelKey)
-        case offer(Offer, LevelKey)
-        case reservation(Reservation, previous: Reservation?)
         case newSale(SaleID)
-        case sale(Sale)
-        case transfer(Transfer)
-        case storeRecord(StoreRecord?, StoreRecordKey)
-        case row(JournalRow)
+        indirect case header(LedgerHeader)
+        indirect case item(Item, ItemKey)
+        indirect case location(Location, LocationKey)
+        indirect case offer(Offer, LevelKey)
+        indirect case reservation(Reservation, previous: Reservation?)
+        indirect case sale(Sale)
+        indirect case transfer(Transfer)
+        indirect case storeRecord(StoreRecord?, StoreRecordKey)
+        indirect case row(JournalRow)
     }
 
     /// The ledger, as it was but for what was committed.
@@ -29,7 +30,8 @@ struct StagedState<Base: LedgerState>: LedgerRows {
     private var items: [ItemKey: Item] = [:]
     private var locationKeys: [LocationID: LocationKey] = [:]
     private var locations: [LocationKey: Location] = [:]
-    private var levels: [LevelKey: StockLevel] = [:]
+    /// Where in `writes` a level was last written.
+    private var levels: [LevelKey: Int] = [:]
     private var offers: [LevelKey: Offer] = [:]
     private var reservations: [ReservationID: Reservation] = [:]
     private var openHoldDeltas: [Owner: Int] = [:]
@@ -49,6 +51,7 @@ struct StagedState<Base: LedgerState>: LedgerRows {
     mutating func commit() throws(Failure) {
         for write in writes { try commit(write) }
         writes = []
+        levels = [:]
     }
 
     private mutating func commit(_ write: Write) throws(Failure) {
@@ -162,18 +165,23 @@ extension StagedState {
 // MARK: - Stock
 
 extension StagedState {
+    private func staged(_ key: LevelKey) -> StockLevel? {
+        guard let place = levels[key], case .level(let level, _) = writes[place] else { return nil }
+        return level
+    }
+
     mutating func level(_ key: LevelKey) throws(Failure) -> StockLevel {
-        if let level = levels[key] { return level }
+        if let level = staged(key) { return level }
         return try base.level(key)
     }
 
     mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel? {
-        if let level = levels[key] { return level.ifPlaceable }
+        if let level = staged(key) { return level.ifPlaceable }
         return try base.levelToPlace(key)
     }
 
     mutating func setLevel(_ level: StockLevel, key: LevelKey) {
-        levels[key] = level
+        levels[key] = writes.count
         writes.append(.level(level, key))
     }
 
@@ -197,8 +205,8 @@ extension StagedState {
         besides ignored: Set<LevelKey>,
         where isMeant: (LevelKey) -> Bool
     ) -> Bool {
-        levels.contains { key, level in
-            isMeant(key) && !ignored.contains(key) && level.holdsStock
+        levels.keys.contains {
+            isMeant($0) && !ignored.contains($0) && staged($0)?.holdsStock == true
         }
     }
 
