@@ -133,6 +133,13 @@ package final class GRPCServerCall: WireStream {
 
     /// Sends the one message of an answer and ends the call well.
     package func respond(_ message: ByteBuffer) {
+        // It would be taken for a peer that doesn't read, and end all calls of the connection.
+        guard message.readableBytes <= wire.limits.pendingOutputBytesMax else {
+            let text =
+                "an answer of \(message.readableBytes) bytes exceeds the limit of "
+                + "\(wire.limits.pendingOutputBytesMax); ask for less at once"
+            return fail(GRPCStatus(.resourceExhausted, text))
+        }
         send(message)
         finish()
     }

@@ -15,7 +15,11 @@ extension LedgerServices {
                     guard !commands.isEmpty else {
                         throw Problem(InvalidRequest(field: "commands", "must be at least one"))
                     }
-                    let batch = BatchCall(handle, count: commands.count)
+                    let batch = BatchCall(
+                        handle,
+                        count: commands.count,
+                        bytesMax: limits.batchAnswerBytesMax
+                    )
                     submit(commands, of: batch, by: asker, deadline: deadline)
                 } catch {
                     handle.fail(GRPCStatus(error))
@@ -60,14 +64,16 @@ private final class BatchCall: Sendable {
         /// The response's bytes, up to the command before this one.
         var written = 0
         var bytes: [UInt8] = []
+        /// Below zero once an answer has found no room.
+        var bytesLeft: Int
     }
 
     private let call: GRPCServerCallHandle
     private let answers: Mutex<Answers>
 
-    init(_ call: GRPCServerCallHandle, count: Int) {
+    init(_ call: GRPCServerCallHandle, count: Int, bytesMax: Int) {
         self.call = call
-        var answers = Answers(early: Array(repeating: nil, count: count))
+        var answers = Answers(early: Array(repeating: nil, count: count), bytesLeft: bytesMax)
         answers.bytes.reserveCapacity(count * 160 + 1_024)
         self.answers = Mutex(answers)
     }
@@ -76,11 +82,11 @@ private final class BatchCall: Sendable {
         let response = answers.withLock { answers -> [UInt8]? in
             guard index == answers.written else {
                 var bytes: [UInt8] = []
-                SessionCodec.append(result, tag: UInt64(index), to: &bytes)
+                Self.append(result, at: index, to: &bytes, left: &answers.bytesLeft)
                 answers.early[index] = bytes
                 return nil
             }
-            SessionCodec.append(result, tag: UInt64(index), to: &answers.bytes)
+            Self.append(result, at: index, to: &answers.bytes, left: &answers.bytesLeft)
             answers.written += 1
             while answers.written < answers.early.count,
                 let next = answers.early[answers.written].take()
@@ -91,5 +97,25 @@ private final class BatchCall: Sendable {
             return answers.written == answers.early.count ? answers.bytes : nil
         }
         if let response { call.respond(ByteBuffer(bytes: response)) }
+    }
+
+    /// Short commands about large holds can have answers of gigabytes together.
+    private static func append(
+        _ result: CommandResult,
+        at index: Int,
+        to bytes: inout [UInt8],
+        left: inout Int
+    ) {
+        let (tag, start) = (UInt64(index), bytes.count)
+        guard case .answered = result else {
+            return SessionCodec.append(result, tag: tag, to: &bytes)
+        }
+        if left >= 0 {
+            SessionCodec.append(result, tag: tag, to: &bytes)
+            left -= bytes.count - start
+        }
+        guard left < 0 else { return }
+        bytes.removeLast(bytes.count - start)
+        SessionCodec.append(.failed(.answerLeftOut), tag: tag, to: &bytes)
     }
 }

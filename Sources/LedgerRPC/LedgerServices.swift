@@ -54,6 +54,8 @@ package struct LedgerServices: Sendable {
 package struct LedgerServiceLimits: Sendable {
     /// Commands in flight on one Session; those beyond are answered with OVERLOADED.
     package var commandsInFlightMax = 20_000
+    /// A Batch's answers end after so many bytes; the words about the rest fit into 64 MiB with them.
+    package var batchAnswerBytesMax = 60 << 20
     /// How long a call without a deadline of its own may take.
     package var patience = TimeAmount.seconds(30)
     /// What a client is told to wait before it tries again.

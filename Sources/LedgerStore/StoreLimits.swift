@@ -57,6 +57,9 @@ package struct StoreLimits: Equatable, Sendable {
     /// So often it is looked whether a volume is due, missing or too old.
     package var volumeRoundMilliseconds = 10_000
 
+    /// A page of a list ends after about so many bytes: an answer by gRPC has 64 MiB at most.
+    package var pageBytesMax = 56 << 20
+
     /// Generations handed to the writer that it has not committed; the caller waits at the bound.
     package var generationsMax = 64
     /// Bytes of those.

@@ -183,6 +183,22 @@ struct LimitTests {
     }
 
     @Test
+    func `an answer that is too long fails its call, and no other`() async throws {
+        var limits = GRPCLimits()
+        limits.pendingOutputBytesMax = 1_000_000
+        var router = EchoServer.router
+        router.unary("/test.L/Long") { _, call in
+            call.respond(ByteBuffer(repeating: 1, count: 20_000_000))
+        }
+        try await EchoServer.run(limits: limits, router: router) { _, client in
+            let status = await end(of: client, "/test.L/Long", ByteBuffer())?.status
+            #expect(status?.code == .resourceExhausted)
+            #expect(status?.message.hasSuffix("ask for less at once") == true)
+            #expect(await end(of: client, EchoServer.unary, ByteBuffer()) == nil)
+        }
+    }
+
+    @Test
     func `unfinished messages of many streams are bounded together`() async throws {
         var limits = GRPCLimits()
         limits.bufferedInputBytesMax = 50_000

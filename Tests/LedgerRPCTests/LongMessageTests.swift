@@ -81,6 +81,30 @@ import Testing
         }
     }
 
+    @Test func `answers that a batch has no room for are had by asking again`() async throws {
+        var limits = LedgerServiceLimits()
+        limits.batchAnswerBytesMax = 200
+        let requests = (0..<30).map { renaming($0) }
+        try await connected(limits: limits) { _, client in
+            var versions: [String] = []
+            var rounds = 0
+            while versions.count < requests.count, rounds < requests.count {
+                var bytes: [UInt8] = []
+                let asked = requests.dropFirst(versions.count)
+                for request in asked { SessionCodec.append(request, to: &bytes) }
+                let answer = try await client.call(ServicePath.batch, ByteBuffer(bytes: bytes))
+                let results = SessionCodec.results(from: answer.message.readableBytesSpan) ?? []
+                #expect(results.count == asked.count)
+                let told = results.prefix { Int($0.word) != nil }
+                #expect(results.dropFirst(told.count).allSatisfy { $0.word == "outcome_unknown" })
+                versions += told.map(\.word)
+                rounds += 1
+            }
+            #expect(versions == (1...30).map { "\($0)" })
+            #expect(rounds > 2)
+        }
+    }
+
     @Test func `a short message of a session overtakes no long one`() async throws {
         let messages = [0..<200, 200..<201, 201..<400, 400..<401].map(sessionMessage)
         try await connected { _, client in

@@ -180,11 +180,11 @@ extension StoreRows {
         if case .allotments(let rows) = self { rows } else { [] }
     }
     fileprivate var levels: [LevelView] { if case .levels(let rows) = self { rows } else { [] } }
-    fileprivate var offers: [Offer] { if case .offers(let rows) = self { rows } else { [] } }
-    fileprivate var reservations: [Reservation] {
+    var offers: [Offer] { if case .offers(let rows) = self { rows } else { [] } }
+    var reservations: [Reservation] {
         if case .reservations(let rows) = self { rows } else { [] }
     }
-    fileprivate var transfers: [Transfer] {
+    var transfers: [Transfer] {
         if case .transfers(let rows) = self { rows } else { [] }
     }
 }

@@ -69,6 +69,15 @@ extension Problem {
         )
     }
 
+    /// It has an answer, for which that to its batch had no room.
+    package static var answerLeftOut: Problem {
+        Problem(
+            reason: .outcomeUnknown,
+            message:
+                "the batch's answers are too long; ask again in a shorter one, with the same request_id"
+        )
+    }
+
     /// A bounded read at a node that is older than asked, with its age where that is known.
     package static func stale(age: Milliseconds?, retryDelay: Milliseconds) -> Problem {
         Problem(

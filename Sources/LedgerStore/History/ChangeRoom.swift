@@ -1,6 +1,6 @@
 package import Ledger
 
-/// What one portion of the feed has room for: so many rows, and fewer where they are long.
+/// What one portion of the feed, or a page of history, has room for: so many rows, and fewer where they are long.
 ///
 /// gRPC's clients take 4 MiB in a message unless they are told otherwise, and one that is refused comes again and again.
 package struct ChangeRoom {

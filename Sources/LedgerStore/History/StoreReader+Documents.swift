@@ -73,18 +73,18 @@ extension StoreReader {
         _ sealed: UInt64
     ) throws(StoreError) -> ([Document], Bookmark) {
         var (row, skipped) = (row, document)
-        var found: [Document] = []
+        var page = PageRows<Document>(limit, limits)
         for _ in 0..<Self.blocksMax where row <= sealed {
             let file = try volume(with: row)
             let end = file.volume.rows.upperBound
             let block = try file.documents(section, block: row - file.volume.rows.lowerBound)
             for (index, document) in (block ?? []).enumerated().dropFirst(skipped) {
-                guard found.count < limit else { return (found, .shelf(row: row, document: index)) }
-                if try !isReopened(document, after: end) { found.append(document) }
+                guard !page.isFull else { return (page.rows, .shelf(row: row, document: index)) }
+                if try !isReopened(document, after: end) { page.append(document) }
             }
             (row, skipped) = (block == nil ? end + 1 : row + 1, 0)
         }
-        return (found, .shelf(row: row, document: 0))
+        return (page.rows, .shelf(row: row, document: 0))
     }
 
     /// Those that rows of the database have made, but for what a volume has.
@@ -108,10 +108,10 @@ extension StoreReader {
         )
         statement.bind(1, first)
         statement.bind(2, end)
-        var found: [Document] = []
+        var page = PageRows<Document>(limit, limits)
         while try statement.step() {
             let key = statement.unsigned(0)
-            guard found.count < limit else { return (found, key) }
+            guard !page.isFull else { return (page.rows, key) }
             let made = try statement.withBytes(1) { bytes throws(StoreError) in
                 try bytes.bytes.journalRow(key)
             }
@@ -119,9 +119,9 @@ extension StoreReader {
             guard try !isSealed(now, through: sealed),
                 try !isReopened(now.document, after: now.carrier ?? key)
             else { continue }
-            found.append(now.document)
+            page.append(now.document)
         }
-        return (found, end <= last ? end : nil)
+        return (page.rows, end <= last ? end : nil)
     }
 
     /// Whether it ends in the last volume, whose rows are still being cut out.

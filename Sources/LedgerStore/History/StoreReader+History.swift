@@ -3,9 +3,6 @@ package import Ledger
 /// Pages of history, each from one read transaction: its cost is that of the page, and a look into each
 /// part of the journal's index that may hold rows of it.
 extension StoreReader {
-    /// Rows whose movements are more than this together end a page early.
-    private static let pageMovementsMax = 4_096
-
     /// A page, and the position that it is as of.
     package func history(
         _ query: HistoryQuery
@@ -46,16 +43,16 @@ extension StoreReader {
             limit: query.pageSize + 1
         )
         var entries: [HistoryEntry] = []
-        var movements = 0
+        var room = ChangeRoom(rows: query.pageSize)
         for (index, sequence) in sequences.enumerated() {
-            guard index < query.pageSize, movements < Self.pageMovementsMax else {
+            guard index < query.pageSize, !room.isFull else {
                 let token = PageToken(fingerprint: fingerprint, number: sequence)
                 return HistoryPage(entries: entries, nextPageToken: token.text)
             }
             let entry = try self.entry(try anyRow(sequence))
             // Two names may have one hash.
             guard entry.row.concerns(query.subject, entry.movements) else { continue }
-            movements += entry.movements.count
+            room.take(entry.row)
             entries.append(entry)
         }
         return HistoryPage(entries: entries, nextPageToken: nil)

@@ -79,12 +79,12 @@ extension StoreReader {
         )
         statement.bind(1, min(first, UInt64(Int64.max)))
         statement.bind(2, Int64(limit) + 1)
-        var rows: [Offer] = []
+        var page = PageRows<Offer>(limit, limits)
         while try statement.step() {
-            guard rows.count < limit else { return (rows, statement.unsigned(0)) }
-            rows.append(try RowReader.offer(statement, 1))
+            guard !page.isFull else { return (page.rows, statement.unsigned(0)) }
+            page.append(try RowReader.offer(statement, 1))
         }
-        return (rows, nil)
+        return (page.rows, nil)
     }
 
     private func locations(

@@ -48,12 +48,12 @@ extension StoreReader {
         statement.bind(1, max(range.lowerBound, min(first ?? 0, range.upperBound)))
         statement.bind(2, range.upperBound)
         statement.bind(3, Int64(limit) + 1)
-        var rows: [Offer] = []
+        var page = PageRows<Offer>(limit, limits)
         while try statement.step() {
-            guard rows.count < limit else { return (rows, statement.unsigned(0)) }
-            rows.append(try RowReader.offer(statement, 1))
+            guard !page.isFull else { return (page.rows, statement.unsigned(0)) }
+            page.append(try RowReader.offer(statement, 1))
         }
-        return (rows, nil)
+        return (page.rows, nil)
     }
 
     /// Open reservations with units of a location, found among all that are open.
@@ -67,19 +67,19 @@ extension StoreReader {
         )
         let start = min(first ?? 0, UInt64(Int64.max))
         statement.bind(1, HoldChunk.chunk(of: start))
-        var rows: [Reservation] = []
+        var page = PageRows<Reservation>(limit, limits)
         var scanned = 0
         while try statement.step() {
             let chunk = statement.unsigned(0)
             for hold in try HoldChunk.unpack(statement.bytes(1)) {
                 let key = HoldChunk.key(chunk: chunk, place: hold.place)
                 guard key >= start else { continue }
-                guard rows.count < limit, scanned < Self.scannedMax else { return (rows, key) }
+                guard !page.isFull, scanned < Self.scannedMax else { return (page.rows, key) }
                 scanned += 1
-                if let found = try openReservation(key, at: location) { rows.append(found) }
+                if let found = try openReservation(key, at: location) { page.append(found) }
             }
         }
-        return (rows, nil)
+        return (page.rows, nil)
     }
 
     /// The reservation that a row has created, as it is now, if it holds units of a location.
@@ -111,11 +111,11 @@ extension StoreReader {
         )
         statement.bind(1, min(first ?? 0, UInt64(Int64.max)))
         statement.bind(2, Int64(Self.scannedMax) + 1)
-        var rows: [Transfer] = []
+        var page = PageRows<Transfer>(limit, limits)
         var scanned = 0
         while try statement.step() {
             let key = statement.unsigned(0)
-            guard rows.count < limit, scanned < Self.scannedMax else { return (rows, key) }
+            guard !page.isFull, scanned < Self.scannedMax else { return (page.rows, key) }
             scanned += 1
             let row = try statement.withBytes(1) { bytes throws(StoreError) in
                 try bytes.bytes.journalRow(key)
@@ -129,8 +129,8 @@ extension StoreReader {
                 }
                 newest = transfer
             }
-            if newest.isOpen { rows.append(newest) }
+            if newest.isOpen { page.append(newest) }
         }
-        return (rows, nil)
+        return (page.rows, nil)
     }
 }

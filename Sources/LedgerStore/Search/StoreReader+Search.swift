@@ -61,17 +61,17 @@ extension StoreReader {
         )
         statement.bind(1, min(after, UInt64(Int64.max)))
         statement.bind(2, Int64(query.pageSize) + 1)
-        var items: [Item] = []
+        var page = PageRows<Item>(query.pageSize, limits)
         var last: UInt64 = 0
         while try statement.step() {
-            guard items.count < query.pageSize else {
+            guard !page.isFull else {
                 let token = PageToken(fingerprint: fingerprint, number: last)
-                return ItemPage(items: items, nextPageToken: token.text)
+                return ItemPage(items: page.rows, nextPageToken: token.text)
             }
             last = statement.unsigned(6)
-            items.append(try item(statement))
+            page.append(try item(statement))
         }
-        return ItemPage(items: items, nextPageToken: nil)
+        return ItemPage(items: page.rows, nextPageToken: nil)
     }
 
     private func pageBySKU(_ query: ItemSearch, _ prefix: String) throws -> ItemPage {
@@ -97,16 +97,16 @@ extension StoreReader {
         statement.bind(1, after)
         statement.bind(2, Int64(query.pageSize) + 1)
         statement.bindPrefix(prefix, 3, 4)
-        var items: [Item] = []
+        var page = PageRows<Item>(query.pageSize, limits)
         while try statement.step() {
-            if items.count == query.pageSize, let last = items.last {
+            if page.isFull, let last = page.rows.last {
                 let place = Array(last.sku.text.utf8)
                 let token = PageToken(fingerprint: fingerprint, place: place)
-                return ItemPage(items: items, nextPageToken: token.text)
+                return ItemPage(items: page.rows, nextPageToken: token.text)
             }
-            items.append(try item(statement))
+            page.append(try item(statement))
         }
-        return ItemPage(items: items, nextPageToken: nil)
+        return ItemPage(items: page.rows, nextPageToken: nil)
     }
 
     /// The item in the columns 0 to 5, its key in column 6.
