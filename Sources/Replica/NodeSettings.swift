@@ -73,6 +73,8 @@ package struct NodeLimits: Sendable {
     package var sealEntries = 16_384
     /// Entries that may be applied in memory and not yet in SQLite; then apply waits.
     package var unstoredEntriesMax = 65_536
+    /// For both bounds so many bytes of rows count as an entry: one command may write hundreds of times as much as a sale.
+    package var entryWeightBytes = 2 << 10
     /// With half of them waiting and the database taking nothing for so long, others should lead.
     package var storePatienceMilliseconds: UInt64 = 1_000
     /// Items that readers find in memory.
@@ -121,4 +123,7 @@ package struct NodeLimits: Sendable {
     package var compactionMilliseconds: UInt64 = 1_000
 
     package init() {}
+
+    /// What is held against `sealEntries` and `unstoredEntriesMax`.
+    func weight(entries: Int, bytes: Int) -> Int { max(entries, bytes / entryWeightBytes) }
 }

@@ -63,6 +63,7 @@ extension ReplicaNode {
         var found = files.found
         let state = try openState(&found)
         var replica = ReplicaSettings(raft: raft)
+        replica.tickNanoseconds = UInt64(limits.tickMilliseconds) * 1_000_000
         replica.snapshotChunkBytes = limits.snapshots.pieceBytes
         replica.snapshotBytesPerSecond = limits.snapshots.bytesPerSecond
         let core: ReplicaLoop.Core

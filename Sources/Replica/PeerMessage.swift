@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 package import Raft
 
 /// What nodes say to each other beside Raft's own messages.
@@ -28,7 +28,7 @@ package enum PeerMessage: Equatable, Sendable {
     case stateWanted(atLeast: LogIndex)
 
     /// The versions of the messages that a node understands; two nodes speak the highest that both know.
-    package static let versions: ClosedRange<UInt16> = 1...12
+    package static let versions: ClosedRange<UInt16> = 1...13
 
     /// The first version that comes with programs which read entries of a level.
     package static func version(of level: UInt8) -> UInt16 {
@@ -50,6 +50,7 @@ package enum PeerMessage: Equatable, Sendable {
         switch self {
         case .clockQuery, .clockReply: 2
         case .stateWanted: 7
+        case .forwardReply(_, .remembered): 13
         default: 1
         }
     }
@@ -91,6 +92,8 @@ package enum ForwardResult: Equatable, Sendable {
     case answered([UInt8])
     /// The entry was a boundary, applied at this position.
     case boundary(LogIndex)
+    /// The answer is too long for the way: whoever has applied this entry remembers it.
+    case remembered(RequestID, at: LogIndex)
     case noLeader
     case overloaded
     case unknown
@@ -125,6 +128,10 @@ extension PeerMessage {
             case .boundary(let index):
                 bytes.append(4)
                 Self.append(index.rawValue, into: &bytes)
+            case .remembered(let request, let index):
+                bytes.append(5)
+                Self.append(index.rawValue, into: &bytes)
+                bytes.append(contentsOf: request.text.utf8)
             }
         case .readIndexQuery(let id):
             Self.header(3, id, into: &bytes)
@@ -279,6 +286,13 @@ extension ForwardResult {
         if kind == 4 {
             guard bytes.byteCount == 9 else { throw .truncated }
             self = .boundary(LogIndex(PeerMessage.integer(bytes, at: 1)))
+            return
+        }
+        if kind == 5 {
+            guard bytes.byteCount > 9 else { throw .truncated }
+            let text = String(decoding: PeerMessage.copy(bytes.extracting(9...)), as: UTF8.self)
+            guard let request = RequestID(stored: text) else { throw .badField }
+            self = .remembered(request, at: LogIndex(PeerMessage.integer(bytes, at: 1)))
             return
         }
         guard bytes.byteCount == 1 else { throw .trailingBytes }

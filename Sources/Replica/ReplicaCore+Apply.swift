@@ -8,7 +8,11 @@ extension ReplicaCore {
     ///
     /// One entry at least, and more until the driver's time is up: one may take a thousand times as long as another,
     /// and a node is taken for dead while it does nothing else.
-    mutating func applyCommitted(until isTimeUp: () -> Bool) {
+    mutating func applyCommitted(
+        now: NodeInstant,
+        isCrowded: (NodeID) -> Bool,
+        until isTimeUp: () -> Bool
+    ) {
         guard hasMoreToApply else { return }
         do {
             try state.beginReads()
@@ -25,12 +29,13 @@ extension ReplicaCore {
             for place in min(done, entries.count)..<entries.count {
                 if applied > before, isTimeUp() { break turn }
                 if ahead.isEmpty { readAhead(entries, from: place) }
-                apply(entries[place], decoded: ahead.popFirst())
+                apply(entries[place], decoded: ahead.popFirst(), isCrowded: isCrowded)
                 guard halted == nil, damage == nil else { return }
             }
             toApply.removeFirst()
         }
         guard applied > before else { return }
+        applyBegunAt = applyBegunAt ?? now
         stepRaft(.applied(through: applied))
         reads.applied(through: applied)
         freshness.applied(through: applied)
@@ -51,6 +56,13 @@ extension ReplicaCore {
         guard isBlocked != applyWatch.isToldBlocked else { return }
         applyWatch.isToldBlocked = isBlocked
         stepRaft(.applyBlocked(isBlocked))
+    }
+
+    /// All nodes apply an entry at the same time. Where that takes long, a slower one is silent for longer than this one was.
+    mutating func allowForLongApply(now: NodeInstant) {
+        guard let begun = applyBegunAt.take() else { return }
+        let ticks = Int(now.nanoseconds(since: begun) / settings.tickNanoseconds)
+        if ticks >= settings.raft.electionTicks / 2 { stepRaft(.othersBusy(ticks: ticks)) }
     }
 
     /// Enough for the waits for memory to overlap; few, since they are decoded again if the time is up before their turn.
@@ -75,7 +87,8 @@ extension ReplicaCore {
         state.finishPrefetches()
     }
 
-    private mutating func apply(_ entry: Entry, decoded: LedgerEntry?) {
+    private mutating func apply(_ entry: Entry, decoded: LedgerEntry?, isCrowded: (NodeID) -> Bool)
+    {
         precondition(entry.index == applied.next, "entries are applied in order, without a gap")
         let effect: EntryEffect
         do throws(ReplicaHalt) {
@@ -88,19 +101,25 @@ extension ReplicaCore {
         applied = entry.index
         appliedTerm = entry.term
         if effect.isBoundary { seal(isBoundary: true) }
-        answerPending(at: entry, effect.answer)
+        answerPending(at: entry, effect.answer, isCrowded: isCrowded)
     }
 
     /// Answers the request whose entry this is; one that lost its place is unknown no more: it is
     /// surely not there, but another with the same id may be, so its client asks again.
-    private mutating func answerPending(at entry: Entry, _ answer: Answer?) {
+    private mutating func answerPending(
+        at entry: Entry,
+        _ answer: Answer?,
+        isCrowded: (NodeID) -> Bool
+    ) {
         while let first = pending.first, first.position.index <= entry.index {
             pending.removeFirst()
             guard first.position == entry.position else {
                 finish(first.origin, .unknown)
                 continue
             }
-            if let answer {
+            if let answer, case .peer(let peer, let id) = first.origin {
+                reply(answer, of: entry, to: peer, id: id, isCrowded: isCrowded)
+            } else if let answer {
                 finish(first.origin, .answered(answer))
             } else {
                 finishBoundary(first.origin, at: entry.index)

@@ -217,14 +217,7 @@ extension ReplicaCore {
                 )
             )
         case .forwardReply(let id, let result):
-            guard let request = forwarded[id], request.leader == sender else { return }
-            forwarded[id] = nil
-            if let verdict = SubmitVerdict(result) {
-                verdicts.append((request.token, verdict))
-            } else {
-                malformedMessages += 1
-                verdicts.append((request.token, .result(.unknown)))
-            }
+            receive(result, id: id, from: sender)
         case .readIndexQuery(let id):
             reads.addQuery(from: sender, id: id, limit: settings.readsWaitingMax)
         case .readIndexReply(let id, let index):
@@ -303,21 +296,6 @@ extension ForwardResult {
         case .noLeader, .unreadable: self = .noLeader
         case .overloaded: self = .overloaded
         case .unknown: self = .unknown
-        }
-    }
-}
-
-extension SubmitVerdict {
-    /// Nil when the leader's answer can't be understood.
-    init?(_ result: ForwardResult) {
-        switch result {
-        case .answered(let bytes):
-            guard let answer = try? Answer.decode(bytes.span.bytes) else { return nil }
-            self = .result(.answered(answer))
-        case .boundary(let index): self = .boundary(Position(index.rawValue))
-        case .noLeader: self = .result(.noLeader)
-        case .overloaded: self = .result(.overloaded)
-        case .unknown: self = .result(.unknown)
         }
     }
 }

@@ -54,6 +54,7 @@ package struct ReplicaCore<State: ReplicaState> {
     var queuedBytes = 0
     var pending = Deque<PendingRequest>()
     var forwarded: [UInt64: ForwardedRequest] = [:]
+    var awaitedAnswers = Deque<AwaitedAnswer>()
     var lastForwardID: UInt64 = 0
     var lastProposal: UInt64 = 0
     /// Between a proposal and its outcome, which the core gives in the same step.
@@ -71,6 +72,8 @@ package struct ReplicaCore<State: ReplicaState> {
     var isLoadingToApply = false
     var isApplyPaused = false
     var applyWatch = ApplyWatch()
+    /// When the first turn since the last tick began that has applied anything.
+    var applyBegunAt: NodeInstant?
     var leaderWatch = LeaderWatch()
     var applied: LogIndex
     var appliedTerm: Term
@@ -154,6 +157,7 @@ package struct ReplicaCore<State: ReplicaState> {
         switch input {
         case .tick:
             watchApply()
+            allowForLongApply(now: now)
             watchLeader(now: now)
             askForState(now: now)
             stepRaft(.tick)
@@ -254,15 +258,19 @@ package struct ReplicaCore<State: ReplicaState> {
     }
 
     /// The second half: applies what is committed, unless the driver puts that off, and says all that is left to do.
+    ///
+    /// `isCrowded` says whether much waits for a peer's socket.
     package mutating func conclude(
         now: NodeInstant,
         applying: Bool = true,
+        isCrowded: (NodeID) -> Bool = { _ in false },
         until isTimeUp: () -> Bool = { false },
         into effects: inout ReplicaEffects
     ) {
         if halted == nil {
             // Applying can make consensus say more (what became applied), and an expiry due.
-            if applying { applyCommitted(until: isTimeUp) }
+            if applying { applyCommitted(now: now, isCrowded: isCrowded, until: isTimeUp) }
+            recallAnswers(until: isTimeUp)
             noteLogTime(now: now)
             proposeTickIfDue(wallMicroseconds: stamp)
             flushRaft()

@@ -71,7 +71,8 @@ extension ReplicaLoop {
         let entries = core.unsealedEntries
         if entries > 0, !withCore({ $0.state.isBacklogFull }) {
             let now = SystemClock.monotonic()
-            if entries >= limits.sealEntries || now >= nextSeal {
+            let weight = limits.weight(entries: entries, bytes: withCore { $0.state.unsealedBytes })
+            if weight >= limits.sealEntries || now >= nextSeal {
                 let pause = SealTurns.pause(
                     of: core.id,
                     among: core.configuration.configuration.members,
@@ -99,7 +100,7 @@ extension ReplicaLoop {
     func brake(after entries: Int) {
         let wait = ApplyBrake.microseconds(
             after: entries,
-            unstored: unstoredEntries,
+            unstored: unstoredWeight,
             of: limits.unstoredEntriesMax
         )
         guard wait > 0 else { return }
@@ -112,8 +113,8 @@ extension ReplicaLoop {
 
     /// The database may lag only so far behind the answers.
     func considerPause() {
-        let mustPause = unstoredEntries >= limits.unstoredEntriesMax
-        let mayResume = unstoredEntries <= limits.unstoredEntriesMax / 2
+        let mustPause = unstoredWeight >= limits.unstoredEntriesMax
+        let mayResume = unstoredWeight <= limits.unstoredEntriesMax / 2
         if isApplyPaused ? mayResume : mustPause {
             isApplyPaused.toggle()
             step(.applyPaused(isApplyPaused))

@@ -36,7 +36,8 @@ extension ReplicaLoop {
         let before = storeWatch.trouble
         storeWatch.note(pulse: store.pulse, at: now)
         // What waits for the log says nothing against the database.
-        let unstored = max(0, unstoredEntries - withCore { $0.entriesAheadOfLog })
+        let logged = max(0, unstoredEntries - withCore { $0.entriesAheadOfLog })
+        let unstored = unstoredWeight * logged / max(unstoredEntries, 1)
         storeWatch.look(unstored: unstored, of: limits.unstoredEntriesMax, at: now)
         if storeWatch.trouble != before { noteStoreTrouble() }
         let isBlocked = isLogFull || storeWatch.trouble != nil
@@ -73,10 +74,16 @@ extension ReplicaLoop {
     }
 
     /// Applied, and not in the database yet.
-    var unstoredEntries: Int {
+    private var unstoredEntries: Int {
         guard !isDamaged else { return 0 }
         let applied = core.appliedIndex.rawValue
         return Int(clamping: applied - min(storedPosition.rawValue, applied))
+    }
+
+    var unstoredWeight: Int {
+        guard case let entries = unstoredEntries, entries > 0 else { return 0 }
+        let bytes = withCore { $0.state.backlog.bytes + $0.state.unsealedBytes }
+        return limits.weight(entries: entries, bytes: bytes)
     }
 
     func troubleSamples() -> [NodeMetrics.Sample] {

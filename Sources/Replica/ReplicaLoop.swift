@@ -14,6 +14,9 @@ import RaftTransport
 final class ReplicaLoop {
     typealias Core = ReplicaCore<SQLiteLedgerState>
 
+    /// With so much waiting for a peer's socket, heartbeats are late already.
+    private static let crowdedBytes = 1 << 20
+
     let eventLoop: any EventLoop
     let limits: NodeLimits
     let logger: Logger
@@ -181,15 +184,16 @@ final class ReplicaLoop {
             into: &effects
         )
         sendAndWrite()
-        let unstored = unstoredEntries
+        let unstored = unstoredWeight
         let end = NIODeadline.now() + .microseconds(limits.applySliceMicroseconds)
         core.conclude(
             now: now,
             applying: !isApplyResting && !isApplyBraked,
+            isCrowded: { network.waitingByteCount(to: $0) >= Self.crowdedBytes },
             until: { .now() >= end },
             into: &effects
         )
-        brake(after: unstoredEntries - unstored)
+        brake(after: unstoredWeight - unstored)
         isApplyResting = !isApplyBraked && withCore { $0.hasMoreToApply }
         if let halt = effects.halt {
             stopAfter(halt)

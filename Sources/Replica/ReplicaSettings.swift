@@ -3,6 +3,8 @@ package import Raft
 /// The settings and limits of a ``ReplicaCore``.
 package struct ReplicaSettings: Sendable {
     package var raft: RaftConfiguration
+    /// From one tick of the driver to the next.
+    package var tickNanoseconds: UInt64 = 10_000_000
     /// Requests that wait to be proposed or forwarded; more are refused with `overloaded`.
     package var queuedRequestsMax = 16_384
     /// Bytes of the requests that wait.

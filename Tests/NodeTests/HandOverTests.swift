@@ -65,6 +65,38 @@ import Testing
         }
     }
 
+    @Test func `a few long rows are as much to wait for a database as many short ones`()
+        async throws
+    {
+        try await NodeCluster.run(change: Self.small) { cluster in
+            let leader = try await cluster.leader()
+            let held = try #require(cluster.ids.first { $0 != leader })
+            try await cluster.fill(10, at: leader)
+            let database = cluster.data(held) + "/ledger.sqlite"
+            let connection = try Connection(path: database, mode: .write, busyMilliseconds: 10_000)
+            try connection.execute("BEGIN IMMEDIATE")
+            let offer = SetOffer(
+                sku: SKU(unchecked: "tea"),
+                location: LocationID(unchecked: "s1"),
+                price: nil,
+                attributes: (0..<64).map {
+                    Attribute(name: "a\($0)", value: String(repeating: "x", count: 1_024))
+                }
+            )
+            var last = Position(0)
+            for _ in 0..<12 {
+                last = try await cluster.commit(.setOffer(offer), at: leader).position
+            }
+            try await eventually("it says what holds it up") {
+                try await cluster.node(held).status.writeRefusal != nil
+            }
+            let applied = try await cluster.metric("estoque_applied_position", of: held)
+            #expect(applied < Double(last.rawValue))
+            try connection.execute("ROLLBACK")
+            try await expectWhole(cluster)
+        }
+    }
+
     @Test(.enabled(if: SmallDisk.isAvailable, "only root can mount a file system"))
     func `a leader whose database's disk is full hands over`() async throws {
         let disks = try (0..<3).map { _ in try SmallDisk(bytes: 6 << 20) }

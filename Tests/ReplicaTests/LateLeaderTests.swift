@@ -42,6 +42,31 @@ struct LateLeaderTests {
         #expect(cluster.nodes[leader]?.raftStatus.term == term)
     }
 
+    /// All are away for so many seconds; then the leader, or both followers, stay silent.
+    @Test(
+        arguments: [
+            (isApplying: true, seconds: 1, silentTicks: 95, staysLeader: true),
+            (isApplying: true, seconds: 1, silentTicks: 170, staysLeader: false),
+            (isApplying: false, seconds: 1, silentTicks: 95, staysLeader: false),
+            (isApplying: true, seconds: 3_600, silentTicks: 370, staysLeader: false),
+        ],
+        [true, false]
+    )
+    func `others get as long again for an entry as it took here`(
+        _ trial: (isApplying: Bool, seconds: Int, silentTicks: Int, staysLeader: Bool),
+        isLeaderSlower: Bool
+    ) throws {
+        var (cluster, leader) = try threeWithLeader()
+        let term = cluster.nodes[leader]?.raftStatus.term
+        if trial.isApplying { _ = cluster.submit(.item("tea"), id: "long", at: leader) }
+        cluster.settle()
+        cluster.pass(seconds: UInt64(trial.seconds))
+        cluster.busy = Set(isLeaderSlower ? [leader] : cluster.followers)
+        cluster.run(ticks: trial.silentTicks)
+        let statuses = cluster.ids.compactMap { cluster.nodes[$0]?.raftStatus }
+        #expect(statuses.allSatisfy { $0.leader == leader && $0.term == term } == trial.staysLeader)
+    }
+
     @Test(arguments: [(10, false), (1_000, true)])
     func `followers apply a long entry with their leader, though the next is on its way`(
         lines: Int,

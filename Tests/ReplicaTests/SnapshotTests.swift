@@ -239,6 +239,7 @@ import Testing
         .snapshotRequest(LogPosition(index: 7, term: 2), offset: 99),
         .snapshotGone(LogPosition(index: 7, term: 2)), .clockQuery(id: 5),
         .stateWanted(atLeast: 77),
+        .forwardReply(id: 4, .remembered(RequestID(unchecked: "order-7"), at: 12)),
         .clockReply(id: 5, wallMicroseconds: 1_700_000_000_000_000),
         .snapshotChunk(
             LogPosition(index: 7, term: 2),

@@ -40,6 +40,10 @@ struct TestCluster {
     /// Bytes a second at which pieces of states travel; all else waits behind them.
     var lineRate: UInt64?
     private var lineFreeAt: [NodeID: NodeInstant] = [:]
+    /// Whether much waits for every socket.
+    var isCrowded = false
+    /// These take nothing in, not even ticks.
+    var busy: Set<NodeID> = []
     /// What a node says arrives so many nanoseconds later.
     var delays: [NodeID: UInt64] = [:]
     private var underWay: [(due: NodeInstant, to: NodeID, input: ReplicaInput)] = []
@@ -104,7 +108,7 @@ struct TestCluster {
     var followers: [NodeID] { ids.filter { $0 != leader && !cut.contains($0) } }
 
     mutating func step(_ id: NodeID, _ input: ReplicaInput) {
-        nodes[id]?.step(input, now: now)
+        if !busy.contains(id) { nodes[id]?.step(input, now: now) }
     }
 
     /// One turn of a node: its effects are carried out at once, its messages are queued.
@@ -118,7 +122,12 @@ struct TestCluster {
             isConnected: { [disconnected] in !disconnected.contains($0) },
             into: &effects
         )
-        nodes[id]?.conclude(now: now, until: isTimeUp, into: &effects)
+        nodes[id]?.conclude(
+            now: now,
+            isCrowded: { [isCrowded] _ in isCrowded },
+            until: isTimeUp,
+            into: &effects
+        )
         for batch in effects.persist {
             if let install = batch.install { finish(install, on: id) }
             if stalled[id] != nil {

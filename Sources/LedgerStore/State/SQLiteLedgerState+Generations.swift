@@ -5,6 +5,8 @@ import Threads
 extension SQLiteLedgerState {
     /// What was sealed and is not committed yet.
     package var backlog: GenerationSize { backlogSize }
+    /// Roughly what the generation being filled has.
+    package var unsealedBytes: Int { open.size.bytes }
     /// Whether the backlog is at its bound: the caller seals nothing more until some is committed.
     package var isBacklogFull: Bool {
         sealed.count >= limits.generationsMax || backlogSize.bytes >= limits.backlogBytesMax

@@ -24,7 +24,7 @@ extension RaftCore {
     /// replaced, and must not keep its clients waiting (rule 4).
     private var isQuorumSilent: Bool {
         guard let heard = quorum(own: now, of: { $0.heardAt }) else { return false }
-        return heard.distance(to: now) >= settings.electionTicks
+        return max(heard, silenceCountsFrom).distance(to: now) >= settings.electionTicks
     }
 
     /// What a majority of each set of voters has reached, with this node's own value (rule 6).

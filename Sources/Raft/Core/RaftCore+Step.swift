@@ -63,6 +63,9 @@ extension RaftCore {
             stateWanted(by: peer, &effects)
         case .leaderLate(let isLate):
             leaderIsLate(isLate)
+        case .othersBusy(let ticks):
+            let bounded = min(max(ticks, 0), 10 * settings.electionTicks)
+            silenceCountsFrom = max(silenceCountsFrom, now.advanced(by: bounded))
         case .compacted(let index):
             try compacted(through: index)
         case .peerUnreachable(let id):
@@ -78,7 +81,7 @@ extension RaftCore {
         if isApplyBlocked || lacksState { beUnfit() }
         if role == .leader {
             tickAsLeader(&effects)
-        } else {
+        } else if now > silenceCountsFrom {
             campaignIfLeaderIsLate(&effects)
             electionElapsedTicks += 1
             if electionElapsedTicks >= electionDeadlineTicks { electionTimerFired(&effects) }

@@ -32,6 +32,8 @@ public struct RaftCore: Sendable {
     /// What the leader says arrives late, so that hearing it means little.
     var isLeaderLate = false
     var lateElectionAt: Tick?
+    /// Until then the others are taken to be busy.
+    var silenceCountsFrom = Tick(0)
     var electionElapsedTicks = 0
     var electionDeadlineTicks = 0
     /// No campaign before this moment: the disk was stalled (rule 18).

@@ -29,6 +29,9 @@ public enum Input: Sendable {
     case stateWanted(peer: NodeID)
     /// The leader answers what it is asked long after it was asked, or can't be asked (true), or in time again.
     case leaderLate(Bool)
+    /// The others have work that has just kept this node for so many ticks. For as many more, up to ten election
+    /// timeouts, their silence starts no election and ends no leadership.
+    case othersBusy(ticks: Int)
     /// The log store has dropped the entries up to here, all of them applied.
     case compacted(through: LogIndex)
     /// A copy of the state for a peer named in `Effects.takeSnapshots`.

@@ -24,6 +24,7 @@ enum ScriptTrace {
         case .stateLost: "state-lost"
         case .stateWanted(let peer): "state-wanted peer=\(peer)"
         case .leaderLate(let isLate): "leader-late=\(isLate)"
+        case .othersBusy(let ticks): "others-busy ticks=\(ticks)"
         case .compacted(let index): "compacted through=\(index)"
         case .snapshotTaken(let taken): "snapshot-taken peer=\(taken.peer) last=\(taken.last)"
         case .snapshotProgress(let peer): "snapshot-progress peer=\(peer)"

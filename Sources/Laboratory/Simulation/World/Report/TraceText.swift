@@ -82,6 +82,7 @@ enum TraceText {
         switch result {
         case .answered: "answered"
         case .boundary(let index): "boundary at \(index)"
+        case .remembered(_, let index): "remembered at \(index)"
         case .noLeader: "no leader"
         case .overloaded: "overloaded"
         case .unknown: "unknown"

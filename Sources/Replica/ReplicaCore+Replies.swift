@@ -1,0 +1,88 @@
+import DequeModule
+import Ledger
+import Raft
+
+/// The way back of a forwarded request.
+///
+/// A short request can have an answer of megabytes, such as that to a batch that extends large holds. What no frame
+/// takes, or would crowd consensus out of the line, is not sent: the follower applies the same entry, and looks it up.
+extension ReplicaCore {
+    struct AwaitedAnswer {
+        /// Its key in `forwarded`, where it stays until it is told or given up.
+        let id: UInt64
+        let request: RequestID
+        let index: LogIndex
+    }
+
+    /// So long an answer is always sent: all that a follower may wait for fit into half of what may wait for its socket.
+    private static var shortAnswerBytes: Int { 1 << 10 }
+    /// Half of a frame.
+    private static var sentAnswerBytesMax: Int { 4 << 20 }
+
+    /// Tells a follower what came of the entry that it had forwarded.
+    mutating func reply(
+        _ answer: Answer,
+        of entry: Entry,
+        to peer: NodeID,
+        id: UInt64,
+        isCrowded: (NodeID) -> Bool
+    ) {
+        var reply = PeerMessage.forwardReply(id: id, ForwardResult(.answered(answer)))
+        if case .forwardReply(_, .answered(let bytes)) = reply, bytes.count > Self.shortAnswerBytes,
+            bytes.count > Self.sentAnswerBytesMax || isCrowded(peer),
+            case .request(let request, _) = try? LedgerEntry.decode(entry.payload.span.bytes)
+                .content
+        {
+            let short = PeerMessage.forwardReply(id: id, .remembered(request.id, at: entry.index))
+            if short.version <= versions[peer] ?? 0 { reply = short }
+        }
+        peerMessages.append((peer, reply))
+    }
+
+    mutating func receive(_ result: ForwardResult, id: UInt64, from sender: NodeID) {
+        guard let asked = forwarded[id], asked.leader == sender else { return }
+        let verdict: SubmitVerdict
+        switch result {
+        case .answered(let bytes):
+            let answer = try? Answer.decode(bytes.span.bytes)
+            if answer == nil { malformedMessages += 1 }
+            verdict = .result(answer.map(SubmitResult.answered) ?? .unknown)
+        case .remembered(let request, let index):
+            return awaitedAnswers.append(AwaitedAnswer(id: id, request: request, index: index))
+        case .boundary(let index): verdict = .boundary(Position(index.rawValue))
+        case .noLeader: verdict = .result(.noLeader)
+        case .overloaded: verdict = .result(.overloaded)
+        case .unknown: verdict = .result(.unknown)
+        }
+        forwarded[id] = nil
+        verdicts.append((asked.token, verdict))
+    }
+
+    /// Tells of those whose entries are applied here, one at least.
+    mutating func recallAnswers(until isTimeUp: () -> Bool) {
+        while let awaited = awaitedAnswers.first, halted == nil {
+            guard let asked = forwarded[awaited.id] else {
+                awaitedAnswers.removeFirst()
+                continue
+            }
+            guard awaited.index <= applied, damage == nil, !isInstalling else { return }
+            awaitedAnswers.removeFirst()
+            forwarded[awaited.id] = nil
+            verdicts.append((asked.token, .result(recall(awaited))))
+            if isTimeUp() { return }
+        }
+    }
+
+    private mutating func recall(_ awaited: AwaitedAnswer) -> SubmitResult {
+        do {
+            guard var answer = try state.rememberedAnswer(awaited.request)?.answer,
+                answer.position.rawValue <= awaited.index.rawValue
+            else { return .unknown }
+            answer.replayed = answer.position.rawValue < awaited.index.rawValue
+            return .answered(answer)
+        } catch {
+            fail(ReplicaHalt(error))
+            return .unknown
+        }
+    }
+}
