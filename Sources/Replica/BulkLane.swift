@@ -9,8 +9,15 @@ import NIOCore
 final class BulkLane {
     typealias Completion = (Int, SubmitVerdict) -> Void
 
+    /// Whose a submission is, and what its bytes don't show.
+    struct Label {
+        var actor: Actor?
+        /// Each entry counts as so many bytes longer.
+        var surcharge = 0
+    }
+
     private final class Bulk {
-        let actor: Actor?
+        let label: Label
         let deadline: NIODeadline
         let done: Completion
         var entries: Deque<[UInt8]>
@@ -21,12 +28,12 @@ final class BulkLane {
 
         init(
             _ entries: [[UInt8]],
-            _ actor: Actor?,
+            _ label: Label,
             _ deadline: NIODeadline,
             _ done: @escaping Completion
         ) {
             self.entries = Deque(entries)
-            self.actor = actor
+            self.label = label
             self.deadline = deadline
             self.done = done
         }
@@ -51,22 +58,21 @@ final class BulkLane {
     /// False for a submission that need not wait.
     func takes(
         _ entries: [[UInt8]],
-        of actor: Actor?,
+        _ label: Label,
         deadline: NIODeadline,
         done: @escaping Completion
     ) -> Bool {
         guard entries.count > (bulks.isEmpty ? 1 : 0) else { return false }
         let bytes = entries.reduce(0) { $0 + $1.count }
-        guard entries.count > 1 && bytes >= Self.longBytes || hasWaiting(of: actor) else {
-            return false
-        }
+        let isLong = entries.count > 1 && bytes + entries.count * label.surcharge >= Self.longBytes
+        guard isLong || hasWaiting(of: label.actor) else { return false }
         guard waitingBytes + bytes <= bytesMax else {
             for index in entries.indices { done(index, .result(.overloaded)) }
             return true
         }
         waitingBytes += bytes
-        actors[actor, default: 0] += 1
-        bulks.append(Bulk(entries, actor, deadline, done))
+        actors[label.actor, default: 0] += 1
+        bulks.append(Bulk(entries, label, deadline, done))
         return true
     }
 
@@ -87,7 +93,7 @@ final class BulkLane {
                 for place in piece.indices { bulk.done(first + place, .result(refusal)) }
                 continue
             }
-            let lengths = piece.map(\.count)
+            let lengths = piece.map { $0.count + bulk.label.surcharge }
             unansweredBytes += lengths.reduce(0, +)
             handIn(piece, bulk.deadline) { [self] place, verdict in
                 unansweredBytes -= lengths[place]
@@ -106,15 +112,39 @@ final class BulkLane {
         var piece: [[UInt8]] = []
         var taken = 0
         while taken < bytes, let entry = bulk.entries.popFirst() {
-            taken += entry.count
+            taken += entry.count + bulk.label.surcharge
+            waitingBytes -= entry.count
             piece.append(entry)
         }
-        waitingBytes -= taken
         bulk.next += piece.count
         if bulk.entries.isEmpty {
             bulks.removeFirst()
-            actors[bulk.actor] = actors[bulk.actor].flatMap { $0 > 1 ? $0 - 1 : nil }
+            actors[bulk.label.actor] = actors[bulk.label.actor].flatMap { $0 > 1 ? $0 - 1 : nil }
         }
         return piece
+    }
+}
+
+extension BulkLane.Label {
+    /// A command that names a document works on all its lines, which are not known here: some eighty are assumed.
+    private static let documentBytes = 1 << 10
+
+    init(_ requests: [Request]) {
+        let first = requests.first?.actor
+        actor = requests.dropFirst().allSatisfy { $0.actor == first } ? first : nil
+        let documents = requests.reduce(0) { $0 + $1.command.namedDocuments }
+        surcharge = documents * Self.documentBytes / max(requests.count, 1)
+    }
+}
+
+extension Command {
+    fileprivate var namedDocuments: Int {
+        switch self {
+        case .extend, .confirm, .fulfill, .release, .returnGoods, .shipTransfer, .receiveTransfer,
+            .cancelTransfer:
+            1
+        case .batch(let batch): batch.commands.reduce(0) { $0 + $1.namedDocuments }
+        default: 0
+        }
     }
 }

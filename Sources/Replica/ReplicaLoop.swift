@@ -247,11 +247,11 @@ final class ReplicaLoop {
     /// Takes the encoded entries of one actor, or several, in; `done` is called once for each, with its index.
     func submit(
         _ entries: [[UInt8]],
-        of actor: Actor?,
+        _ label: BulkLane.Label,
         deadline: NIODeadline,
         done: @escaping (Int, SubmitVerdict) -> Void
     ) {
-        if bulkLane.takes(entries, of: actor, deadline: deadline, done: done) {
+        if bulkLane.takes(entries, label, deadline: deadline, done: done) {
             advanceBulkLane()
         } else {
             handIn(entries, deadline: deadline, done: done)

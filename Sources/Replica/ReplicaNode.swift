@@ -77,11 +77,10 @@ package final class ReplicaNode: LedgerNode {
             LedgerEntry.encode(request, into: &entry)
             return entry
         }
-        let first = requests.first?.actor
-        let actor = requests.dropFirst().allSatisfy { $0.actor == first } ? first : nil
+        let label = BulkLane.Label(requests)
         // A session's next message must not overtake a long one.
         onLoop(inOrder: true) { loop in
-            loop.submit(entries, of: actor, deadline: deadline) { index, verdict in
+            loop.submit(entries, label, deadline: deadline) { index, verdict in
                 switch verdict {
                 case .result(let result): completion(index, result)
                 case .boundary: completion(index, .unknown)

@@ -15,7 +15,7 @@ struct BulkLaneTests {
         /// What each submission was told, in the order of its entries.
         private(set) var told: [String: [SubmitResult?]] = [:]
 
-        func submit(_ name: String, count: Int, by actor: String?) {
+        func submit(_ name: String, count: Int, by actor: String?, surcharge: Int = 0) {
             let entries = (0..<count).map { index in
                 let text = Array("\(name)\(index)".utf8)
                 return text + repeatElement(0, count: 1_024 - text.count)
@@ -26,7 +26,8 @@ struct BulkLaneTests {
                 if case .result(let result) = verdict { told[name]?[index] = result }
             }
             let (actor, deadline) = (actor.map { Actor(unchecked: $0) }, now + .seconds(1))
-            if lane.takes(entries, of: actor, deadline: deadline, done: done) {
+            let label = BulkLane.Label(actor: actor, surcharge: surcharge)
+            if lane.takes(entries, label, deadline: deadline, done: done) {
                 advance()
             } else {
                 handIn(entries, deadline, done)
@@ -78,6 +79,27 @@ struct BulkLaneTests {
         node.answer(1_000)
         #expect(node.log.filter { $0.hasPrefix("long") } == names("long", 900))
         #expect(node.told["long"] == Array(repeating: Node.done, count: 900))
+    }
+
+    @Test func `commands that name documents count as longer than they are`() {
+        let extend = Command.extend(
+            Extend(reservation: ReservationID(unchecked: "r"), ttl: Milliseconds(1))
+        )
+        let commands = [
+            extend, .item("tea"), .batch(Batch(commands: [extend, extend, extend])), .item("rice"),
+        ]
+        let label = BulkLane.Label(
+            commands.map {
+                Request(id: RequestID(unchecked: "a"), actor: Actor(unchecked: "erp"), command: $0)
+            }
+        )
+        #expect(label.surcharge == 1_024)
+        for _ in 0..<10 {
+            node.submit("orders", count: Node.window, by: "erp", surcharge: label.surcharge)
+            #expect(node.unanswered.count == Node.window / 2)
+            node.answer(1_000)
+            #expect(node.told["orders"] == Array(repeating: Node.done, count: Node.window))
+        }
     }
 
     @Test(arguments: [("erp", "erp"), ("erp", nil), (nil, "till")] as [(String?, String?)])
