@@ -39,21 +39,24 @@ final class BulkLane {
         }
     }
 
-    /// So many bytes of the lane are unanswered at once: what others may have to wait for.
-    static let windowBytes = 128 << 10
-    static let longBytes = 2 * windowBytes
+    static let longBytes = 2 * BulkWindow.wideBytes
 
     private let bytesMax: Int
+    private let now: () -> NIODeadline
+    private var window = BulkWindow()
     private var bulks = Deque<Bulk>()
     /// How many of them each actor has.
     private var actors: [Actor?: Int] = [:]
     private var waitingBytes = 0
     private var unansweredBytes = 0
 
-    init(bytesMax: Int) { self.bytesMax = bytesMax }
+    init(bytesMax: Int, now: @escaping () -> NIODeadline = NIODeadline.now) {
+        self.bytesMax = bytesMax
+        self.now = now
+    }
 
     /// Half of the window at least is free, so that pieces are worth a write.
-    var isDue: Bool { !bulks.isEmpty && unansweredBytes <= Self.windowBytes / 2 }
+    var isDue: Bool { !bulks.isEmpty && unansweredBytes <= window.bytes / 2 }
 
     /// False for a submission that need not wait.
     func takes(
@@ -65,11 +68,15 @@ final class BulkLane {
         guard entries.count > (bulks.isEmpty ? 1 : 0) else { return false }
         let bytes = entries.reduce(0) { $0 + $1.count }
         let isLong = entries.count > 1 && bytes + entries.count * label.surcharge >= Self.longBytes
-        guard isLong || hasWaiting(of: label.actor) else { return false }
+        guard isLong || hasWaiting(of: label.actor) else {
+            if !bulks.isEmpty { window.share() }
+            return false
+        }
         guard waitingBytes + bytes <= bytesMax else {
             for index in entries.indices { done(index, .result(.overloaded)) }
             return true
         }
+        if bulks.isEmpty { window = BulkWindow() }
         waitingBytes += bytes
         actors[label.actor, default: 0] += 1
         bulks.append(Bulk(entries, label, deadline, done))
@@ -81,13 +88,14 @@ final class BulkLane {
     }
 
     /// Fills the window, the oldest submission first.
-    func advance(now: NIODeadline, handIn: ([[UInt8]], NIODeadline, @escaping Completion) -> Void) {
-        while unansweredBytes < Self.windowBytes, let bulk = bulks.first {
-            let refusal = bulk.refusal ?? (bulk.deadline <= now ? .overloaded : nil)
+    func advance(handIn: ([[UInt8]], NIODeadline, @escaping Completion) -> Void) {
+        let begun = now()
+        while unansweredBytes < window.bytes, let bulk = bulks.first {
+            let refusal = bulk.refusal ?? (bulk.deadline <= begun ? .overloaded : nil)
             let first = bulk.next
             let piece = takePiece(
                 of: bulk,
-                bytes: refusal == nil ? Self.windowBytes - unansweredBytes : .max
+                bytes: refusal == nil ? window.bytes - unansweredBytes : .max
             )
             if let refusal {
                 for place in piece.indices { bulk.done(first + place, .result(refusal)) }
@@ -98,7 +106,8 @@ final class BulkLane {
             handIn(piece, bulk.deadline) { [self] place, verdict in
                 unansweredBytes -= lengths[place]
                 switch verdict {
-                case .result(.answered), .boundary: break
+                case .result(.answered), .boundary:
+                    if place == 0 { window.note(trip: now() - begun) }
                 case .result(.overloaded): bulk.refusal = .overloaded
                 case .result: bulk.refusal = .noLeader
                 }

@@ -259,7 +259,7 @@ final class ReplicaLoop {
     }
 
     func advanceBulkLane() {
-        if bulkLane.isDue { bulkLane.advance(now: .now(), handIn: handIn) }
+        if bulkLane.isDue { bulkLane.advance(handIn: handIn) }
     }
 
     private func handIn(

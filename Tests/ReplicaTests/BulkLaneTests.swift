@@ -7,8 +7,9 @@ import Testing
 struct BulkLaneTests {
     /// A lane before a log that answers when it is told to; an entry has a kibibyte, and begins with its name.
     private final class Node {
-        static let window = BulkLane.windowBytes / 1_024
-        let lane = BulkLane(bytesMax: 1_000 * 1_024)
+        static let narrow = BulkWindow.narrowBytes / 1_024
+        static let wide = BulkWindow.wideBytes / 1_024
+        lazy var lane = BulkLane(bytesMax: 1_000 * 1_024) { [unowned self] in now }
         var now = NIODeadline.uptimeNanoseconds(0)
         private(set) var log: [String] = []
         private(set) var unanswered: [(SubmitVerdict) -> Void] = []
@@ -46,7 +47,7 @@ struct BulkLaneTests {
         )
 
         private func advance() {
-            if lane.isDue { lane.advance(now: now, handIn: handIn) }
+            if lane.isDue { lane.advance(handIn: handIn) }
         }
 
         private func handIn(
@@ -66,19 +67,40 @@ struct BulkLaneTests {
     }
 
     @Test func `a sale waits for a window of a long submission, and for all of a shorter one`() {
-        node.submit("short", count: 2 * Node.window - 1, by: "erp")
-        #expect(node.unanswered.count == 2 * Node.window - 1)
+        node.submit("short", count: 2 * Node.wide - 1, by: "erp")
+        #expect(node.unanswered.count == 2 * Node.wide - 1)
         node.answer(1_000)
         node.submit("long", count: 900, by: "erp")
         for round in 0..<8 {
             node.submit("sale\(round)-", count: 1, by: "till")
             #expect(node.log.last == "sale\(round)-0")
-            #expect((Node.window / 2...Node.window + 2).contains(node.unanswered.count))
+            #expect((Node.narrow / 2...Node.narrow + 2).contains(node.unanswered.count))
             node.answer(100)
         }
         node.answer(1_000)
         #expect(node.log.filter { $0.hasPrefix("long") } == names("long", 900))
         #expect(node.told["long"] == Array(repeating: Node.done, count: 900))
+    }
+
+    /// All that is unanswered is answered after each round trip.
+    @Test(arguments: [(false, 1, 128), (true, 1, 32), (true, 25, 64), (true, 200, 128)])
+    func `more is under way where nobody waits behind it, or the nodes are far apart`(
+        isShared: Bool,
+        milliseconds: Int64,
+        entries: Int
+    ) {
+        node.submit("long", count: 900, by: "erp")
+        #expect(node.unanswered.count == Node.narrow)
+        if isShared { node.submit("sale", count: 1, by: "till") }
+        var most = 0
+        for _ in 0..<4 {
+            node.now = node.now + .milliseconds(milliseconds)
+            for _ in node.unanswered {
+                node.answer(1)
+                most = max(most, node.unanswered.count)
+            }
+        }
+        #expect((entries...entries + 1).contains(most))
     }
 
     @Test func `commands that name documents count as longer than they are`() {
@@ -95,10 +117,10 @@ struct BulkLaneTests {
         )
         #expect(label.surcharge == 1_024)
         for _ in 0..<10 {
-            node.submit("orders", count: Node.window, by: "erp", surcharge: label.surcharge)
-            #expect(node.unanswered.count == Node.window / 2)
+            node.submit("orders", count: Node.wide, by: "erp", surcharge: label.surcharge)
+            #expect(node.unanswered.count == Node.narrow / 2)
             node.answer(1_000)
-            #expect(node.told["orders"] == Array(repeating: Node.done, count: Node.window))
+            #expect(node.told["orders"] == Array(repeating: Node.done, count: Node.wide))
         }
     }
 
@@ -121,10 +143,10 @@ struct BulkLaneTests {
     ) {
         node.submit("lost", count: 300, by: "erp")
         node.submit("next", count: 300, by: "erp")
-        node.answer(Node.window, result)
+        node.answer(Node.narrow, result)
         node.answer(1_000)
-        #expect(node.log == names("lost", Node.window) + names("next", 300))
-        #expect(node.told["lost"] == (0..<300).map { $0 < Node.window ? result : rest })
+        #expect(node.log == names("lost", Node.narrow) + names("next", 300))
+        #expect(node.told["lost"] == (0..<300).map { $0 < Node.narrow ? result : rest })
         #expect(node.told["next"] == Array(repeating: Node.done, count: 300))
     }
 
@@ -134,8 +156,8 @@ struct BulkLaneTests {
         #expect(node.told["more"] == Array(repeating: .overloaded, count: 300))
         node.now = node.now + .seconds(1)
         node.answer(1_000)
-        #expect(node.told["late"] == (0..<900).map { $0 < Node.window ? Node.done : .overloaded })
-        #expect(node.log == names("late", Node.window))
+        #expect(node.told["late"] == (0..<900).map { $0 < Node.narrow ? Node.done : .overloaded })
+        #expect(node.log == names("late", Node.narrow))
         node.submit("again", count: 1_000, by: "other")
         node.answer(1_000)
         #expect(node.told["again"] == Array(repeating: Node.done, count: 1_000))
