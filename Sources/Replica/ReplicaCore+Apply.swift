@@ -58,7 +58,7 @@ extension ReplicaCore {
         stepRaft(.applyBlocked(isBlocked))
     }
 
-    /// All nodes apply an entry at the same time. Where that takes long, a slower one is silent for longer than this one was.
+    /// All nodes apply an entry at the same time; where that takes long, a slower one is silent for longer than this one was.
     mutating func allowForLongApply(now: NodeInstant) {
         guard let begun = applyBegunAt.take() else { return }
         let ticks = Int(now.nanoseconds(since: begun) / settings.tickNanoseconds)
