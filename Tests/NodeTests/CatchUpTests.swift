@@ -127,7 +127,8 @@ import Testing
             // More than is kept for peers that come back.
             let first = try await cluster.node(leader).status.logFirst
             try await cluster.fill(6_000, at: leader, item: "milk")
-            #expect(try await cluster.metric("estoque_log_bytes", of: leader) > 262_144)
+            // The log is measured when a checkpoint has ended, which comes after the answers.
+            try await cluster.waitForMetric("estoque_log_bytes", of: leader) { $0 > 262_144 }
             try await cluster.start(away)
             try await waitForInstall(cluster, away)
             try await cluster.expectEqualDigests()
