@@ -21,7 +21,7 @@ package struct GRPCLimits: Sendable {
     package var bufferedInputBytesMax = 64 * 1_024 * 1_024
     /// Bytes written but not yet taken by the peer.
     ///
-    /// A server cuts off a peer that lets more gather; a client refuses new messages.
+    /// A server cuts off a peer that lets more gather beside the longest message; a client refuses new messages.
     package var pendingOutputBytesMax = 64 * 1_024 * 1_024
     /// A call is called unwritable while more than this waits on its stream.
     package var streamOutputHighWaterBytes = 256 * 1_024

@@ -110,14 +110,24 @@ package final class GRPCServerCall: WireStream {
 
     /// Sends one message.
     ///
-    /// Heed `isWritable` in long answers.
+    /// Heed `isWritable` in long answers. A long message that finds no room ends its call, and those before it arrive.
     package func send(_ message: ByteBuffer) {
         guard !isFinished else { return }
+        guard !isCrowdedOut(message.readableBytes) else {
+            let text = "too many long answers wait on this connection; ask again"
+            return giveUp(GRPCStatus(.unavailable, text))
+        }
         if !isAnswerBegun {
             isAnswerBegun = true
             write(headers: StatusHeaders.answer, endStream: false)
         }
         write(message: message)
+    }
+
+    /// Long messages leave room for short ones, whose excess closes the connection.
+    private func isCrowdedOut(_ bytes: Int) -> Bool {
+        bytes > wire.limits.streamOutputHighWaterBytes
+            && !wire.hasRoom(for: bytes, sparing: wire.limits.pendingOutputBytesMax / 16)
     }
 
     /// Ends the call.
@@ -133,7 +143,7 @@ package final class GRPCServerCall: WireStream {
 
     /// Sends the one message of an answer and ends the call well.
     package func respond(_ message: ByteBuffer) {
-        // It would be taken for a peer that doesn't read, and end all calls of the connection.
+        // Unlike a stream's, this caller can ask for less.
         guard message.readableBytes <= wire.limits.pendingOutputBytesMax else {
             let text =
                 "an answer of \(message.readableBytes) bytes exceeds the limit of "
@@ -180,6 +190,13 @@ package final class GRPCServerCall: WireStream {
         stopListening()
     }
 
+    /// Fails the call without its handler, and tells it.
+    private func giveUp(_ status: GRPCStatus) {
+        let tell = onEvent
+        fail(status)
+        tell?(.cancelled(status))
+    }
+
     /// Ends the call without its handler, and tells it.
     private func cancel(_ status: GRPCStatus) {
         let tell = onEvent
@@ -212,9 +229,7 @@ package final class GRPCServerCall: WireStream {
     }
 
     override func inputFailed(_ status: GRPCStatus) {
-        let tell = onEvent
-        fail(status)
-        tell?(.cancelled(status))
+        giveUp(status)
     }
 
     /// Lets a long call know that the server wants to end.
@@ -229,10 +244,7 @@ package final class GRPCServerCall: WireStream {
     override var activeDeadline: NIODeadline? { isFinished ? nil : deadline }
 
     override func deadlinePassed() {
-        let status = GRPCStatus(.deadlineExceeded, "the deadline passed before the answer")
-        let tell = onEvent
-        fail(status)
-        tell?(.cancelled(status))
+        giveUp(GRPCStatus(.deadlineExceeded, "the deadline passed before the answer"))
     }
 
     override func closed(reason: WireStreamEnd?) {

@@ -67,6 +67,8 @@ final class WireConnection: ChannelInboundHandler {
     var bufferedInputBytes = 0
     /// Bytes of messages that flow control or the socket holds back, over all streams.
     var pendingOutputBytes = 0
+    /// No message among them has more left to go.
+    private var longestPendingBytes = 0
 
     private var isInReadBatch = false
     private var isTurnScheduled = false
@@ -116,13 +118,26 @@ final class WireConnection: ChannelInboundHandler {
     }
 
     func write(data: ByteBuffer, on id: HTTP2StreamID, endStream: Bool) {
+        longestPendingBytes = longestPending(with: data.readableBytes)
         pendingOutputBytes += data.readableBytes
         write(.data(.init(data: .byteBuffer(data), endStream: endStream)), on: id)
         if endStream { encodeWritten() }
-        if pendingOutputBytes > limits.pendingOutputBytesMax && !isOverflowing {
+        if !hasRoom(for: 0) && !isOverflowing {
             isOverflowing = true
             scheduleTurn()
         }
+    }
+
+    /// Whether what waits for the peer stays within its bound with one more message.
+    ///
+    /// The longest doesn't count: a stream that can't get past one message would stop there for good.
+    func hasRoom(for bytes: Int, sparing spare: Int = 0) -> Bool {
+        let counted = pendingOutputBytes + bytes - longestPending(with: bytes)
+        return counted + spare <= limits.pendingOutputBytesMax
+    }
+
+    private func longestPending(with bytes: Int) -> Int {
+        max(min(longestPendingBytes, pendingOutputBytes), bytes)
     }
 
     /// Ends a stream at once; its `closed` follows before this returns.
@@ -170,8 +185,7 @@ final class WireConnection: ChannelInboundHandler {
         writableAgain.removeAll()
         for stream in writable where stream.isWritable { stream.becameWritable() }
         if isOverflowing {
-            isOverflowing = pendingOutputBytes > limits.pendingOutputBytesMax
-            if isOverflowing { owner?.wireOutputOverflowed(self) }
+            if !hasRoom(for: 0) { owner?.wireOutputOverflowed(self) }
             isOverflowing = false
         }
         if isDirty { flush() }

@@ -54,6 +54,8 @@ package struct LedgerServices: Sendable {
 package struct LedgerServiceLimits: Sendable {
     /// Commands in flight on one Session; those beyond are answered with OVERLOADED.
     package var commandsInFlightMax = 20_000
+    /// A Session's message ends after so many bytes: gRPC's clients take 4 MiB unless they are told otherwise.
+    package var sessionMessageBytesMax = 1 << 20
     /// A Batch's answers end after so many bytes; the words about the rest fit into 64 MiB with them.
     package var batchAnswerBytesMax = 60 << 20
     /// How long a call without a deadline of its own may take.

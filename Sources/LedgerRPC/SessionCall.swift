@@ -14,7 +14,7 @@ extension LedgerServices {
 
 /// One Session: commands in, each with its client's tag; answers out in any order.
 ///
-/// All answers that one turn of the node brings leave in one message.
+/// All answers that one turn of the node brings leave in one message, unless they are long.
 private final class SessionCall {
     private let services: LedgerServices
     private let call: GRPCServerCall
@@ -85,21 +85,25 @@ private final class SessionCall {
         inFlight -= 1
         guard !isOver else { return }
         SessionCodec.append(result, tag: tag, to: &answers)
-        sendSoon()
+        if isMessageFull { sendAnswers() } else { sendSoon() }
     }
+
+    private var isMessageFull: Bool { answers.count >= services.limits.sessionMessageBytesMax }
 
     private func sendSoon() {
         guard !isSendScheduled else { return }
         isSendScheduled = true
         let bound = NIOLoopBound(self, eventLoop: loop)
-        loop.assumeIsolated().execute { bound.value.sendAnswers() }
+        loop.assumeIsolated().execute {
+            bound.value.isSendScheduled = false
+            bound.value.sendAnswers()
+        }
     }
 
     private func sendAnswers() {
-        isSendScheduled = false
         guard !isOver, !answers.isEmpty else { return }
         call.send(ByteBuffer(bytes: answers))
-        answers.removeAll(keepingCapacity: true)
+        answers.removeAll(keepingCapacity: !isMessageFull)
         finishIfDone()
     }
 

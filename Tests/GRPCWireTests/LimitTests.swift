@@ -198,6 +198,41 @@ struct LimitTests {
         }
     }
 
+    @Test(arguments: [
+        ([3_000_000, 10], 2, StatusCode.ok),
+        ([3_000_000, 600_000, 600_000, 10], 2, .unavailable),
+        ([400_000, 400_000, 400_000, 400_000], 3, .unavailable),
+    ])
+    func
+        `a stream's long messages arrive as far as they have room, one at least, and end no other call`(
+            lengths: [Int],
+            arriving: Int,
+            code: StatusCode
+        ) async throws
+    {
+        var limits = GRPCLimits()
+        limits.pendingOutputBytesMax = 1_000_000
+        var router = EchoServer.router
+        router.serverStreaming("/test.L/Long") { _, call in
+            for length in lengths { call.send(ByteBuffer(repeating: 1, count: length)) }
+            call.finish()
+        }
+        try await EchoServer.run(limits: limits, router: router) { _, client in
+            let (arrived, ends) = (Probe<Int>(), Probe<StatusCode>())
+            client.onLoop { client in
+                let call = client.startCall("/test.L/Long") { event in
+                    if case .message(let bytes) = event { arrived.note(bytes.readableBytes) }
+                    if case .finished(let end) = event { ends.note(end.status.code) }
+                }
+                call.send(ByteBuffer())
+                call.closeSending()
+            }
+            try await ends.wait { $0 == [code] }
+            try await arrived.wait { $0 == Array(lengths.prefix(arriving)) }
+            #expect(await end(of: client, EchoServer.unary, ByteBuffer()) == nil)
+        }
+    }
+
     @Test
     func `unfinished messages of many streams are bounded together`() async throws {
         var limits = GRPCLimits()

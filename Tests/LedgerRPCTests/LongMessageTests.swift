@@ -45,16 +45,18 @@ import Testing
         _ messages: [ByteBuffer],
         ends: Bool = true,
         on client: GRPCClientConnection
-    ) async -> (words: [String], end: StatusCode) {
+    ) async -> (words: [String], end: StatusCode, longestMessage: Int) {
         await withCheckedContinuation { continuation in
             client.onLoop { client in
                 var results: [TaggedResult] = []
+                var longest = 0
                 let call = client.startCall(ServicePath.session, deadline: .now() + .seconds(60)) {
                     if case .message(let bytes) = $0 {
                         results += SessionCodec.results(from: bytes.readableBytesSpan) ?? []
+                        longest = max(longest, bytes.readableBytes)
                     } else if case .finished(let end) = $0 {
                         let words = results.sorted { $0.tag < $1.tag }.map(\.word)
-                        continuation.resume(returning: (words, end.status.code))
+                        continuation.resume(returning: (words, end.status.code, longest))
                     }
                 }
                 for message in messages { call.send(message) }
@@ -105,10 +107,23 @@ import Testing
         }
     }
 
+    @Test func `a session's answers of one turn leave in several messages where they are long`()
+        async throws
+    {
+        var limits = LedgerServiceLimits()
+        limits.sessionMessageBytesMax = 100
+        try await connected(limits: limits) { _, client in
+            let (words, end, longest) = await session([sessionMessage(0..<30)], on: client)
+            #expect(words == (1...30).map { "\($0)" })
+            #expect(end == .ok)
+            #expect((100..<200).contains(longest))
+        }
+    }
+
     @Test func `a short message of a session overtakes no long one`() async throws {
         let messages = [0..<200, 200..<201, 201..<400, 400..<401].map(sessionMessage)
         try await connected { _, client in
-            let (words, end) = await session(messages, on: client)
+            let (words, end, _) = await session(messages, on: client)
             #expect(words == (1...401).map { "\($0)" })
             #expect(end == .ok)
         }
@@ -120,7 +135,7 @@ import Testing
         var limits = LedgerServiceLimits()
         limits.commandsInFlightMax = 150
         try await connected(limits: limits) { _, client in
-            let (words, _) = await session([0..<200, 200..<350].map(sessionMessage), on: client)
+            let words = await session([0..<200, 200..<350].map(sessionMessage), on: client).words
             var expected = (1...300).map { "\($0)" }
             expected.insert(contentsOf: repeatElement("overloaded", count: 50), at: 150)
             #expect(words == expected)
@@ -144,7 +159,7 @@ import Testing
                 != nil
             {}
             gate.signal()
-            let (words, end) = await answered
+            let (words, end, _) = await answered
             #expect(words == (1...200).map { "\($0)" })
             #expect(end == .unavailable)
             await down

@@ -7,14 +7,14 @@ extension StoreReader {
         "changes that old have left the database: read the present anew, or ask for history"
     )
 
-    /// What a ``ChangeRoom`` of `limit` rows takes behind a sequence, and all of each entry's; empty at the journal's end.
+    /// What a ``JournalRoom`` of `limit` rows takes behind a sequence, and all of each entry's; empty at the journal's end.
     package func changes(
         after sequence: UInt64,
         limit: Int
     ) throws(StoreError) -> [HistoryEntry] {
         try snapshot { (reader) throws(StoreError) in
             guard sequence >= (try self.rows.cut().sequence) else { throw Self.cutOff }
-            var room = ChangeRoom(rows: limit)
+            var room = JournalRoom(rows: limit)
             var rows = try reader.journal(sequence + 1...UInt64.max, limit: limit) { row in
                 room.take(row)
                 return room.isFull

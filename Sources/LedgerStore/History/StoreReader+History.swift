@@ -43,7 +43,7 @@ extension StoreReader {
             limit: query.pageSize + 1
         )
         var entries: [HistoryEntry] = []
-        var room = ChangeRoom(rows: query.pageSize)
+        var room = JournalRoom(rows: query.pageSize)
         for (index, sequence) in sequences.enumerated() {
             guard index < query.pageSize, !room.isFull else {
                 let token = PageToken(fingerprint: fingerprint, number: sequence)

@@ -224,7 +224,7 @@ struct ChangeBook: Sendable {
     ) throws(StoreError) -> ([SharedChange], isAll: Bool) {
         if question.location != nil { try route(reader) }
         var found: [SharedChange] = []
-        var room = ChangeRoom(rows: question.limit)
+        var room = JournalRoom(rows: question.limit)
         var sequence = sequence
         while true {
             if let location = question.location {

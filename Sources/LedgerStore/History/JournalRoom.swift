@@ -3,7 +3,7 @@ package import Ledger
 /// What one portion of the feed, or a page of history, has room for: so many rows, and fewer where they are long.
 ///
 /// gRPC's clients take 4 MiB in a message unless they are told otherwise, and one that is refused comes again and again.
-package struct ChangeRoom {
+package struct JournalRoom {
     /// With the longest names a line comes to some 500 bytes, its movement included.
     private static let linesMax = 4_096
 
