@@ -6,9 +6,11 @@ enum OpenLines {
 }
 
 /// What a line is about, by text.
-struct LineName: Hashable {
+struct LineName: Hashable, SlotKey {
     let sku: SKU
     let location: LocationID
+
+    var slotHash: Int { hashValue }
 }
 
 /// The lines of a command, added up by name: for the names that are known first, in their order, then

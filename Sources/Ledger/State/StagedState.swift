@@ -5,24 +5,9 @@
 struct StagedState<Base: LedgerState>: LedgerRows {
     typealias Failure = Base.Failure
 
-    /// A batch may write 100,000 levels, and each would take the room of the largest case.
-    private enum Write {
-        case level(StockLevel, LevelKey)
-        case newSale(SaleID)
-        indirect case header(LedgerHeader)
-        indirect case item(Item, ItemKey)
-        indirect case location(Location, LocationKey)
-        indirect case offer(Offer, LevelKey)
-        indirect case reservation(Reservation, previous: Reservation?)
-        indirect case sale(Sale)
-        indirect case transfer(Transfer)
-        indirect case storeRecord(StoreRecord?, StoreRecordKey)
-        indirect case row(JournalRow)
-    }
-
     /// The ledger, as it was but for what was committed.
     private(set) var base: Base
-    private var writes: [Write] = []
+    private var writes = StagedWrites()
 
     private var stagedHeader: LedgerHeader
     private var itemKeys: [SKU: ItemKey] = [:]
@@ -30,8 +15,6 @@ struct StagedState<Base: LedgerState>: LedgerRows {
     private var items: [ItemKey: Item] = [:]
     private var locationKeys: [LocationID: LocationKey] = [:]
     private var locations: [LocationKey: Location] = [:]
-    /// Where in `writes` a level was last written.
-    private var levels: [LevelKey: Int] = [:]
     private var offers: [LevelKey: Offer] = [:]
     private var reservations: [ReservationID: Reservation] = [:]
     private var openHoldDeltas: [Owner: Int] = [:]
@@ -49,12 +32,11 @@ struct StagedState<Base: LedgerState>: LedgerRows {
 
     /// Does to the ledger what was done here.
     mutating func commit() throws(Failure) {
-        for write in writes { try commit(write) }
-        writes = []
-        levels = [:]
+        for write in writes.all { try commit(write) }
+        writes = StagedWrites()
     }
 
-    private mutating func commit(_ write: Write) throws(Failure) {
+    private mutating func commit(_ write: StagedWrites.Write) throws(Failure) {
         switch write {
         case .header(let header): base.header = header
         case .item(let item, let key): base.setItem(item, key: key)
@@ -165,23 +147,17 @@ extension StagedState {
 // MARK: - Stock
 
 extension StagedState {
-    private func staged(_ key: LevelKey) -> StockLevel? {
-        guard let place = levels[key], case .level(let level, _) = writes[place] else { return nil }
-        return level
-    }
-
     mutating func level(_ key: LevelKey) throws(Failure) -> StockLevel {
-        if let level = staged(key) { return level }
+        if let level = writes.level(key) { return level }
         return try base.level(key)
     }
 
     mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel? {
-        if let level = staged(key) { return level.ifPlaceable }
+        if let level = writes.level(key) { return level.ifPlaceable }
         return try base.levelToPlace(key)
     }
 
     mutating func setLevel(_ level: StockLevel, key: LevelKey) {
-        levels[key] = writes.count
         writes.append(.level(level, key))
     }
 
@@ -189,25 +165,16 @@ extension StagedState {
         item: ItemKey,
         besides ignored: Set<LevelKey>
     ) throws(Failure) -> Bool {
-        if holdsStock(besides: ignored, where: { $0.item == item }) { return true }
-        return try base.holdsStock(item: item, besides: ignored.union(levels.keys))
+        if writes.holdsStock(besides: ignored, where: { $0.item == item }) { return true }
+        return try base.holdsStock(item: item, besides: ignored.union(writes.levelKeys))
     }
 
     mutating func holdsStock(
         location: LocationKey,
         besides ignored: Set<LevelKey>
     ) throws(Failure) -> Bool {
-        if holdsStock(besides: ignored, where: { $0.location == location }) { return true }
-        return try base.holdsStock(location: location, besides: ignored.union(levels.keys))
-    }
-
-    private func holdsStock(
-        besides ignored: Set<LevelKey>,
-        where isMeant: (LevelKey) -> Bool
-    ) -> Bool {
-        levels.keys.contains {
-            isMeant($0) && !ignored.contains($0) && staged($0)?.holdsStock == true
-        }
+        if writes.holdsStock(besides: ignored, where: { $0.location == location }) { return true }
+        return try base.holdsStock(location: location, besides: ignored.union(writes.levelKeys))
     }
 
     mutating func reservation(_ id: ReservationID) throws(Failure) -> Reservation? {

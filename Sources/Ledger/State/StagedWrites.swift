@@ -1,0 +1,59 @@
+/// What a ``StagedState`` has kept aside, in its order, and the levels as that leaves them.
+///
+/// It is not generic, so that a batch's 100,000 levels ask the runtime about no type.
+struct StagedWrites {
+    /// Each would take the room of the largest case.
+    enum Write {
+        case level(StockLevel, LevelKey)
+        case newSale(SaleID)
+        indirect case header(LedgerHeader)
+        indirect case item(Item, ItemKey)
+        indirect case location(Location, LocationKey)
+        indirect case offer(Offer, LevelKey)
+        indirect case reservation(Reservation, previous: Reservation?)
+        indirect case sale(Sale)
+        indirect case transfer(Transfer)
+        indirect case storeRecord(StoreRecord?, StoreRecordKey)
+        indirect case row(JournalRow)
+    }
+
+    private struct LastWrite {
+        let key: LevelKey
+        var index: Int
+    }
+
+    private(set) var all: [Write] = []
+    private var levels: [LastWrite] = []
+    private var table = SlotTable<LevelKey>()
+
+    var levelKeys: [LevelKey] { levels.map { $0.key } }
+
+    mutating func append(_ write: Write) {
+        if case .level(_, let key) = write {
+            if let slot = slot(of: key) {
+                levels[slot].index = all.count
+            } else {
+                levels.append(LastWrite(key: key, index: all.count))
+            }
+        }
+        all.append(write)
+    }
+
+    mutating func level(_ key: LevelKey) -> StockLevel? {
+        slot(of: key).flatMap { level(levels[$0]) }
+    }
+
+    func holdsStock(besides ignored: Set<LevelKey>, where isMeant: (LevelKey) -> Bool) -> Bool {
+        levels.contains {
+            isMeant($0.key) && !ignored.contains($0.key) && level($0)?.holdsStock == true
+        }
+    }
+
+    private mutating func slot(of key: LevelKey) -> Int? {
+        table.slot(of: key, in: levels) { $0.key }
+    }
+
+    private func level(_ last: LastWrite) -> StockLevel? {
+        if case .level(let level, _) = all[last.index] { level } else { nil }
+    }
+}
