@@ -58,6 +58,7 @@ public struct ClientOptions: Sendable {
         limits.streamWindowBytes = aheadBytesMax
         // A page, or all that one entry has changed, is many times as long as a request may be.
         limits.receivedMessageBytesMax = 1 << 30
+        limits.bufferedInputBytesMax = limits.receivedMessageBytesMax
         limits.keepaliveInterval = .seconds(10)
         limits.keepaliveTimeout = .seconds(5)
         return limits
