@@ -49,6 +49,7 @@ final class BulkLane {
     private var actors: [Actor?: Int] = [:]
     private var waitingBytes = 0
     private var unansweredBytes = 0
+    private var isStoredSincePiece = false
 
     init(bytesMax: Int, now: @escaping () -> NIODeadline = NIODeadline.now) {
         self.bytesMax = bytesMax
@@ -56,7 +57,16 @@ final class BulkLane {
     }
 
     /// Half of the window at least is free, so that pieces are worth a write.
-    var isDue: Bool { !bulks.isEmpty && unansweredBytes <= window.bytes / 2 }
+    ///
+    /// A database that is behind gets one for each of its commits: short entries can make rows faster than any disk
+    /// takes them, and others who keep it busy must not shut the lane.
+    func isDue(isStoreBehind: Bool) -> Bool {
+        !bulks.isEmpty && unansweredBytes <= window.bytes / 2
+            && (isStoredSincePiece || !isStoreBehind)
+    }
+
+    /// The database has committed.
+    func stored() { isStoredSincePiece = true }
 
     /// False for a submission that need not wait.
     func takes(
@@ -90,6 +100,7 @@ final class BulkLane {
     /// Fills the window, the oldest submission first.
     func advance(handIn: ([[UInt8]], NIODeadline, @escaping Completion) -> Void) {
         let begun = now()
+        isStoredSincePiece = false
         while unansweredBytes < window.bytes, let bulk = bulks.first {
             let refusal = bulk.refusal ?? (bulk.deadline <= begun ? .overloaded : nil)
             let first = bulk.next

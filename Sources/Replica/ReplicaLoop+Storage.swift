@@ -34,6 +34,7 @@ extension ReplicaLoop {
     func stored(_ generation: UInt64, through position: Position, epoch: UInt64) {
         guard !isStopped, !isDamaged, epoch == storeEpoch else { return }
         storeWatch.committed(at: SystemClock.monotonic())
+        bulkLane.stored()
         storedPosition = max(storedPosition, position)
         core.state.committed(through: generation)
         noteStored()

@@ -162,6 +162,7 @@ final class ReplicaLoop {
     private func tick() {
         guard !isStopped else { return }
         watchStore()
+        advanceBulkLane()
         core.step(.tick, now: SystemClock.monotonic())
         turn()
         tidySnapshots()
@@ -259,7 +260,8 @@ final class ReplicaLoop {
     }
 
     func advanceBulkLane() {
-        if bulkLane.isDue { bulkLane.advance(handIn: handIn) }
+        guard bulkLane.isDue(isStoreBehind: storeWatch.isBehind && !isStopped) else { return }
+        bulkLane.advance(handIn: handIn)
     }
 
     private func handIn(

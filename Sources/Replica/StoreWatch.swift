@@ -15,6 +15,8 @@ struct StoreWatch {
 
     /// What keeps the database from taking anything, once that is so.
     private(set) var trouble: Trouble?
+    /// It gets on, and has so much to do that more would soon bring ``ApplyBrake`` upon everybody.
+    private(set) var isBehind = false
     /// Who holds the database, in words.
     private(set) var holders: String?
     private var isFull = false
@@ -53,8 +55,10 @@ struct StoreWatch {
         }
         let isAtWork = now.nanoseconds(since: workedAt) < patienceNanoseconds
         let patience = (isAtWork ? Self.patienceAtWork : 1) * patienceNanoseconds
+        let isOverdue = waited(at: now) >= patience
         // With room to spare nobody need care how long a transaction takes.
-        let isStuck = unstored >= unstoredMax / 2 && waited(at: now) >= patience
+        let isStuck = unstored >= unstoredMax / 2 && isOverdue
+        isBehind = unstored >= unstoredMax / 4 && !isOverdue && !isFull
         trouble = isFull ? .full : !isStuck ? nil : holders == nil ? .stalled : .held
         if trouble == nil { holders = nil }
     }

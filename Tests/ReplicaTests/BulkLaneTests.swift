@@ -11,6 +11,7 @@ struct BulkLaneTests {
         static let wide = BulkWindow.wideBytes / 1_024
         lazy var lane = BulkLane(bytesMax: 1_000 * 1_024) { [unowned self] in now }
         var now = NIODeadline.uptimeNanoseconds(0)
+        var isStoreBehind = false
         private(set) var log: [String] = []
         private(set) var unanswered: [(SubmitVerdict) -> Void] = []
         /// What each submission was told, in the order of its entries.
@@ -46,8 +47,8 @@ struct BulkLaneTests {
             Answer(position: Position(1), logTime: LogTime(microseconds: 1), outcome: .done)
         )
 
-        private func advance() {
-            if lane.isDue { lane.advance(handIn: handIn) }
+        func advance() {
+            if lane.isDue(isStoreBehind: isStoreBehind) { lane.advance(handIn: handIn) }
         }
 
         private func handIn(
@@ -101,6 +102,22 @@ struct BulkLaneTests {
             }
         }
         #expect((entries...entries + 1).contains(most))
+    }
+
+    @Test func `a database that is behind gets a piece for each commit, and others go past`() {
+        node.submit("long", count: 900, by: "erp")
+        node.isStoreBehind = true
+        for round in 1...3 {
+            node.submit("sale\(round)-", count: 1, by: "till")
+            node.answer(1_000)
+            #expect(node.log.last == "sale\(round)-0")
+            #expect(node.log.count == round * (Node.narrow + 1))
+            node.lane.stored()
+            node.advance()
+        }
+        node.isStoreBehind = false
+        node.answer(1_000)
+        #expect(node.told["long"] == Array(repeating: Node.done, count: 900))
     }
 
     @Test func `commands that name documents count as longer than they are`() {

@@ -19,6 +19,23 @@ struct StoreWatchTests {
         #expect(watch.trouble == .stalled)
     }
 
+    @Test func `a database is behind from a quarter on, for as long as it gets on`() {
+        var watch = StoreWatch(patienceMilliseconds: 1_000)
+        watch.look(unstored: 24, of: 100, at: at(0))
+        #expect(!watch.isBehind)
+        watch.look(unstored: 25, of: 100, at: at(900))
+        #expect(watch.isBehind)
+        // Nobody waits for one that takes nothing: the leader's may be sound.
+        watch.look(unstored: 25, of: 100, at: at(1_000))
+        #expect(!watch.isBehind)
+        watch.committed(at: at(1_100))
+        watch.look(unstored: 25, of: 100, at: at(1_100))
+        #expect(watch.isBehind)
+        watch.failed(StoreError(.full, "no room"))
+        watch.look(unstored: 25, of: 100, at: at(1_200))
+        #expect(!watch.isBehind)
+    }
+
     @Test func `work puts trouble off, and ends none`() {
         var watch = StoreWatch(patienceMilliseconds: 1_000)
         watch.look(unstored: 60, of: 100, at: at(0))
