@@ -8,10 +8,13 @@ package protocol StoreDesk: Sendable {
     /// How the agent behaves.
     var settings: AgentSettings { get }
 
-    /// Answers a till; what is told as done is durable.
+    /// Takes a till's request, behind those of earlier calls; what is told as done is durable.
     ///
-    /// - Throws: ``DeskClosed`` when the agent has stopped; nobody knows then whether it was done.
-    func ask(_ request: TillRequest) async throws(DeskClosed) -> TillAnswer
+    /// `tell` runs once, on any thread. Nobody knows whether a request was done that the agent has stopped on.
+    func ask(
+        _ request: TillRequest,
+        tell: @escaping @Sendable (Result<TillAnswer, DeskClosed>) -> Void
+    )
     /// What there is of an item; nil: it isn't in the copy.
     func stock(_ sku: SKU) async throws(DeskClosed) -> AgentStock?
     /// Items by words of their title, or the beginning of their SKU.
@@ -38,6 +41,16 @@ package protocol StoreDesk: Sendable {
     func status() async throws(DeskClosed) -> AgentStatus
     /// Units that may be sold without asking, of all items; looks at every one of them.
     func openUnits() async throws(DeskClosed) -> Quantity
+}
+
+extension StoreDesk {
+    /// For those who ask one thing at a time.
+    package func ask(_ request: TillRequest) async throws(DeskClosed) -> TillAnswer {
+        let result = await withCheckedContinuation { waiter in
+            ask(request) { waiter.resume(returning: $0) }
+        }
+        return try result.get()
+    }
 }
 
 /// The agent has stopped and answers nothing any more.

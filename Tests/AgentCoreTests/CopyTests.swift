@@ -142,8 +142,8 @@ struct CopyTests {
         shop.restart()
         shop.settle()
         #expect(shop.stock().item.title == "Black tea")
-        #expect(shop.core.items(matching: "black TEA", limit: 5).map(\.item.sku) == [Shop.tea])
-        #expect(shop.core.items(matching: "CU", limit: 5).map(\.item.sku) == [Shop.cup])
+        #expect(shop.find("black TEA") == [Shop.tea])
+        #expect(shop.find("CU") == [Shop.cup])
     }
 
     @Test("A price that is changed here holds at once, and is told after what has happened")

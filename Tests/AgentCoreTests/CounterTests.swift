@@ -36,7 +36,7 @@ import Testing
             shop.restart()
         }
         #expect(numbers == ["shop-261225-1", nil, nil, nil, "shop-261225-2", "shop-261226-1"])
-        let takings = shop.core.takings(of: "261225")
+        let takings = AgentWalk.whole(from: Takings()) { shop.core.addTakings(of: "261225", &$0) }
         #expect(takings.sales == 2 && takings.taken.map(\.amount) == [1_000])
         shop.mend()
         #expect(shop.level().onHand == 94)

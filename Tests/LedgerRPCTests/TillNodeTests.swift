@@ -27,9 +27,12 @@ import Testing
             self.answer = answer
         }
 
-        func ask(_ request: TillRequest) async throws(DeskClosed) -> TillAnswer {
+        func ask(
+            _ request: TillRequest,
+            tell: @escaping @Sendable (Result<TillAnswer, DeskClosed>) -> Void
+        ) {
             asked.withLock { $0.append(request) }
-            return answer
+            tell(.success(answer))
         }
 
         func stock(_ sku: SKU) async throws(DeskClosed) -> AgentStock? { nil }
@@ -118,6 +121,48 @@ import Testing
         let asked = desk.asked.withLock { $0 }
         let sale = SaleID(RequestID(unchecked: "request-1"))
         #expect(asked.map(\.command) == [.sell(Sell(lines: [line], sale: sale))])
+    }
+
+    @Test(arguments: [
+        Command.fulfill(Fulfill(reservation: ReservationID(unchecked: "gone"), lines: [])),
+        .shipTransfer(
+            ShipTransfer(transfer: TransferID(unchecked: "gone"), lines: [], document: nil)
+        ),
+        .receiveTransfer(
+            ReceiveTransfer(transfer: TransferID(unchecked: "gone"), lines: [], document: nil)
+        ),
+    ])
+    func `what was done is told as done when its document has left the copy`(command: Command) async
+    {
+        let result = await submit(command, to: Desk(isCutOff: false, answer: .done(Self.receipt)))
+        guard case .answered(let answer) = result else {
+            Issue.record("\(result)")
+            return
+        }
+        switch (command, answer.outcome) {
+        case (.fulfill, .reservation(let told)):
+            #expect(told.id.text == "gone" && told.state == .fulfilled && told.version == 0)
+        case (.shipTransfer, .transfer(let told)), (.receiveTransfer, .transfer(let told)):
+            #expect(told.id.text == "gone" && told.state == .closed && told.version == 0)
+        default: Issue.record("\(answer.outcome)")
+        }
+    }
+
+    @Test func `the agent has a batch in its order before any job has run`() {
+        let desk = Desk(isCutOff: true, answer: .done(Self.receipt))
+        let node = TillNode(desk: desk, on: MultiThreadedEventLoopGroup.singleton.next()) { _, _ in
+            .noLeader
+        }
+        let line = StockLine(sku: Self.tea, location: Self.store, quantity: 1)
+        let requests = (0..<20).map {
+            Request(
+                id: RequestID(unchecked: "request-\($0)"),
+                actor: Actor(unchecked: "till"),
+                command: .receive(Receive(lines: [line]))
+            )
+        }
+        node.submit(requests, deadline: .now() + .seconds(20)) { _, _ in }
+        #expect(desk.asked.withLock { $0.map(\.id) } == requests.map(\.id))
     }
 
     @Test(arguments: [true, false])

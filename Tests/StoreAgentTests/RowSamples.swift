@@ -3,6 +3,8 @@ import Ledger
 
 /// Random rows of every kind.
 struct RowSamples {
+    static let codes = ["5012345678900", "96385074", "shelf-7"]
+
     private var state: UInt64
 
     init(seed: UInt64) { state = seed }
@@ -22,21 +24,24 @@ struct RowSamples {
         FactHash(words: (UInt64(next(99)), .max, UInt64(next(99)), 7))
     }
 
+    mutating func item(_ name: String) -> Item {
+        var item = Item(
+            sku: SKU(unchecked: name),
+            title: ["Green tea", "Cup ÄÖ", "Black Tea pot"][next(3)],
+            attributes: [Attribute(name: "a", value: "é")],
+            price: Int64(next(100)),
+            currency: "EUR",
+            state: .active,
+            version: UInt64(next(100))
+        )
+        item.barcodes = Self.codes.filter { _ in next(4) == 0 }
+        return item
+    }
+
     mutating func record(_ kind: AgentKey.Kind, _ name: String) -> AgentRecord {
         switch kind {
         case .head: .head(head())
-        case .item, .nextItem:
-            .item(
-                Item(
-                    sku: SKU(unchecked: name),
-                    title: ["Green tea", "Cup ÄÖ", "Black Tea pot"][next(3)],
-                    attributes: [Attribute(name: "a", value: "é")],
-                    price: Int64(next(100)),
-                    currency: "EUR",
-                    state: .active,
-                    version: UInt64(next(100))
-                )
-            )
+        case .item, .nextItem: .item(item(name))
         case .offer, .nextOffer:
             .offer(
                 Offer(

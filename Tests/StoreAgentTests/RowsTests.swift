@@ -66,7 +66,9 @@ struct RowsTests {
 
     /// Opens the file without its checks: these rows are random.
     private static func reopen(_ folder: Folder) throws -> SQLiteAgentRows {
-        try SQLiteAgentRows(unchecked: folder.file())
+        let rows = try SQLiteAgentRows(unchecked: folder.file())
+        try rows.readCodes()
+        return rows
     }
 
     private static func expectEqual(
@@ -85,11 +87,16 @@ struct RowsTests {
             )
         }
         for text in ["", "tea", "N1", "TEA green", "ä", "%", "pot black tea"] {
-            #expect(
-                try file.items(matching: text, limit: 5)
-                    == memory.items(matching: text, limit: 5),
-                "\(text)"
-            )
+            for (name, count, limit) in [(nil, 100, 5), (nil, 2, 2), ("N1", 3, 2)] {
+                #expect(
+                    try file.items(matching: text, after: name, among: count, limit: limit)
+                        == memory.items(matching: text, after: name, among: count, limit: limit),
+                    "\(text)"
+                )
+            }
+        }
+        for code in RowSamples.codes.map(ItemCode.init) {
+            #expect(try file.item(withCode: code) == memory.item(withCode: code))
         }
         #expect(try file.facts(after: 0, limit: 500) == memory.facts(after: 0, limit: 500))
         #expect(
@@ -102,6 +109,18 @@ struct RowsTests {
             let sale = SaleID(unchecked: "sale-till-\(sequence)")
             #expect(try file.fact(selling: sale) == memory.fact(selling: sale))
         }
+    }
+
+    @Test("A code finds its item after a start")
+    func knowsCodes() throws {
+        let folder = Folder()
+        var samples = RowSamples(seed: 1)
+        var item = samples.item("N1")
+        item.cases = ["15012345678907=6"]
+        var writes = AgentWrites()
+        writes.records[AgentKey(.item, "N1")] = .item(item)
+        do { try Self.open(folder).commit(writes) }
+        #expect(try Self.open(folder).item(withCode: ItemCode("15012345678907")) == item)
     }
 
     @Test("A file of another store, program or version is refused, saying why")

@@ -53,7 +53,10 @@ extension AgentCore {
 
     /// The counters of an item's rights, as of the epoch.
     mutating func allotment(_ sku: SKU) throws(Rows.Failure) -> Allotment {
-        let record = try staged.record(AgentKey(.allotment, sku.text))
+        allotment(in: try staged.record(AgentKey(.allotment, sku.text)))
+    }
+
+    private func allotment(in record: AgentRecord?) -> Allotment {
         guard case .allotment(let allotment)? = record, allotment.epoch == head.epoch else {
             return Allotment(epoch: head.epoch)
         }
@@ -66,8 +69,11 @@ extension AgentCore {
 
     /// How many units may be sold without asking.
     mutating func rights(_ sku: SKU) throws(Rows.Failure) -> Quantity {
-        guard head.rightsUnknownThrough == nil else { return 0 }
-        return max(0, try allotment(sku).open)
+        rights(in: try staged.record(AgentKey(.allotment, sku.text)))
+    }
+
+    func rights(in record: AgentRecord?) -> Quantity {
+        head.rightsUnknownThrough == nil ? max(0, allotment(in: record).open) : 0
     }
 
     /// The store's own price, as changed here last.

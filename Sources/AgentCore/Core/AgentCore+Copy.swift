@@ -155,7 +155,6 @@ extension AgentCore {
         if let sku = row.editedItem {
             let position = Int64(clamping: row.position.rawValue)
             staged.set(.number(position), AgentKey(.stale, sku.text))
-            staleItems.insert(sku)
         }
         if let offer = row.offer { try take(offer, isNext ? .nextOffer : .offer) }
         if let found = row.reservation { try take(found, isNext) }
@@ -221,8 +220,12 @@ extension AgentCore {
     /// Asks for the new text of an item that was edited.
     mutating func pumpItems() throws(Rows.Failure) {
         let isAsking = link.has { if case .item = $0 { true } else { false } }
-        guard !isAsking, session == nil, let sku = staleItems.min() else { return }
-        let position = try number(AgentKey(.stale, sku.text))
+        guard !isAsking, session == nil else { return }
+        try flush()
+        guard let next = try staged.records(.stale, after: nil, limit: 1).first,
+            case .number(let position) = next.record
+        else { return }
+        let sku = SKU(unchecked: next.name)
         call(
             .item(sku, flaggedAt: position),
             .item(sku, atLeast: Position(UInt64(clamping: position)))
@@ -241,6 +244,5 @@ extension AgentCore {
         // Edited again meanwhile: asked for again.
         guard try number(flag) == position else { return }
         staged.set(nil, flag)
-        staleItems.remove(sku)
     }
 }

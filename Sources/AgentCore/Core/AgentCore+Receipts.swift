@@ -4,10 +4,13 @@ package import Ledger
 extension AgentCore {
     private var shopPrefix: String { "\(head.location.text.prefix(32))-" }
 
+    func receiptPrefix(of day: String) -> String { "\(shopPrefix)\(day)-" }
+
     /// A database that took another's place counts from 1 again, so its numbers say which one it is.
     private mutating func nextReceiptNumber(of day: String) throws(Rows.Failure) -> String {
         let counter = try number(AgentKey(.receipt, day)) + 1
-        return "\(shopPrefix)\(day)-\(counter)" + (head.firstEpoch > 1 ? ".\(head.firstEpoch)" : "")
+        return "\(receiptPrefix(of: day))\(counter)"
+            + (head.firstEpoch > 1 ? ".\(head.firstEpoch)" : "")
     }
 
     /// What a till said, with the next number of its day.
@@ -32,25 +35,8 @@ extension AgentCore {
         return try receipt(at: number(AgentKey(.receipt, whole)))
     }
 
-    private mutating func receipt(at sequence: Int64) throws(Rows.Failure) -> TillReceipt? {
+    mutating func receipt(at sequence: Int64) throws(Rows.Failure) -> TillReceipt? {
         sequence > 0 ? try staged.fact(UInt64(sequence))?.receipt : nil
-    }
-
-    /// What the receipts of a day, YYMMDD, add up to.
-    package mutating func takings(of day: String) throws(Rows.Failure) -> Takings {
-        try flush()
-        let prefix = "\(shopPrefix)\(day)-"
-        var (takings, name) = (Takings(), prefix)
-        while true {
-            let page = try staged.records(.receipt, after: name, limit: 200).prefix {
-                $0.name.hasPrefix(prefix)
-            }
-            guard let last = page.last else { return takings }
-            for case .number(let sequence) in page.map(\.record) {
-                if let receipt = try receipt(at: sequence) { takings.add(receipt) }
-            }
-            name = last.name
-        }
     }
 }
 

@@ -55,7 +55,6 @@ extension AgentCore {
         waiting = []
         edits = [:]
         editCount = 0
-        staleItems = []
         review = ReviewQueue()
         pending = PendingBook(after: saved.copy?.known ?? 0)
         outbox.restart()

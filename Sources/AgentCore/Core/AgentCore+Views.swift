@@ -8,7 +8,7 @@ extension AgentCore {
         return try stock(of: item)
     }
 
-    private mutating func stock(of item: Item) throws(Rows.Failure) -> AgentStock {
+    mutating func stock(of item: Item) throws(Rows.Failure) -> AgentStock {
         let sku = item.sku
         let level = try level(sku)
         return AgentStock(
@@ -20,18 +20,6 @@ extension AgentCore {
             incoming: level.incoming,
             rights: try rights(sku)
         )
-    }
-
-    /// Items by words of their title, or the beginning of their SKU, with what there is of them.
-    package mutating func items(
-        matching text: String,
-        limit: Int
-    ) throws(Rows.Failure) -> [AgentStock] {
-        try flush()
-        let found = try staged.items(matching: text, limit: limit)
-        var stocks: [AgentStock] = []
-        for item in found { stocks.append(try stock(of: item)) }
-        return stocks
     }
 
     /// Open reservations of the location, with what was handed over here and isn't known yet.
@@ -86,19 +74,6 @@ extension AgentCore {
             counts: counts,
             shop: try shop()
         )
-    }
-
-    /// Units that may be sold without asking, of all items; looks at every one of them.
-    package mutating func openUnits() throws(Rows.Failure) -> Quantity {
-        try flush()
-        var sum: Quantity = 0
-        var name: String?
-        while true {
-            let entries = try staged.records(.allotment, after: name, limit: 1_000)
-            for entry in entries { sum += try rights(SKU(unchecked: entry.name)) }
-            guard let last = entries.last else { return sum }
-            name = last.name
-        }
     }
 }
 

@@ -43,8 +43,6 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var editCount = 0
     var demand: DemandMeter
     var review = ReviewQueue()
-    /// Items that were edited, and whose new text isn't here yet.
-    var staleItems: Set<SKU> = []
     var effects: [AgentEffect] = []
     /// Why the ledger didn't register it, the last time; nil: it did, or wasn't asked.
     var registrationRefusal: Refusal?
@@ -203,7 +201,6 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
             }
             after = last.sequence
         }
-        try loadStale()
         var name: String?
         while true {
             let entries = try staged.records(.edit, after: name, limit: 1_000)
@@ -215,16 +212,6 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
                 editCount += 1
             }
             guard let last = entries.last else { break }
-            name = last.name
-        }
-    }
-
-    private mutating func loadStale() throws(Rows.Failure) {
-        var name: String?
-        while true {
-            let entries = try staged.records(.stale, after: name, limit: 1_000)
-            for entry in entries { staleItems.insert(SKU(unchecked: entry.name)) }
-            guard let last = entries.last else { return }
             name = last.name
         }
     }

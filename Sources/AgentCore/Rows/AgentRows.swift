@@ -14,8 +14,16 @@ package protocol AgentRows {
         after name: String?,
         limit: Int
     ) throws(Failure) -> [AgentEntry]
-    /// Items of the copy whose title has all the words, or whose SKU begins with the text; by SKU.
-    mutating func items(matching text: String, limit: Int) throws(Failure) -> [Item]
+    /// The first item of the copy, by SKU, that has the code.
+    mutating func item(withCode code: ItemCode) throws(Failure) -> Item?
+    /// Among so many items of the copy after one, those whose title has all the words, or whose SKU begins
+    /// with the text; by SKU, and at most `limit`.
+    mutating func items(
+        matching text: String,
+        after name: String?,
+        among count: Int,
+        limit: Int
+    ) throws(Failure) -> AgentSearch.Found
     mutating func fact(_ sequence: UInt64) throws(Failure) -> OutboxRow?
     /// In order; at most `limit`.
     mutating func facts(after sequence: UInt64, limit: Int) throws(Failure) -> [OutboxRow]

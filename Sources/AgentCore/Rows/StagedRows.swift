@@ -69,9 +69,19 @@ struct StagedRows<Rows: AgentRows> {
         return try rows.records(kind, after: name, limit: limit)
     }
 
-    mutating func items(matching text: String, limit: Int) throws(Rows.Failure) -> [Item] {
+    mutating func item(withCode code: ItemCode) throws(Rows.Failure) -> Item? {
         precondition(writes.isEmpty, "lists are read between commits")
-        return try rows.items(matching: text, limit: limit)
+        return try rows.item(withCode: code)
+    }
+
+    mutating func items(
+        matching text: String,
+        after name: String?,
+        among count: Int,
+        limit: Int
+    ) throws(Rows.Failure) -> AgentSearch.Found {
+        precondition(writes.isEmpty, "lists are read between commits")
+        return try rows.items(matching: text, after: name, among: count, limit: limit)
     }
 
     mutating func facts(after sequence: UInt64, limit: Int) throws(Rows.Failure) -> [OutboxRow] {

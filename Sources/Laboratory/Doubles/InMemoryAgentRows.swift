@@ -35,20 +35,33 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
         }
     }
 
+    package func item(withCode code: ItemCode) -> Item? {
+        items(after: nil, limit: .max).first { $0.has(code) }
+    }
+
     /// Items by words of their titles, or the beginning of their SKU.
-    package func items(matching text: String, limit: Int) -> [Item] {
-        for case .item(let item) in (records[.item] ?? [:]).values where item.has(ItemCode(text)) {
-            return [item]
-        }
+    package func items(
+        matching text: String,
+        after name: String?,
+        among count: Int,
+        limit: Int
+    ) -> AgentSearch.Found {
         let words = AgentSearch.words(text)
-        let items = (records[.item] ?? [:]).values.compactMap { record -> Item? in
-            guard case .item(let item) = record else { return nil }
+        let part = items(after: name, limit: count)
+        let found = part.filter { item in
             let title = item.title.lowercased()
-            let isMatch =
-                item.sku.text.hasPrefix(text) || words.allSatisfy { title.contains($0) }
-            return isMatch ? item : nil
+            return item.sku.text.hasPrefix(text) || words.allSatisfy { title.contains($0) }
         }
-        return Array(items.sorted { $0.sku < $1.sku }.prefix(limit))
+        return AgentSearch.Found(
+            items: Array(found.prefix(limit)),
+            last: found.count < limit && part.count == count ? part.last?.sku.text : nil
+        )
+    }
+
+    private func items(after name: String?, limit: Int) -> [Item] {
+        records(.item, after: name, limit: limit).compactMap {
+            if case .item(let item) = $0.record { item } else { nil }
+        }
     }
 
     private func index(of sequence: UInt64) -> Int? {

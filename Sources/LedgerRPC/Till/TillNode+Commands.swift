@@ -11,11 +11,25 @@ extension TillNode {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         for (index, request) in requests.enumerated() {
-            let isBegun = begin { [self] in
-                let result = await answer(request, deadline)
+            let tell = { @Sendable [eventLoop] (result: SubmitResult) in
                 eventLoop.execute { completion(index, result) }
             }
-            if !isBegun { eventLoop.execute { completion(index, .overloaded) } }
+            guard let asked = till(request) else {
+                let isBegun = begin { tell((try? await self.send(request, deadline)) ?? .unknown) }
+                if !isBegun { tell(.overloaded) }
+                continue
+            }
+            guard takePlace() else {
+                tell(.overloaded)
+                continue
+            }
+            // Asked from here, since jobs run in any order: a sale may count on the delivery before it.
+            desk.ask(asked) { answer in
+                let isBegun = self.beginInPlace {
+                    tell((try? await self.result(answer.get(), of: asked.command)) ?? .unknown)
+                }
+                if !isBegun { tell(.unknown) }
+            }
         }
     }
 
@@ -28,21 +42,17 @@ extension TillNode {
         eventLoop.execute { completion(.failure(.noQuorum)) }
     }
 
-    private func answer(_ request: Request, _ deadline: NIODeadline) async -> SubmitResult {
-        do throws(DeskClosed) {
-            guard let asked = till(request) else { return try await send(request, deadline) }
-            switch try await desk.ask(asked) {
-            case .done(let receipt):
-                return .answered(try await answer(receipt, to: asked.command))
-            case .refused(let refusal): return .answered(try await answer(.refused(refusal)))
-            case .unavailable(.frozen):
-                let refusal = Refusal.storeFrozen(desk.location)
-                return .answered(try await answer(.refused(refusal)))
-            case .unavailable(.notReady): return .noLeader
-            case .unavailable: return .overloaded
-            }
-        } catch {
-            return .unknown
+    private func result(
+        _ told: TillAnswer,
+        of command: Command
+    ) async throws(DeskClosed) -> SubmitResult {
+        switch told {
+        case .done(let receipt): .answered(try await answer(receipt, to: command))
+        case .refused(let refusal): .answered(try await answer(.refused(refusal)))
+        case .unavailable(.frozen):
+            .answered(try await answer(.refused(.storeFrozen(desk.location))))
+        case .unavailable(.notReady): .noLeader
+        case .unavailable: .overloaded
         }
     }
 
@@ -96,10 +106,8 @@ extension TillNode {
         case .count: outcome = .counted(applied: try await levels(receipt), outdated: [])
         case .returnGoods(let goods): outcome = try await returned(goods)
         case .fulfill(let fulfil):
-            guard let found = try await desk.pickUp(fulfil.reservation) else {
-                return try await answer(.refused(.reservationNotFound(fulfil.reservation)))
-            }
-            outcome = .reservation(found)
+            let id = fulfil.reservation
+            outcome = .reservation(try await desk.pickUp(id) ?? Reservation(gone: id))
         case .shipTransfer(let ship): outcome = try await moved(ship.transfer)
         case .receiveTransfer(let arrival): outcome = try await moved(arrival.transfer)
         case .setOffer(let offer):
@@ -127,10 +135,7 @@ extension TillNode {
     }
 
     private func moved(_ id: TransferID) async throws(DeskClosed) -> Outcome {
-        guard let found = try await desk.transfer(id) else {
-            return .refused(.transferNotFound(id))
-        }
-        return .transfer(found)
+        .transfer(try await desk.transfer(id) ?? Transfer(gone: id, from: desk.location))
     }
 
     private static func nothing(_ offer: SetOffer) -> Offer {
@@ -152,6 +157,37 @@ extension TillNode {
             views.append(LevelView(sku: line.sku, location: desk.location, level: level))
         }
         return views
+    }
+}
+
+// What is over leaves the agent's copy, maybe before a till asks again. It was done all the same.
+
+extension Reservation {
+    fileprivate init(gone id: ReservationID) {
+        self.init(
+            id: id,
+            owner: Owner(kind: .order, reference: Reference(unchecked: id.text)),
+            state: .fulfilled,
+            lines: [],
+            expireTime: LogTime(microseconds: 0),
+            maxExpireTime: LogTime(microseconds: 0),
+            orderReference: nil,
+            version: 0
+        )
+    }
+}
+
+extension Transfer {
+    fileprivate init(gone id: TransferID, from store: LocationID) {
+        self.init(
+            id: id,
+            from: store,
+            to: store,
+            lines: [],
+            state: .closed,
+            document: nil,
+            version: 0
+        )
     }
 }
 

@@ -57,11 +57,19 @@ package final class TillNode: LedgerNode, Service {
     }
 
     /// Has something done; false when there is too much already, or nothing is done any more.
-    func begin(_ job: @escaping Job) -> Bool {
+    func begin(_ job: @escaping Job) -> Bool { takePlace() && beginInPlace(job) }
+
+    /// Counts a job that is to come; false when there are too many.
+    func takePlace() -> Bool {
         guard waiting.add(1, ordering: .relaxed).newValue <= Self.jobsMax else {
             waiting.subtract(1, ordering: .relaxed)
             return false
         }
+        return true
+    }
+
+    /// False when nothing is done any more; either way the place is given back.
+    func beginInPlace(_ job: @escaping Job) -> Bool {
         let result = sink.yield { [self] in
             await job()
             waiting.subtract(1, ordering: .relaxed)

@@ -104,7 +104,10 @@ package enum AgentFile {
         guard head.location == location else {
             throw StoreError(.notAStore, "\(path) is of \(head.location), not of \(location)")
         }
-        if isToBeWhole { try check(head, rows: rows, path) }
+        if isToBeWhole {
+            try check(head, rows: rows, path)
+            try rows.readCodes()
+        }
         return rows
     }
 

@@ -11,6 +11,7 @@ package struct SQLiteAgentRows: AgentRows {
     private let path: String
     private let statements: Statements
     private let mark: WrittenMark?
+    private let codes = CodeIndex()
 
     init(_ connection: Connection, _ path: String) throws(StoreError) {
         self.connection = connection
@@ -72,45 +73,56 @@ package struct SQLiteAgentRows: AgentRows {
         return entries
     }
 
-    /// Items by words of their titles, or the beginning of their SKU; a code finds its item alone.
-    package func items(matching text: String, limit: Int) throws(StoreError) -> [Item] {
-        if let item = try item(withCode: text) { return [item] }
-        let words = AgentSearch.words(text)
-        let isInTitle = "instr(label, ?) BETWEEN 1 AND instr(label || char(10), char(10))"
-        let conditions = words.map { _ in isInTitle }.joined(separator: " AND ")
-        let statement = try connection.prepare(
-            """
-            SELECT value FROM record WHERE kind = ?
-            AND (substr(name, 1, length(?)) = ? OR (\(words.isEmpty ? "1" : conditions)))
-            ORDER BY name LIMIT ?
-            """
-        )
-        statement.bind(1, Int64(AgentKey.Kind.item.rawValue))
-        statement.bind(2, text)
-        statement.bind(3, text)
-        for (index, word) in words.enumerated() { statement.bind(Int32(index) + 4, word) }
-        statement.bind(Int32(words.count) + 4, Int64(limit))
-        var items: [Item] = []
-        while try statement.step() {
-            guard case .item(let item) = try Self.record(.item, statement.bytes(0)) else {
-                continue
+    package func item(withCode code: ItemCode) throws(StoreError) -> Item? {
+        for name in codes.names(of: code) {
+            if case .item(let item)? = try record(AgentKey(.item, name)), item.has(code) {
+                return item
             }
-            items.append(item)
         }
-        return items
+        return nil
     }
 
-    private func item(withCode text: String) throws(StoreError) -> Item? {
-        guard ItemCode.lengths.contains(text.utf8.count) else { return nil }
+    /// Learns the codes of the items that the file had when it was opened.
+    package func readCodes() throws(StoreError) {
         let statement = try connection.prepare(
-            "SELECT value FROM record WHERE kind = ? AND instr(label, ?) > 0"
+            "SELECT name, label FROM record WHERE kind IN (?, ?) AND instr(label, char(10))"
         )
         statement.bind(1, Int64(AgentKey.Kind.item.rawValue))
-        statement.bind(2, AgentSearch.line(of: text))
-        guard try statement.step(),
-            case .item(let item) = try Self.record(.item, statement.bytes(0))
-        else { return nil }
-        return item
+        statement.bind(2, Int64(AgentKey.Kind.nextItem.rawValue))
+        while try statement.step() { codes.note(label: statement.text(1), of: statement.text(0)) }
+    }
+
+    /// Items by words of their titles, or the beginning of their SKU.
+    package func items(
+        matching text: String,
+        after name: String?,
+        among count: Int,
+        limit: Int
+    ) throws(StoreError) -> AgentSearch.Found {
+        let words = AgentSearch.words(text)
+        let isInTitle = words.indices.map {
+            " AND instr(label, ?\($0 + 4)) BETWEEN 1 AND instr(label || char(10), char(10))"
+        }
+        let statement = try connection.prepare(
+            """
+            SELECT name, CASE WHEN substr(name, 1, length(?3)) = ?3 OR (1\(isInTitle.joined()))
+            THEN value END FROM record WHERE kind = ?1 AND name > ?2 ORDER BY name
+            """
+        )
+        statement.bind(1, Int64(AgentKey.Kind.item.rawValue))
+        statement.bind(2, name ?? "")
+        statement.bind(3, text)
+        for (index, word) in words.enumerated() { statement.bind(Int32(index) + 4, word) }
+        var items: [Item] = []
+        for _ in 0..<count {
+            guard try statement.step() else { return AgentSearch.Found(items: items, last: nil) }
+            guard !statement.isNull(1),
+                case .item(let item) = try Self.record(.item, statement.bytes(1))
+            else { continue }
+            items.append(item)
+            if items.count >= limit { return AgentSearch.Found(items: items, last: nil) }
+        }
+        return AgentSearch.Found(items: items, last: statement.text(0))
     }
 
     package func fact(_ sequence: UInt64) throws(StoreError) -> OutboxRow? {
@@ -211,6 +223,7 @@ package struct SQLiteAgentRows: AgentRows {
         statement.bind(2, key.name)
         var label = ""
         if case .item(let item) = record { label = AgentSearch.label(item) }
+        codes.note(label: label, of: key.name)
         statement.bind(3, label)
         statement.bind(4, record.encoded())
         try statement.run()

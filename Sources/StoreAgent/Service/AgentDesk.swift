@@ -20,8 +20,11 @@ package struct AgentDesk<Codec: FactCodec>: StoreDesk {
 
     package var location: LocationID { service.location }
 
-    package func ask(_ request: TillRequest) async throws(DeskClosed) -> TillAnswer {
-        do { return try await service.ask(request) } catch { throw DeskClosed() }
+    package func ask(
+        _ request: TillRequest,
+        tell: @escaping @Sendable (Result<TillAnswer, DeskClosed>) -> Void
+    ) {
+        service.ask(request) { tell($0.mapError { _ in DeskClosed() }) }
     }
 
     /// What there is of an item.
@@ -72,7 +75,7 @@ package struct AgentDesk<Codec: FactCodec>: StoreDesk {
 
     /// Units that may be sold without asking.
     package func openUnits() async throws(DeskClosed) -> Quantity {
-        try await look { core throws(StoreError) in try core.openUnits() }
+        do { return try await service.openUnits() } catch { throw DeskClosed() }
     }
 
     /// A sale that was made here.
@@ -100,7 +103,7 @@ package struct AgentDesk<Codec: FactCodec>: StoreDesk {
     }
 
     package func takings(of day: String) async throws(DeskClosed) -> Takings {
-        try await look { core throws(StoreError) in try core.takings(of: day) }
+        do { return try await service.takings(of: day) } catch { throw DeskClosed() }
     }
 
     package func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine]

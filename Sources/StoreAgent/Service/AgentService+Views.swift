@@ -18,8 +18,20 @@ extension AgentService {
         limit: Int = 50
     ) async throws(AgentEnd) -> [AgentStock] {
         let limit = max(1, min(limit, Self.rowsMax))
-        return try await look { core throws(StoreError) in
-            try core.items(matching: text, limit: limit)
+        return try await walk(from: []) { core, walk throws(StoreError) in
+            try core.findItems(matching: text, limit: limit, &walk)
+        }
+    }
+
+    /// Units that may be sold without asking, of all items.
+    package func openUnits() async throws(AgentEnd) -> Quantity {
+        try await walk(from: 0) { core, walk throws(StoreError) in try core.addOpenUnits(&walk) }
+    }
+
+    /// What the receipts of a day, YYMMDD, add up to.
+    package func takings(of day: String) async throws(AgentEnd) -> Takings {
+        try await walk(from: Takings()) { core, walk throws(StoreError) in
+            try core.addTakings(of: day, &walk)
         }
     }
 

@@ -151,15 +151,23 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     /// - Returns: What the till is told, once that is on the disk.
     /// - Throws: That the agent has ended; nobody knows then whether it was done.
     package func ask(_ request: TillRequest) async throws(AgentEnd) -> TillAnswer {
-        let result = await withCheckedContinuation { continuation in
-            guard let ticket = tills.open(continuation) else { return }
-            switch loop.post(.till(ticket: ticket, request)) {
-            case .taken: break
-            case .full: tills.answer(ticket, .unavailable(.tooManyWaiting))
-            case .ended(let end): tills.close(end)
-            }
+        let result = await withCheckedContinuation { waiter in
+            ask(request) { waiter.resume(returning: $0) }
         }
         return try result.get()
+    }
+
+    /// The same without waiting, so that the requests of one caller keep their order.
+    func ask(
+        _ request: TillRequest,
+        tell: @escaping @Sendable (Result<TillAnswer, AgentEnd>) -> Void
+    ) {
+        guard let ticket = tills.open(tell) else { return }
+        switch loop.post(.till(ticket: ticket, request)) {
+        case .taken: break
+        case .full: tills.answer(ticket, .unavailable(.tooManyWaiting))
+        case .ended(let end): tills.close(end)
+        }
     }
 
     /// Tells the agent what the catalogue says of its store.
@@ -187,11 +195,27 @@ package final class AgentService<Codec: FactCodec>: Sendable {
         }
         return try result.get()
     }
+
+    /// Takes a look for each step, so that whatever has come meanwhile goes between them.
+    func walk<Value>(
+        from value: Value,
+        by step: @escaping @Sendable (inout Core, inout AgentWalk<Value>) throws(StoreError) -> Void
+    ) async throws(AgentEnd) -> Value {
+        var walk = AgentWalk(from: value)
+        while !walk.isDone {
+            walk = try await look { [walk] core throws(StoreError) in
+                var walk = walk
+                try step(&core, &walk)
+                return walk
+            }
+        }
+        return walk.value
+    }
 }
 
 /// Tills that wait for their answers.
 private final class TillDesk: Sendable {
-    typealias Waiter = CheckedContinuation<Result<TillAnswer, AgentEnd>, Never>
+    typealias Waiter = @Sendable (Result<TillAnswer, AgentEnd>) -> Void
 
     private struct State: Sendable {
         var last: UInt64 = 0
@@ -202,20 +226,20 @@ private final class TillDesk: Sendable {
     private let state = Mutex(State())
 
     /// A ticket for a till; nil: it was told that the agent has ended.
-    func open(_ waiter: Waiter) -> UInt64? {
+    func open(_ waiter: @escaping Waiter) -> UInt64? {
         let (ticket, end) = state.withLock { state -> (UInt64, AgentEnd?) in
             state.last += 1
             if state.end == nil { state.waiting[state.last] = waiter }
             return (state.last, state.end)
         }
         guard let end else { return ticket }
-        waiter.resume(returning: .failure(end))
+        waiter(.failure(end))
         return nil
     }
 
     func answer(_ ticket: UInt64, _ answer: TillAnswer) {
         let waiter = state.withLock { $0.waiting.removeValue(forKey: ticket) }
-        waiter?.resume(returning: .success(answer))
+        waiter?(.success(answer))
     }
 
     /// Nobody is answered any more.
@@ -225,7 +249,7 @@ private final class TillDesk: Sendable {
             defer { state.waiting = [:] }
             return state.waiting
         }
-        for waiter in waiting.values { waiter.resume(returning: .failure(end)) }
+        for waiter in waiting.values { waiter(.failure(end)) }
     }
 }
 

@@ -31,8 +31,14 @@ struct MortalRows: AgentRows {
     ) throws(Death) -> [AgentEntry] {
         rows.records(kind, after: name, limit: limit)
     }
-    func items(matching text: String, limit: Int) throws(Death) -> [Item] {
-        rows.items(matching: text, limit: limit)
+    func item(withCode code: ItemCode) throws(Death) -> Item? { rows.item(withCode: code) }
+    func items(
+        matching text: String,
+        after name: String?,
+        among count: Int,
+        limit: Int
+    ) throws(Death) -> AgentSearch.Found {
+        rows.items(matching: text, after: name, among: count, limit: limit)
     }
     func fact(_ sequence: UInt64) throws(Death) -> OutboxRow? { rows.fact(sequence) }
     func facts(after sequence: UInt64, limit: Int) throws(Death) -> [OutboxRow] {

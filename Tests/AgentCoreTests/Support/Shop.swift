@@ -256,6 +256,11 @@ struct Shop {
         return stock
     }
 
+    mutating func find(_ text: String, limit: Int = 5) -> [SKU] {
+        AgentWalk.whole(from: []) { core.findItems(matching: text, limit: limit, &$0) }
+            .map(\.item.sku)
+    }
+
     func level(_ sku: SKU = Self.tea) -> StockLevel { centre.level(sku, Self.location) }
 
     /// Everything that was told is in the ledger, and the books agree.

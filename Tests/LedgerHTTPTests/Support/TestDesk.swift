@@ -88,7 +88,14 @@ final class TestDesk: StoreDesk {
     /// From now on nothing is answered.
     func close() { state.withLock { $0.isClosed = true } }
 
-    func ask(_ request: TillRequest) async throws(DeskClosed) -> TillAnswer {
+    func ask(
+        _ request: TillRequest,
+        tell: @escaping @Sendable (Result<TillAnswer, DeskClosed>) -> Void
+    ) {
+        tell(Result { () throws(DeskClosed) in try answer(request) })
+    }
+
+    private func answer(_ request: TillRequest) throws(DeskClosed) -> TillAnswer {
         try look { state in
             state.ticket += 1
             var effects: [AgentEffect] = []
@@ -106,7 +113,7 @@ final class TestDesk: StoreDesk {
     }
 
     func items(matching text: String, limit: Int) async throws(DeskClosed) -> [AgentStock] {
-        try look { $0.core.items(matching: text, limit: limit) }
+        try walk(from: []) { $0.core.findItems(matching: text, limit: limit, &$1) }
     }
 
     func pickUps(after name: String?, limit: Int) async throws(DeskClosed) -> [Reservation] {
@@ -138,7 +145,7 @@ final class TestDesk: StoreDesk {
     }
 
     func takings(of day: String) async throws(DeskClosed) -> Takings {
-        try look { $0.core.takings(of: day) }
+        try walk(from: Takings()) { $0.core.addTakings(of: day, &$1) }
     }
 
     func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine] {
@@ -146,7 +153,16 @@ final class TestDesk: StoreDesk {
     }
 
     func status() async throws(DeskClosed) -> AgentStatus { try look { $0.core.status() } }
-    func openUnits() async throws(DeskClosed) -> Quantity { try look { $0.core.openUnits() } }
+    func openUnits() async throws(DeskClosed) -> Quantity {
+        try walk(from: 0) { $0.core.addOpenUnits(&$1) }
+    }
+
+    private func walk<Value>(
+        from value: Value,
+        by step: (inout State, inout AgentWalk<Value>) -> Void
+    ) throws(DeskClosed) -> Value {
+        try look { state in AgentWalk.whole(from: value) { step(&state, &$0) } }
+    }
 
     private func look<Value: Sendable>(
         _ body: (inout State) -> Value
