@@ -7,9 +7,9 @@ from playwright.sync_api import sync_playwright
 from checks import runner
 from checks.cluster import Cluster
 from pages.shop import Shop
-# In this order: the empty shop, then the ordinary, then the faults.
+# In this order: the empty shop, then the ordinary, then the faults, then a long catalogue.
 from pages import (shelves, carts, language, accessible, operations, description, stores, till, tillday,  # noqa: F401
-                   signin, imports, window, orders, ages, faults, proxies, shots)
+                   signin, imports, window, orders, ages, faults, proxies, shots, deliveries)
 
 
 def main():

@@ -7,6 +7,9 @@ import { barcode, PAYING } from "./tillbars.js";
 import { labelled, sum, today } from "./tillmoney.js";
 import { paperField, printOut, row } from "./tillpaper.js";
 
+/** The agent reads every receipt of the day, and its tills go first. */
+const PATIENCE = 30_000;
+
 const distinct = (list, name) => [...new Set(list.map((one) => one[name]))];
 
 function rows(day) {
@@ -31,7 +34,7 @@ export function dayView() {
   const date = h("input", { type: "date", value: today(), onchange: ask });
   async function ask() {
     const day = date.value;
-    const parts = await get(`/v1/days/${day || today()}`).then(({ data }) => rows(data), (failure) => (failure.status ? failure.message : t("tillGone")));
+    const parts = await get(`/v1/days/${day || today()}`, PATIENCE).then(({ data }) => rows(data), (failure) => (failure.status ? failure.message : t("tillGone")));
     if (day === date.value) sums.replaceChildren(h("div", {}, parts));
   }
   async function printDay() {

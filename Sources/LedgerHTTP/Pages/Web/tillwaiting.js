@@ -3,13 +3,13 @@ import { get, post, segment, uuid } from "./api.js";
 import { announce, h } from "./dom.js";
 import { number, t } from "./text.js";
 import { done, failed, staysUnknown } from "./tillanswer.js";
+import { LINES_MAX } from "./tillcount.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
 import { known, look } from "./tillshelf.js";
 import { agent } from "./tillstatus.js";
 
 const KEY = "estoque.till.waiting";
 const PAGE = 100;
-const PAGES = 10;
 
 /** Why a card stands in a list, and what is done with it. */
 const ACTS = {
@@ -34,12 +34,10 @@ function keep() {
 
 async function all(path, member) {
   const found = [];
-  let after = null;
-  for (let page = 0; page < PAGES; page += 1) {
+  for (let after = ""; after !== null;) {
     const { data } = await get(`${path}?limit=${PAGE}${after ? `&after=${segment(after)}` : ""}`);
     found.push(...data[member]);
     after = data.nextAfter;
-    if (!after) break;
   }
   return found;
 }
@@ -93,21 +91,26 @@ async function act(list, card, earlier = requests[pending(card.act, card.id)]) {
   const { path, said } = ACTS[card.act];
   const name = pending(card.act, card.id);
   // The same body under the same name, for as long as nobody knows.
-  const { key, lines } = requests[name] = earlier ?? { key: uuid(), lines: card.lines };
+  let request = earlier ?? { key: uuid(), lines: card.lines };
+  const booked = [];
   sending = name;
   told = null;
-  keep();
   redraw();
   try {
-    const body = card.act === "arrive" ? lines.map(({ sku, quantity }) => ({ sku, ok: quantity })) : lines;
-    const { data } = await post(path(card.id), { lines: body }, 10000, { "idempotency-key": key });
+    // A long card goes in parts: the key names the first of the lines that are left.
+    for (; request.lines.length; request = { key: uuid(), lines: request.lines.slice(LINES_MAX) }) {
+      requests[name] = request;
+      keep();
+      const lines = request.lines.slice(0, LINES_MAX).map(({ sku, quantity }) => (card.act === "arrive" ? { sku, ok: quantity } : { sku, quantity }));
+      booked.push(...(await post(path(card.id), { lines }, 10000, { "idempotency-key": request.key })).data.lines);
+    }
     delete requests[name];
-    told = { list, view: () => done(said, data) };
+    told = { list, view: () => done(said, { lines: booked }) };
     announce(t(said));
   } catch (failure) {
-    const isOpen = staysUnknown(failure, earlier !== undefined);
+    const isOpen = staysUnknown(failure, request === earlier);
     if (!isOpen) delete requests[name];
-    told = { list, view: () => failed(isOpen ? { isUncertain: true } : failure, () => act(list, card, { key, lines })) };
+    told = { list, view: () => failed(isOpen ? { isUncertain: true } : failure, () => act(list, card, request)) };
   }
   sending = null;
   keep();
