@@ -204,7 +204,7 @@ struct LimitTests {
         ([400_000, 400_000, 400_000, 400_000], 3, .unavailable),
     ])
     func
-        `a stream's long messages arrive as far as they have room, one at least, and end no other call`(
+        `long messages arrive as far as they have room, and the connection stays`(
             lengths: [Int],
             arriving: Int,
             code: StatusCode
