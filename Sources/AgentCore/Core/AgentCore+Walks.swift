@@ -19,7 +19,7 @@ package struct AgentWalk<Value: Sendable>: Sendable {
     }
 }
 
-/// The steps of walks; each reads for about a millisecond.
+/// The steps of walks; each reads for a few milliseconds at most.
 extension AgentCore {
     package static var titlesPerStep: Int { 2_000 }
     package static var rightsPerStep: Int { 500 }
