@@ -23,6 +23,9 @@ final class NodeStore: Sendable {
     let books: ReaderPool
     /// One more for those who follow the changes, whom nobody's long question may hold up.
     let followers: ReaderPool
+    /// And one for the searches of a shop's visitors: they may be many, and its reader keeps an index of all items.
+    let visitors: ReaderPool
+    private var pools: [ReaderPool] { [books, followers, visitors] }
 
     private struct State {
         /// Nil while the file is exchanged, and after the end.
@@ -66,6 +69,7 @@ final class NodeStore: Sendable {
         state = Mutex(State(threads: threads, epoch: epoch))
         books = ReaderPool(file, threads: limits.bookThreads, jobsMax: limits.bookReadsMax)
         followers = ReaderPool(file, threads: 1, jobsMax: 1)
+        visitors = ReaderPool(file, threads: 1, jobsMax: limits.bookReadsMax)
         if header == nil { closeForExchange() }
     }
 
@@ -208,8 +212,7 @@ final class NodeStore: Sendable {
         threads?.writer.stop(abandoning: true)
         threads?.checkpointer.stop(abandoning: true)
         threads?.patrol?.stop()
-        books.suspend()
-        followers.suspend()
+        for pool in pools { pool.suspend() }
         waitForReaders()
     }
 
@@ -242,8 +245,7 @@ final class NodeStore: Sendable {
                     return
                 }
                 let installed = HandedOver(try file.openState())
-                books.resume()
-                followers.resume()
+                for pool in pools { pool.resume() }
                 reports.send { $0.stateExchanged(installed, install.last) }
             } catch {
                 reports.send { $0.storeFailed(error, epoch: epoch.number) }
@@ -266,8 +268,7 @@ final class NodeStore: Sendable {
             verification?.join()
             threads?.patrol?.stop()
             threads?.keeper.stop()
-            books.stop()
-            followers.stop()
+            for pool in pools { pool.stop() }
             let isWritten = threads?.writer.stop(within: .seconds(2)) ?? false
             threads?.checkpointer.stop(abandoning: true)
             try? readers.syncShutdownGracefully()

@@ -6,7 +6,7 @@ import Testing
 
 /// Items are found by words of their titles and by their SKUs.
 struct SearchTests {
-    private struct Shop {
+    struct Shop {
         var state: SQLiteLedgerState
         let writer: GenerationWriter
         let file: StoreFile
@@ -23,6 +23,7 @@ struct SearchTests {
             _ title: String,
             archived: Bool = false,
             price: Int64 = 0,
+            currency: String = "EUR",
             more: [Attribute] = []
         ) throws {
             position += 1
@@ -31,7 +32,7 @@ struct SearchTests {
                 title: title,
                 attributes: [Attribute(name: "a", value: title)] + more,
                 price: price,
-                currency: price == 0 ? "" : "EUR",
+                currency: price == 0 ? "" : currency,
                 state: archived ? .archived : .active
             )
             let request = Request(
@@ -59,8 +60,8 @@ struct SearchTests {
         }
 
         /// The SKUs of all pages.
-        func find(_ query: ItemSearch) throws -> [String] {
-            let reader = try file.openReader()
+        func find(_ query: ItemSearch, by reader: StoreReader? = nil) throws -> [String] {
+            let reader = try reader ?? file.openReader()
             var query = query
             var found: [String] = []
             repeat {

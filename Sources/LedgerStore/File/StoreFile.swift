@@ -11,6 +11,8 @@ package struct StoreFile: Sendable {
     let pageGuard: PageGuard?
     /// Where the rows are that have left it.
     package let shelf: VolumeShelf
+    /// Shared by the writer and the readers that this value and its copies open.
+    let itemEdits = ItemEdits()
 
     package init(
         path: String,
@@ -49,14 +51,14 @@ package struct StoreFile: Sendable {
     package func openWriter() throws(StoreError) -> GenerationWriter {
         let connection = try openForWriting(user: "writer")
         try check(connection)
-        return try GenerationWriter(connection, limits, shelf)
+        return try GenerationWriter(connection, to: self)
     }
 
     /// Opens a reader, for any other thread.
     package func openReader() throws(StoreError) -> StoreReader {
         let connection = try openForReading(cacheBytes: limits.readCacheBytes)
         try check(connection, mayMigrate: false)
-        return try StoreReader(connection, limits, shelf)
+        return try StoreReader(connection, to: self)
     }
 
     // MARK: Connections

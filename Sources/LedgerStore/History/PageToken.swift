@@ -84,8 +84,10 @@ extension PageToken {
 }
 
 /// A question's fingerprint: equal questions have equal ones on every node.
-package struct QuestionHash {
+package struct QuestionHash: Hashable {
     private var bytes: [UInt8]
+
+    var count: Int { bytes.count }
 
     /// `kind` keeps the questions of one kind apart from those of another.
     package init(kind: UInt8) { bytes = [kind] }

@@ -10,6 +10,9 @@ package final class StoreReader {
     let limits: StoreLimits
     let shelf: VolumeShelf
     var openVolume: VolumeFile?
+    let itemEdits: ItemEdits
+    /// Made by the first search that needs it.
+    var catalogue: CatalogueIndex?
     private let pending: LevelOverlay
     /// No level was read yet in the read transaction under way.
     private var isOverlayStale = true
@@ -19,9 +22,10 @@ package final class StoreReader {
     /// Names that are kept, of each kind.
     private static let namesMax = 16_384
 
-    init(_ connection: Connection, _ limits: StoreLimits, _ shelf: VolumeShelf) throws(StoreError) {
-        self.limits = limits
-        self.shelf = shelf
+    init(_ connection: Connection, to file: StoreFile) throws(StoreError) {
+        limits = file.limits
+        shelf = file.shelf
+        itemEdits = file.itemEdits
         self.connection = connection
         rows = try RowReader(connection)
         pending = try LevelOverlay(connection)

@@ -50,7 +50,16 @@ package struct ItemSearch: Equatable, Sendable {
     }
 
     /// What a page token is bound to: everything but the page's size.
-    var fingerprint: UInt64 {
+    var fingerprint: UInt64 { selection.value }
+
+    /// All that decides what the page behind an item is.
+    func question(after key: Int) -> QuestionHash {
+        var question = selection
+        question.add("\(key) \(pageSize) \(wantsFacets)")
+        return question
+    }
+
+    private var selection: QuestionHash {
         var hash = QuestionHash(kind: 3)
         hash.add(text ?? "")
         hash.add(skuPrefix ?? "")
@@ -58,10 +67,13 @@ package struct ItemSearch: Equatable, Sendable {
         if isRefined {
             for part in ["\(isForgiving)", sort?.rawValue ?? ""] + attributes { hash.add(part) }
         }
-        return hash.value
+        return hash
     }
 
     var isRefined: Bool { isForgiving || sort != nil || !attributes.isEmpty }
+
+    /// The reader that answers it keeps an index of all items from then on.
+    package var needsIndex: Bool { isRefined || wantsFacets }
 
     func words() throws(QuestionError) -> [String] {
         guard let text else { return [] }

@@ -7,12 +7,29 @@ enum Spelling {
         ("", "s"), ("", "es"), ("y", "ies"), ("f", "ves"), ("fe", "ves"), ("m", "ns"), ("l", "is"),
         ("il", "is"), ("ao", "oes"), ("ao", "aes"),
     ]
-    static let accented = "áàâãäçéèêëíìîïñóòôõöúùûü"
-    static let plain = "aaaaaceeeeiiiinooooouuuu"
+    private static let accented = "áàâãäçéèêëíìîïñóòôõöúùûü"
+    private static let plain = "aaaaaceeeeiiiinooooouuuu"
     private static let plainLetters = Dictionary(uniqueKeysWithValues: zip(accented, plain))
 
     private static func folded(_ word: String) -> [Character] {
         word.lowercased().map { plainLetters[$0] ?? $0 }
+    }
+
+    /// Of the letters from U+00C0 on, whose first byte is 0xC3, by the rest of their second one.
+    private static let plainBytes = (0xC0...0xFF).map { (letter: UInt8) in
+        plainLetters[Character(Character(Unicode.Scalar(letter)).lowercased())]?.asciiValue
+    }
+
+    /// A text as it is sorted: bytes alone would put Água after Zinco.
+    static func fold(_ text: UnsafeRawBufferPointer, into folded: inout [UInt8]) {
+        for byte in text {
+            if folded.last == 0xC3, let plain = plainBytes[Int(byte & 0x3F)] {
+                folded[folded.count - 1] = plain
+            } else {
+                let isCapital = (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte)
+                folded.append(isCapital ? byte | 0x20 : byte)
+            }
+        }
     }
 
     /// Its singulars and plurals.

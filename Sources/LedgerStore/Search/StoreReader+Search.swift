@@ -4,7 +4,7 @@ package import Ledger
 ///
 /// With words, or without anything, in the order of their creation; by SKU alone, in the order of SKUs. Both are
 /// the same on every node, and a page's cost is its own: pages go on behind a key, not at an offset.
-/// Any other order has no index, and a page of it looks at all that is found.
+/// Other orders, filters and facets look at all that is found, in a ``CatalogueIndex``.
 extension StoreReader {
     /// A page of items, and the position that it is as of.
     package func search(
@@ -31,12 +31,13 @@ extension StoreReader {
                 if query.wantsFacets { page.facets = [] }
                 return (page, position)
             }
-            let selection = try ItemSelection(query, words, in: reader)
+            if query.isRefined {
+                return (try reader.refinedPage(query, words, at: position), position)
+            }
             var page =
-                words.isEmpty && !prefix.isEmpty && !query.isRefined
-                ? try reader.pageBySKU(query, prefix)
-                : try reader.page(query, of: selection)
-            if query.wantsFacets { page.facets = try reader.facets(of: selection) }
+                words.isEmpty && !prefix.isEmpty
+                ? try reader.pageBySKU(query, prefix) : try reader.page(query, words, prefix)
+            if query.wantsFacets { page.facets = try reader.facets(query, words, at: position) }
             return (page, position)
         }
     }
@@ -48,17 +49,24 @@ extension StoreReader {
         return try rows.item(key)
     }
 
-    private func page(_ query: ItemSearch, of selection: ItemSelection) throws -> ItemPage {
+    private func page(_ query: ItemSearch, _ words: [String], _ prefix: String) throws -> ItemPage {
         let fingerprint = query.fingerprint
         let after = try query.pageToken.map { try PageToken.number($0, fingerprint) } ?? 0
-        let (order, behind) = (query.sort ?? .oldest).clauses(key: selection.key)
-        let statement = try selection.prepare(
+        let (source, key) =
+            words.isEmpty
+            ? ("item i WHERE 1", "i.key")
+            : ("item_search s JOIN item i ON i.key = s.rowid WHERE item_search MATCH ?3", "s.rowid")
+        let statement = try prepare(
             """
-            SELECT \(ItemColumns.names(of: "i")), i.key \(selection.clauses)
-            AND \(behind) ORDER BY \(order) LIMIT ?2
-            """,
-            in: self
+            SELECT \(ItemColumns.names(of: "i")), i.key FROM \(source) \(query.stateClause)
+            \(prefix.isEmpty ? "" : "AND sku >= ?4 AND sku < ?5")
+            AND \(key) > ?1 ORDER BY \(key) LIMIT ?2
+            """
         )
+        if !words.isEmpty {
+            statement.bind(3, try TextMatch(words, isForgiving: false, in: self).expression)
+        }
+        if !prefix.isEmpty { statement.bindPrefix(prefix, 4, 5) }
         statement.bind(1, min(after, UInt64(Int64.max)))
         statement.bind(2, Int64(query.pageSize) + 1)
         var page = PageRows<Item>(query.pageSize, limits)
@@ -85,12 +93,10 @@ extension StoreReader {
                 throw QuestionError.malformed(field: "page_token", reason: error.reason)
             }
         }
-        let states =
-            query.includesArchived ? "" : "AND state = \(Item.State.active.rawValue)"
         let statement = try prepare(
             """
             SELECT \(ItemColumns.names), key FROM item
-            WHERE sku > ?1 AND sku >= ?3 AND sku < ?4 \(states)
+            WHERE sku > ?1 AND sku >= ?3 AND sku < ?4 \(query.stateClause)
             ORDER BY sku LIMIT ?2
             """
         )
@@ -116,26 +122,9 @@ extension StoreReader {
     }
 }
 
-extension ItemSearch.Sort {
-    /// The order, and what comes behind the item whose key is the first parameter; that is 0 for none.
-    fileprivate func clauses(key: String) -> (order: String, behind: String) {
-        let order: String
-        switch self {
-        case .oldest: return (key, "\(key) > ?1")
-        case .newest: return ("\(key) DESC", "(?1 = 0 OR \(key) < ?1)")
-        case .price: order = "i.currency = '', i.currency, i.price, i.key"
-        case .priceDescending: order = "i.currency = '', i.currency, -i.price, i.key"
-        case .title:
-            // SQLite knows no alphabets: Água would come after Zinco.
-            let accented = Spelling.accented + Spelling.accented.uppercased()
-            order = """
-                lower(CASE WHEN i.title < 'À' THEN i.title ELSE coalesce(
-                    substr('\(Spelling.plain + Spelling.plain)',
-                        nullif(instr('\(accented)', substr(i.title, 1, 1)), 0), 1) || substr(i.title, 2),
-                    i.title) END), i.key
-                """
-        }
-        return (order, "(?1 = 0 OR (\(order)) > (SELECT \(order) FROM item i WHERE i.key = ?1))")
+extension ItemSearch {
+    fileprivate var stateClause: String {
+        includesArchived ? "" : "AND state = \(Item.State.active.rawValue)"
     }
 }
 

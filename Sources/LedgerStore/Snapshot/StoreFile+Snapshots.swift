@@ -19,7 +19,7 @@ extension StoreFile {
         let connection = try Connection(immutable: path)
         try connection.execute("PRAGMA cache_size = -4096")
         try check(connection, mayMigrate: false)
-        return try StoreReader(connection, limits, shelf)
+        return try StoreReader(connection, to: self)
     }
 
     /// The room that the file's disk has left for this process.

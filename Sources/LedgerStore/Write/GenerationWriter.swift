@@ -8,6 +8,7 @@ import Ledger
 package final class GenerationWriter {
     let connection: Connection
     private let rows: RowWriter
+    private let itemEdits: ItemEdits
     private let identities: IdentityMerger
     private let traces: TraceWriter
     private let cutter: JournalCutter
@@ -26,8 +27,9 @@ package final class GenerationWriter {
         case cut
     }
 
-    init(_ connection: Connection, _ limits: StoreLimits, _ shelf: VolumeShelf) throws(StoreError) {
-        let reader = try StoreReader(connection, limits, shelf)
+    init(_ connection: Connection, to file: StoreFile) throws(StoreError) {
+        let (reader, limits) = (try StoreReader(connection, to: file), file.limits)
+        itemEdits = file.itemEdits
         cutter = JournalCutter(reader)
         self.connection = connection
         rows = try RowWriter(connection)
@@ -92,6 +94,7 @@ package final class GenerationWriter {
             try rows.write(generation.journal)
             try traces.note(generation)
             try rows.write(generation.items)
+            itemEdits.note(generation.items, at: generation.header.ledger.position)
             for row in generation.locations { try rows.write(row) }
         }
         try writeLevels(generations)

@@ -1,0 +1,66 @@
+extension CatalogueIndex {
+    /// The page behind an item, 0 for none, among `candidates`: those that the question's texts find, in their order.
+    func find(_ query: ItemSearch, among candidates: [Int], after: Int) -> Finding {
+        let found = fitting(query, among: candidates)
+        return Finding(
+            keys: first(query.pageSize + 1, of: found, after: after, by: query.sort ?? .oldest),
+            facets: query.wantsFacets ? facets(of: found) : []
+        )
+    }
+
+    private func fitting(_ query: ItemSearch, among candidates: [Int]) -> [Int] {
+        var found = candidates
+        for text in query.attributes {
+            guard let number = numbers.number(of: text) else { return [] }
+            found = found.filter { attributes.contains(number, at: $0) }
+        }
+        return query.includesArchived ? found : found.filter { rows[$0].isActive }
+    }
+
+    private func facets(of found: [Int]) -> [UInt32] {
+        var isMarked = [Bool](repeating: false, count: numbers.count)
+        for key in found {
+            for place in attributes.places[key] { isMarked[Int(attributes.elements[place])] = true }
+        }
+        return numbers.choices(among: isMarked)
+    }
+
+    private func first(_ count: Int, of found: [Int], after: Int, by sort: ItemSearch.Sort) -> [Int]
+    {
+        switch sort {
+        case .oldest: Array(found.drop { $0 <= after }.prefix(count))
+        case .newest: Array(found.reversed().drop { after != 0 && $0 >= after }.prefix(count))
+        case .title: first(count, of: found, after: after) { titles.precedes($0, $1) }
+        case .price:
+            first(count, of: found, after: after) {
+                (rows[$0].currency, rows[$0].price, $0) < (rows[$1].currency, rows[$1].price, $1)
+            }
+        case .priceDescending:
+            first(count, of: found, after: after) {
+                (rows[$0].currency, rows[$1].price, $0) < (rows[$1].currency, rows[$0].price, $1)
+            }
+        }
+    }
+
+    /// Sorts only those that may still be among the first.
+    private func first(
+        _ count: Int,
+        of found: [Int],
+        after: Int,
+        by precedes: (Int, Int) -> Bool
+    ) -> [Int] {
+        // The token may be of a node that is further.
+        guard after < rows.count else { return [] }
+        var best: [Int] = []
+        var bound: Int?
+        for key in found {
+            if let bound, precedes(bound, key) { continue }
+            if after == 0 || precedes(after, key) { best.append(key) }
+            guard best.count == 2 * count else { continue }
+            best.sort(by: precedes)
+            best.removeLast(count)
+            bound = best.last
+        }
+        return Array(best.sorted(by: precedes).prefix(count))
+    }
+}
