@@ -155,7 +155,9 @@ extension LedgerServices {
                     return finish(.success(Stamped(value: .level(level), stamp: items.stamp)))
                 }
                 // Never any stock here: zeros, or a location that does not exist?
-                node.find(.location(location), consistency: consistency, deadline: deadline) {
+                // This waits for nothing; a second round to the quorum would be missing in the item's age.
+                let asNew = Replica.Consistency.session(minPosition: items.stamp.position)
+                node.find(.location(location), consistency: asNew, deadline: deadline) {
                     found in
                     finish(
                         found.map {

@@ -45,6 +45,13 @@ package struct ReadStamp: Equatable, Sendable {
         self.node = node
         self.role = role
     }
+
+    /// For an answer that has been worked on since the stamp was true.
+    package func aged(since then: NIODeadline) -> ReadStamp {
+        var stamp = self
+        stamp.staleness = staleness.map { $0 + (.now() - then) }
+        return stamp
+    }
 }
 
 /// A node's part in its cluster, as it is told to readers.

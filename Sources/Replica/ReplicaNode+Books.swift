@@ -44,7 +44,8 @@ extension ReplicaNode: LedgerBooks {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<ItemPage>, BookFailure>) -> Void
     ) {
-        read(minPosition, deadline, completion) { (reader) throws(QuestionError) in
+        let pool = query.needsIndex ? store.visitors : nil
+        read(minPosition, deadline, completion, on: pool) { (reader) throws(QuestionError) in
             let answer = try reader.search(query)
             return (answer.page, answer.position)
         }
@@ -132,14 +133,15 @@ extension ReplicaNode: LedgerBooks {
     }
 
     /// Runs a question on a reader's thread, once the database has reached a position.
-    private func read<Value: Sendable>(
+    func read<Value: Sendable>(
         _ minPosition: Position?,
         _ deadline: NIODeadline,
         _ completion: @escaping @Sendable (Result<Stamped<Value>, BookFailure>) -> Void,
+        on pool: ReaderPool? = nil,
         _ question: @escaping @Sendable (StoreReader) throws(QuestionError) -> (Value, Position)
     ) {
         guard let minPosition else {
-            run(deadline, completion, question)
+            run(deadline, completion, on: pool, question)
             return
         }
         onLoop { [self] loop in
@@ -149,7 +151,7 @@ extension ReplicaNode: LedgerBooks {
                     completion(.failure(.read(.sessionAhead(applied: applied))))
                     return
                 }
-                run(deadline, completion, question)
+                run(deadline, completion, on: pool, question)
             }
         }
     }
@@ -157,16 +159,19 @@ extension ReplicaNode: LedgerBooks {
     private func run<Value: Sendable>(
         _ deadline: NIODeadline,
         _ completion: @escaping @Sendable (Result<Stamped<Value>, BookFailure>) -> Void,
+        on pool: ReaderPool?,
         _ question: @escaping @Sendable (StoreReader) throws(QuestionError) -> (Value, Position)
     ) {
         onReader(
             deadline,
+            of: pool,
             then: { [shared] reader in
+                let begun = NIODeadline.now()
                 var stamp = shared.storedStamp()
                 do throws(QuestionError) {
                     let (value, position) = try question(reader)
                     stamp.position = position
-                    completion(.success(Stamped(value: value, stamp: stamp)))
+                    completion(.success(Stamped(value: value, stamp: stamp.aged(since: begun))))
                 } catch {
                     completion(.failure(BookFailure(error)))
                 }
@@ -176,13 +181,16 @@ extension ReplicaNode: LedgerBooks {
     }
 
     /// Calls one of both: with a reader, on its thread, or with why there is none.
+    ///
+    /// It is one of the books' unless another pool is named.
     func onReader(
         _ deadline: NIODeadline,
+        of pool: ReaderPool? = nil,
         then body: @escaping @Sendable (StoreReader) -> Void,
         orFail failed: @escaping @Sendable (BookFailure) -> Void
     ) {
         guard shared.status().isReady else { return failed(.read(.notReady)) }
-        let isQueued = store.books.run { result in
+        let isQueued = (pool ?? store.books).run { result in
             switch result {
             case .success where deadline < .now(): failed(.read(.overloaded))
             case .success(let reader): body(reader)

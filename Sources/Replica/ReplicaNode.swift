@@ -157,7 +157,14 @@ package final class ReplicaNode: LedgerNode {
                 guard case .success(let read) = found, read.value == nil, let name = lookup.retired,
                     loop.horizon.microseconds > 0
                 else { return completion(found) }
-                self.findRetired(name, by: loop.horizon, read.stamp, deadline: deadline, completion)
+                self.findRetired(
+                    name,
+                    by: loop.horizon,
+                    read.stamp,
+                    consistency,
+                    deadline: deadline,
+                    completion
+                )
             }
         }
     }

@@ -37,6 +37,17 @@ import Testing
         }
     }
 
+    @Test func `a location in doubt costs no second round to the quorum`() async throws {
+        let node = FakeNode()
+        node.put("a")
+        try await withServer(node) { server in
+            let response = try await server.get("/v1/stock/nowhere/a?consistency=linearizable")
+            #expect(response.status == 404)
+            #expect(node.asked == [.linearizable])
+            #expect(node.with { $0.lookups } == [.session(minPosition: Position(42))])
+        }
+    }
+
     @Test func `a position that was reached is answered from the view`() async throws {
         let node = FakeNode()
         try await withServer(node) { server in

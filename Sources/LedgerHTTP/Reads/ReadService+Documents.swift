@@ -130,9 +130,11 @@ extension ReadService {
             switch result {
             case .failure(let failure): finish(ReadResult.Outcome(failure))
             case .success(let read):
+                let begun = NIODeadline.now()
                 var body = ByteBuffer()
                 write(&body, read.value)
-                finish(.document(Stamped(value: body, stamp: read.stamp), missing: .notFound))
+                let stamp = read.stamp.aged(since: begun)
+                finish(.document(Stamped(value: body, stamp: stamp), missing: .notFound))
             }
         }
     }

@@ -107,8 +107,7 @@ final class ReadService: Sendable {
         _ deadline: NIODeadline,
         _ finish: @escaping Finish
     ) {
-        let consistency = request.consistency
-        node.items(request.skus, consistency: consistency, deadline: deadline) {
+        node.items(request.skus, consistency: request.consistency, deadline: deadline) {
             [self] result in
             switch result {
             case .failure(let failure): finish(.failed(failure))
@@ -116,7 +115,9 @@ final class ReadService: Sendable {
                 guard let location = locationInDoubt(request, items.value) else {
                     return finish(.items(items))
                 }
-                node.find(.location(location), consistency: consistency, deadline: deadline) {
+                // This waits for nothing; a second round to the quorum would be missing in the items' age.
+                let asNew = Consistency.session(minPosition: items.stamp.position)
+                node.find(.location(location), consistency: asNew, deadline: deadline) {
                     result in
                     switch result {
                     case .failure(let failure): finish(.failed(failure))

@@ -54,17 +54,27 @@ extension ReplicaNode {
         _ name: Document.Name,
         by horizon: LogTime,
         _ stamp: ReadStamp,
+        _ consistency: Consistency,
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     ) {
+        let begun = NIODeadline.now()
         onReader(
             deadline,
             then: { [eventLoop] reader in
                 let result = Result { () throws(StoreError) in try reader.retired(name, by: horizon)
                 }
-                .map { Stamped(value: $0?.document.value as? Row, stamp: stamp) }
+                .map { $0?.document.value as? Row }
                 .mapError { BookFailure(.store($0)).ofRead }
-                eventLoop.execute { completion(result) }
+                eventLoop.execute {
+                    let stamp = stamp.aged(since: begun)
+                    if case .bounded(let bound) = consistency, let age = stamp.staleness,
+                        age > bound
+                    {
+                        return completion(.failure(.tooStale(age: age)))
+                    }
+                    completion(result.map { Stamped(value: $0, stamp: stamp) })
+                }
             },
             orFail: { [eventLoop] failure in
                 eventLoop.execute { completion(.failure(failure.ofRead)) }

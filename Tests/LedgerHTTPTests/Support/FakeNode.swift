@@ -39,6 +39,8 @@ final class FakeNode: LedgerNode {
         var clocks = ClockStatus()
         var samples: [NodeMetrics.Sample] = []
         var asked: [Consistency] = []
+        /// Consistencies that reached `find`.
+        var lookups: [Consistency] = []
         var deadlines: [NIODeadline] = []
         var held: [@Sendable () -> Void] = []
         /// What a submitted request is answered with.
@@ -169,6 +171,7 @@ final class FakeNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     ) {
+        with { $0.lookups.append(consistency) }
         answer(completion) { state in
             let books = state.books
             var found: Row?
