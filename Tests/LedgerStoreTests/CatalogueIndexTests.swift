@@ -215,6 +215,17 @@ struct CatalogueIndexTests {
         }
     }
 
+    @Test func `rows of items that are lost take no others along`() throws {
+        let directory = try TemporaryDirectory()
+        var shop = try Shop(directory)
+        for sku in ["cup", "pot", "pan"] { try shop.put(sku, "Thing") }
+        try shop.commit()
+        try shop.writer.connection.execute("DELETE FROM item WHERE sku <> 'pot'")
+        var query = ItemSearch(text: "thing")
+        query.attributes = ["a:Thing"]
+        #expect(try shop.find(query) == ["pot"])
+    }
+
     @Test func `findings are kept within a bound`() {
         var kept = KeptFindings()
         let finding = Finding(keys: Array(0..<1_000), facets: [])

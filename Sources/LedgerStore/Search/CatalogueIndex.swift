@@ -66,8 +66,9 @@ struct CatalogueIndex {
             let key = Int(itemRows.integer(0))
             try readItem(key, through: &text)
             run.removeAll(keepingCapacity: true)
-            while hasAttribute, attributeRows.integer(0) == key {
-                run.append(try readAttribute(through: &text))
+            // Damage may leave attributes without their item.
+            while hasAttribute, attributeRows.integer(0) <= key {
+                if attributeRows.integer(0) == key { run.append(try readAttribute(through: &text)) }
                 hasAttribute = try attributeRows.step()
             }
             attributes.set(run, at: key)

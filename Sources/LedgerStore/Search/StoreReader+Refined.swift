@@ -51,7 +51,9 @@ extension StoreReader {
         if let kept = index.findings[question] {
             finding = kept
         } else {
-            let candidates = try candidates(query, words) ?? index.keys
+            // Damage may leave a title without its item.
+            let candidates =
+                try candidates(query, words)?.filter(index.rows.indices.contains) ?? index.keys
             finding = index.find(query, among: candidates, after: after)
             index.findings.keep(finding, for: question)
         }
