@@ -6,23 +6,21 @@ extension StoreReader {
         _ query: ItemSearch,
         _ words: [String],
         at position: Position
-    ) throws
-        -> ItemPage
-    {
+    ) throws -> ItemPage {
         let after = try query.pageToken.map { try PageToken.number($0, query.fingerprint) } ?? 0
         let found = try find(query, words, after: Int(clamping: after), at: position)
-        var (page, token) = (PageRows<Item>(query.pageSize, limits), String?.none)
+        var page = PageRows<Item>(query.pageSize, limits)
         for key in found.keys where !page.isFull {
             guard let item = try item(ItemKey(UInt32(key))) else {
                 throw StoreError(.corrupt, "the item \(key) is gone")
             }
             page.append(item)
         }
+        var result = ItemPage(items: page.rows, nextPageToken: nil)
         if page.rows.count < found.keys.count {
             let last = UInt64(found.keys[page.rows.count - 1])
-            token = PageToken(fingerprint: query.fingerprint, number: last).text
+            result.nextPageToken = PageToken(fingerprint: query.fingerprint, number: last).text
         }
-        var result = ItemPage(items: page.rows, nextPageToken: token)
         if query.wantsFacets { result.facets = found.facets }
         return result
     }
@@ -32,9 +30,7 @@ extension StoreReader {
         _ query: ItemSearch,
         _ words: [String],
         at position: Position
-    ) throws(StoreError)
-        -> [Attribute]
-    {
+    ) throws(StoreError) -> [Attribute] {
         try find(query, words, after: 0, at: position).facets
     }
 
