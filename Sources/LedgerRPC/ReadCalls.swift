@@ -23,6 +23,21 @@ extension LedgerServices {
                 return .success(response)
             }
         }
+        register("BatchGetItems", ProtoBatchGetItemsRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            node.find(
+                .items(try skus(request.skus)),
+                consistency: try Consistency(request.consistency),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read) -> Result<ProtoBatchGetItemsResponse, Problem> in
+                    var response = ProtoBatchGetItemsResponse()
+                    response.items = (read.value ?? []).map(ProtoItem.init)
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return .success(response)
+                }
+            )
+        }
         register("GetStockLevel", ProtoGetStockLevelRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let sku: SKU = try identifier(request.sku, "sku")
@@ -175,16 +190,7 @@ extension LedgerServices {
         _ request: ProtoGetAvailabilityRequest,
         for call: GRPCServerCall
     ) throws(InvalidRequest) {
-        guard 1...APILimits.skusPerReadMax ~= request.skus.count else {
-            throw InvalidRequest(
-                field: "skus",
-                "must be 1 to \(APILimits.skusPerReadMax) SKUs"
-            )
-        }
-        var skus: [SKU] = []
-        for (index, text) in request.skus.enumerated() {
-            skus.append(try identifier(text, "skus[\(index)]"))
-        }
+        let skus = try skus(request.skus)
         let location: LocationID? =
             request.locationID.isEmpty
             ? nil : try identifier(request.locationID, "location_id")
@@ -193,7 +199,7 @@ extension LedgerServices {
             consistency: try Consistency(request.consistency),
             deadline: deadline(of: call),
             completion: reply(to: call) {
-                [skus] (read) -> Result<ProtoGetAvailabilityResponse, Problem> in
+                (read) -> Result<ProtoGetAvailabilityResponse, Problem> in
                 var response = ProtoGetAvailabilityResponse()
                 response.availabilities = zip(skus, read.value).map { sku, view in
                     ProtoAvailability(sku, view, at: location)
@@ -202,6 +208,17 @@ extension LedgerServices {
                 return .success(response)
             }
         )
+    }
+
+    private func skus(_ texts: [String]) throws(InvalidRequest) -> [SKU] {
+        guard 1...APILimits.skusPerReadMax ~= texts.count else {
+            throw InvalidRequest(field: "skus", "must be 1 to \(APILimits.skusPerReadMax) SKUs")
+        }
+        var skus: [SKU] = []
+        for (index, text) in texts.enumerated() {
+            skus.append(try identifier(text, "skus[\(index)]"))
+        }
+        return skus
     }
 
     func identifier<ID: ClientIdentifier>(

@@ -1,12 +1,13 @@
 package import Ledger
 
-/// Names one row of the ledger.
+/// Names one row of the ledger, or a few items.
 package enum RowName: Sendable {
     case reservation(ReservationID)
     case sale(SaleID)
     case transfer(TransferID)
     case offer(SKU, LocationID)
     case location(LocationID)
+    case items([SKU])
 }
 
 /// A name, with the type of what it finds.
@@ -36,6 +37,10 @@ package struct Lookup<Row: Sendable>: Sendable {
     package static func location(_ id: LocationID) -> Self where Row == Location {
         Self(name: .location(id))
     }
+    /// Those that there are, without their stock, which costs a row for each location.
+    package static func items(_ skus: [SKU]) -> Self where Row == [Item] {
+        Self(name: .items(skus))
+    }
 
     package func find<Rows: LedgerRows>(in rows: inout Rows) throws(Rows.Failure) -> Row? {
         switch name {
@@ -49,6 +54,14 @@ package struct Lookup<Row: Sendable>: Sendable {
         case .location(let id):
             guard let key = try rows.locationKey(id) else { return nil }
             return try rows.location(key) as? Row
+        case .items(let skus):
+            var items: [Item] = []
+            for sku in skus {
+                if let key = try rows.itemKey(sku), let item = try rows.item(key) {
+                    items.append(item)
+                }
+            }
+            return items as? Row
         }
     }
 }

@@ -131,19 +131,129 @@ struct CopyTests {
     @Test("An item that is edited is fetched anew, also after a crash")
     func fetchesEdits() {
         var shop = Shop()
-        let start = shop.centre.state.header.position
-        shop.centre.apply(
-            .upsertItem(UpsertItem(sku: Shop.tea, title: "Black tea", price: 300, currency: "EUR"))
-        )
-        let end = shop.centre.state.header.position
-        let rows = shop.centre.feed(of: Shop.location, after: start, through: end)
-        shop.handle([.changes(rows, after: start, through: end)])
+        announce(Shop.tea, "Black tea", in: &shop)
         #expect(shop.stock().item.title == "Green tea")
         shop.restart()
         shop.settle()
         #expect(shop.stock().item.title == "Black tea")
         #expect(shop.find("black TEA") == [Shop.tea])
         #expect(shop.find("CU") == [Shop.cup])
+    }
+
+    private func edit(_ sku: SKU, to title: String, in shop: inout Shop) {
+        shop.centre.apply(
+            .upsertItem(UpsertItem(sku: sku, title: title, price: 300, currency: "EUR"))
+        )
+    }
+
+    /// Tells the agent of an edit, and answers none of its calls.
+    private func announce(_ sku: SKU, _ title: String, in shop: inout Shop) {
+        let start = shop.centre.state.header.position
+        edit(sku, to: title, in: &shop)
+        let end = shop.centre.state.header.position
+        let rows = shop.centre.feed(of: Shop.location, after: start, through: end)
+        shop.handle([.changes(rows, after: start, through: end)])
+    }
+
+    @Test("A new price list takes a call for every hundred items")
+    func fetchesMany() {
+        var shop = Shop()
+        let skus = (0..<250).map { SKU(unchecked: "NEW-\($0)") }
+        for sku in skus { edit(sku, to: "Title of \(sku)", in: &shop) }
+        shop.settle()
+        let sizes = shop.madeCalls.compactMap {
+            if case .items(let asked, _) = $0.question { asked.count } else { nil }
+        }
+        #expect(sizes == [100, 100, 50])
+        for sku in skus { #expect(shop.stock(sku).item.title == "Title of \(sku)") }
+    }
+
+    @Test("What an answer leaves out, and what was edited again before it came, is asked for again")
+    func fetchesRest() throws {
+        var shop = Shop()
+        announce(Shop.tea, "Black tea", in: &shop)
+        let first = shop.calls.removeFirst()
+        let early = shop.centre.answer(first.question)
+        announce(Shop.tea, "White tea", in: &shop)
+        announce(Shop.cup, "Mug", in: &shop)
+        shop.handle([.answered(call: first.id, early)])
+        #expect(shop.stock().item.title == "Black tea")
+
+        let second = shop.calls.removeFirst()
+        let position = shop.centre.state.header.position
+        try #require(second.question == .items([Shop.cup, Shop.tea], atLeast: position))
+        let half = shop.centre.answer(.items([Shop.cup], atLeast: position))
+        shop.handle([.answered(call: second.id, half)])
+        #expect(shop.stock(Shop.cup).item.title == "Mug")
+        shop.settle()
+        #expect(shop.stock().item.title == "White tea")
+    }
+
+    @Test("A copy anew writes what differs, keeps the rest, and drops documents that have ended")
+    func copiesDifferences() throws {
+        var settings = AgentSettings()
+        settings.behindEntriesMax = 2
+        var shop = Shop(settings: settings)
+        let order = ReservationID(unchecked: "order")
+        shop.centre.apply(
+            .reserve(
+                Reserve(
+                    reservation: order,
+                    owner: Owner(kind: .order, reference: Reference(unchecked: "web")),
+                    lines: [Shop.line(1, Shop.cup)],
+                    ttl: Milliseconds(600_000)
+                )
+            )
+        )
+        shop.settle()
+        try #require(shop.core.rows.record(AgentKey(.reservation, "order")) != nil)
+        shop.cut()
+        shop.centre.apply(.release(Release(reservation: order)))
+        edit(Shop.tea, to: "Black tea", in: &shop)
+        shop.handle([.connected(to: nil)])
+        var written: Set<AgentKey> = []
+        while !shop.calls.isEmpty {
+            let call = shop.calls.removeFirst()
+            shop.handle([.answered(call: call.id, shop.centre.answer(call.question))])
+            for kind in AgentKey.Kind.next {
+                let entries = shop.core.rows.records(kind, after: nil, limit: 9)
+                written.formUnion(entries.map { AgentKey(kind, $0.name) })
+            }
+        }
+        shop.mend()
+        #expect(shop.core.counts.copies == 2)
+        #expect(written == [AgentKey(.nextItem, "TEA"), AgentKey(.nextLevel, "CUP")])
+        #expect(shop.stock().item.title == "Black tea")
+        #expect(shop.stock(Shop.cup).reserved == 0)
+        #expect(shop.core.rows.record(AgentKey(.reservation, "order")) == nil)
+        shop.expectAgreement()
+    }
+
+    @Test("What a restored ledger has lost is gone here too, and isn't asked for")
+    func forgetsLost() {
+        var shop = Shop()
+        shop.handle([.connected(to: Reference(unchecked: "first"))])
+        let backup = shop.centre
+        let pot = SKU(unchecked: "POT")
+        edit(pot, to: "Pot", in: &shop)
+        shop.centre.apply(.receive(Receive(lines: [Shop.line(1, pot)])))
+        let price = Money(amount: 199, currency: "EUR")
+        shop.centre.apply(
+            .setOffer(SetOffer(sku: pot, location: Shop.location, price: price, fields: .price))
+        )
+        shop.settle()
+        let keys = [AgentKey.Kind.item, .offer, .level].map { AgentKey($0, "POT") }
+        #expect(keys.allSatisfy { shop.core.rows.record($0) != nil })
+        for number in 0..<20 { announce(Shop.tea, "Tea \(number)", in: &shop) }
+        shop.cut()
+        shop.centre = backup
+        shop.isWired = true
+        shop.handle([.connected(to: Reference(unchecked: "second"))])
+        shop.settle()
+        #expect(keys.allSatisfy { shop.core.rows.record($0) == nil })
+        #expect(shop.stock().item.title == "Green tea")
+        #expect(!shop.core.status().isCutOff)
+        shop.expectAgreement()
     }
 
     @Test("A price that is changed here holds at once, and is told after what has happened")

@@ -47,8 +47,10 @@ package struct Centre: Sendable {
                 preconditionFailure("tokens come from pages")
             }
             return .page(page)
-        case .item(let sku, atLeast: _):
-            return .item(state.itemKey(sku).flatMap { state.item($0) })
+        case .items(let skus, atLeast: let position):
+            guard position <= state.header.position else { return .failed }
+            let items = skus.compactMap { state.itemKey($0).flatMap { state.item($0) } }
+            return .items(items, ofFirst: skus.count)
         }
     }
 

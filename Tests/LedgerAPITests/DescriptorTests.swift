@@ -24,8 +24,8 @@ import Testing
         (
             "estoque.v1.StockService",
             [
-                "GetItem", "GetLocation", "GetStockLevel", "GetAvailability", "GetReservation",
-                "GetSale", "GetTransfer", "GetOffer",
+                "GetItem", "BatchGetItems", "GetLocation", "GetStockLevel", "GetAvailability",
+                "GetReservation", "GetSale", "GetTransfer", "GetOffer",
             ]
         ),
         (

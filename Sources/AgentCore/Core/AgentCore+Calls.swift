@@ -81,8 +81,8 @@ extension AgentCore {
             hear(answer)
             try finish(edit: number, answer.outcome)
         case (.page, .page(let page)): try take(page)
-        case (.item(let sku, let position), .item(let item)):
-            try take(item, sku, flaggedAt: position)
+        case (.items(let edited), .items(let items, ofFirst: let count)):
+            try take(items, for: edited.prefix(count))
         default: try fail()
         }
     }

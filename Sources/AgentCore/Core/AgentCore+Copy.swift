@@ -5,6 +5,8 @@ import Ledger
 /// A copy is made beside the old one: the pages first, each at a position of its own, then the feed
 /// from before the first page until it is past the last. Whatever changed in between is in the feed,
 /// so then all rows are as of one position, and it is known which own facts are in them.
+///
+/// Tills wait while its rows take the places of the old ones, so it has only those that differ.
 extension AgentCore {
     /// Asks for the next page.
     mutating func pumpCopy() throws(Rows.Failure) {
@@ -32,26 +34,24 @@ extension AgentCore {
     ) throws(Rows.Failure) {
         switch rows {
         case .items(let items):
-            for item in items { staged.set(.item(item), AgentKey(.nextItem, item.sku.text)) }
+            for item in items { try copy(.item(item), .nextItem, item.sku.text, session) }
         case .offers(let offers):
-            for offer in offers {
-                staged.set(.offer(offer), AgentKey(.nextOffer, offer.sku.text))
-            }
+            for offer in offers { try copy(.offer(offer), .nextOffer, offer.sku.text, session) }
         case .levels(let views):
             for view in views {
-                staged.set(.level(view.level), AgentKey(.nextLevel, view.sku.text))
+                try copy(.level(view.level.buckets), .nextLevel, view.sku.text, session)
             }
         case .reservations(let reservations):
             for found in reservations {
-                staged.set(.reservation(found), AgentKey(.nextReservation, found.id.text))
+                try copy(.reservation(found), .nextReservation, found.id.text, session)
             }
         case .transfers(let transfers):
             for found in transfers {
-                staged.set(.transfer(found), AgentKey(.nextTransfer, found.id.text))
+                try copy(.transfer(found), .nextTransfer, found.id.text, session)
             }
         case .allotments(let views):
             for view in views where view.allotment.epoch == head.epoch {
-                if session.replacesRights {
+                if session.isOfRestoredLedger {
                     set(view.allotment, view.sku)
                 } else {
                     try raise(view)
@@ -59,6 +59,21 @@ extension AgentCore {
                 session.recalls[view.sku] = view.allotment.recalled
             }
         }
+    }
+
+    /// Keeps a row of a page, unless the old copy's is the same and stays.
+    private mutating func copy(
+        _ record: AgentRecord,
+        _ kind: AgentKey.Kind,
+        _ name: String,
+        _ session: CopySession
+    ) throws(Rows.Failure) {
+        if let old = kind.promoted, !session.dropped.contains(old),
+            try staged.record(AgentKey(old, name)) == record
+        {
+            return
+        }
+        staged.set(record, AgentKey(kind, name))
     }
 
     /// Hears of rights: they only rise within an epoch, so late and repeated words change nothing.
@@ -115,6 +130,7 @@ extension AgentCore {
         guard let session else { return }
         head.copy = AgentHead.Copy(position: session.position, known: session.known)
         head.rightsUnknownThrough = nil
+        staged.clear(session.dropped)
         staged.promote()
         try flush()
         self.session = nil
@@ -147,15 +163,12 @@ extension AgentCore {
         }
         for view in row.levels {
             staged.set(
-                .level(view.level),
+                .level(view.level.buckets),
                 AgentKey(isNext ? .nextLevel : .level, view.sku.text)
             )
             if !isNext { review.add(view.sku) }
         }
-        if let sku = row.editedItem {
-            let position = Int64(clamping: row.position.rawValue)
-            staged.set(.number(position), AgentKey(.stale, sku.text))
-        }
+        if let sku = row.editedItem { note(edited: sku, at: row.position) }
         if let offer = row.offer { try take(offer, isNext ? .nextOffer : .offer) }
         if let found = row.reservation { try take(found, isNext) }
         if let found = row.transfer { try take(found, isNext) }
@@ -216,33 +229,13 @@ extension AgentCore {
         }
         staged.set(found.isOpen ? .transfer(found) : nil, key)
     }
+}
 
-    /// Asks for the new text of an item that was edited.
-    mutating func pumpItems() throws(Rows.Failure) {
-        let isAsking = link.has { if case .item = $0 { true } else { false } }
-        guard !isAsking, session == nil else { return }
-        try flush()
-        guard let next = try staged.records(.stale, after: nil, limit: 1).first,
-            case .number(let position) = next.record
-        else { return }
-        let sku = SKU(unchecked: next.name)
-        call(
-            .item(sku, flaggedAt: position),
-            .item(sku, atLeast: Position(UInt64(clamping: position)))
-        )
-    }
-
-    mutating func take(
-        _ item: Item?,
-        _ sku: SKU,
-        flaggedAt position: Int64
-    ) throws(Rows.Failure) {
-        let flag = AgentKey(.stale, sku.text)
-        if let item, try self.item(sku)?.version ?? 0 < item.version {
-            staged.set(.item(item), AgentKey(.item, sku.text))
-        }
-        // Edited again meanwhile: asked for again.
-        guard try number(flag) == position else { return }
-        staged.set(nil, flag)
+extension StockLevel {
+    /// All that the feed tells of a level, and all that an agent needs of it.
+    fileprivate var buckets: StockLevel {
+        var level = self
+        (level.safetyStock, level.backorderLimit, level.version) = (0, 0, 0)
+        return level
     }
 }

@@ -83,7 +83,11 @@ extension AgentCore {
         staged.clear([.allotment])
         session = nil
         head.epoch = agent.epoch
-        if wentBack { head.rightsUnknownThrough = head.sequence }
+        if wentBack {
+            head.rightsUnknownThrough = head.sequence
+            // They name positions that this ledger may be far from, and all items are copied anyway.
+            staged.clear([.stale])
+        }
         try relink(after: agent.lastSequence, agent.lastHash)
     }
 
@@ -141,7 +145,7 @@ extension AgentCore {
             session = CopySession(
                 base: position,
                 known: agent.lastSequence,
-                replacesRights: head.rightsUnknownThrough != nil
+                isOfRestoredLedger: head.rightsUnknownThrough != nil
             )
             return
         }

@@ -9,7 +9,7 @@ struct CentreLink: Sendable {
         case submit(after: UInt64, through: UInt64, bytes: Int)
         case grant([SKU])
         case page
-        case item(SKU, flaggedAt: Int64)
+        case items([EditedItem])
         case edit(UInt64)
     }
 
@@ -97,17 +97,23 @@ struct CopySession: Sendable {
     var through: Position
     var book: CopyBook? = .items
     var token: String?
-    /// Whether the ledger's counts of rights take the place of the agent's.
-    let replacesRights: Bool
+    /// Then the ledger's counts of rights take the place of the agent's, and any row may be gone.
+    let isOfRestoredLedger: Bool
     /// What the ledger wants back, of the rights that pages and feed told of.
     var recalls: [SKU: Quantity] = [:]
 
-    init(base: Position, known: UInt64, replacesRights: Bool) {
+    init(base: Position, known: UInt64, isOfRestoredLedger: Bool) {
         self.base = base
         self.known = known
         position = base
         through = base
-        self.replacesRights = replacesRights
+        self.isOfRestoredLedger = isOfRestoredLedger
+    }
+
+    /// The books of which nothing stays: documents end, while no ledger forgets an item, an offer or a level.
+    var dropped: Set<AgentKey.Kind> {
+        isOfRestoredLedger
+            ? [.reservation, .transfer, .item, .offer, .level] : [.reservation, .transfer]
     }
 }
 

@@ -62,7 +62,7 @@ package struct AgentWrites: Equatable, Sendable {
     package var facts: [OutboxRow] = []
     /// Facts up to it are forgotten.
     package var forgottenThrough: UInt64?
-    /// Whether the copy that was being made takes the place of the old one.
+    /// Whether the rows of the copy that was being made join the old one, each in the place of its namesake.
     package var promotesCopy = false
 
     package init() {}

@@ -95,6 +95,6 @@ struct StagedRows<Rows: AgentRows> {
         writes.records = writes.records.filter { !kinds.contains($0.key.kind) }
     }
 
-    /// The copy that was being made takes the place of the old one, with whatever is staged.
+    /// See ``AgentWrites/promotesCopy``; with whatever is staged.
     mutating func promote() { writes.promotesCopy = true }
 }

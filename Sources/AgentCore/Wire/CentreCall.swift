@@ -9,9 +9,12 @@ package struct CentreCall: Equatable, Sendable {
         indirect case submit(OutboxSubmission)
         /// A page of the location's books, no older than the position.
         case page(CopyBook, token: String?, atLeast: Position)
-        /// An item as it is, no older than the position; nil when there is none.
-        case item(SKU, atLeast: Position)
+        /// Items as they are, no older than the position; some of the first will do.
+        case items([SKU], atLeast: Position)
     }
+
+    /// SKUs in one question.
+    package static let itemsMax = 100
 
     /// Names the call, among those of one run of the agent.
     package var id: UInt64
@@ -93,8 +96,8 @@ package enum CentreAnswer: Equatable, Sendable {
     /// be under way from now on, if it says.
     indirect case applied(Answer, credit: Int? = nil)
     indirect case page(CopyPage)
-    /// Nil: there is no such item.
-    indirect case item(Item?)
+    /// Those that there are, of so many of the SKUs.
+    case items([Item], ofFirst: Int)
     /// Nobody knows what became of it, or nothing did.
     case failed
 }

@@ -96,7 +96,7 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
         guard writes.promotesCopy else { return }
         for kind in AgentKey.Kind.next {
             guard let promoted = kind.promoted else { continue }
-            records[promoted] = records[kind]
+            records[promoted, default: [:]].merge(records[kind] ?? [:]) { $1 }
             records[kind] = nil
         }
     }

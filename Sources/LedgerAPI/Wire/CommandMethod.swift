@@ -129,6 +129,7 @@ package enum ServicePath {
     package static let batch = ledger("Batch")
     package static let session = ledger("Session")
     package static let getItem = stock("GetItem")
+    package static let batchGetItems = stock("BatchGetItems")
     package static let getLocation = stock("GetLocation")
     package static let getStockLevel = stock("GetStockLevel")
     package static let getAvailability = stock("GetAvailability")

@@ -25,6 +25,20 @@ extension EstoqueClient {
         return ReadResult(StockedItem(item: item, levels: levels), answer.stamp)
     }
 
+    /// Up to 100 items without their stock; those that there are, in the order asked for.
+    public func items(
+        _ skus: [SKU],
+        _ consistency: ReadConsistency = .stale,
+        timeout: Duration? = nil
+    ) async throws(EstoqueError) -> ReadResult<[Item]> {
+        var question = ProtoBatchGetItemsRequest()
+        question.skus = skus.map(\.text)
+        question.consistency = ProtoConsistency(consistency)
+        let answer: ProtoBatchGetItemsResponse =
+            try await ask(ServicePath.batchGetItems, question, timeout: timeout)
+        return ReadResult(try readable(answer.items, Item.init), answer.stamp)
+    }
+
     /// A location.
     public func location(
         _ id: LocationID,

@@ -11,6 +11,7 @@ enum MethodNeeds {
             ServicePath.batch: .commands,
             ServicePath.session: .commands,
             ServicePath.getItem: .goods,
+            ServicePath.batchGetItems: .goods,
             ServicePath.getLocation: .goods,
             ServicePath.getStockLevel: .goods,
             ServicePath.getAvailability: .goods,

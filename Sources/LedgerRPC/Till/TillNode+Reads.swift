@@ -51,6 +51,14 @@ extension TillNode {
             read(consistency, completion) { desk throws(DeskClosed) in
                 try await desk.offer(sku) as? Row
             }
+        case .items(let skus):
+            read(consistency, completion) { desk throws(DeskClosed) in
+                var items: [Item] = []
+                for sku in skus {
+                    if let stock = try await desk.stock(sku) { items.append(stock.item) }
+                }
+                return items as? Row
+            }
         // The agent knows no other location, and its own by name only.
         case .offer, .location: eventLoop.execute { completion(.failure(.noQuorum)) }
         }

@@ -10,8 +10,8 @@ package final class LedgerClientCentre: StoreCentre {
     private let makeClient: @Sendable () -> EstoqueClient
     private let current: Mutex<EstoqueClient>
     private let known = Mutex(KnownCluster())
-    /// Facts and tills wait behind a page for as long as it takes the line.
-    private let pageSize: Mutex<Portion>
+    private let pages: CallSize
+    private let edits: CallSize
     private let location: LocationID
     private let timeout: Duration
 
@@ -30,7 +30,8 @@ package final class LedgerClientCentre: StoreCentre {
         current = Mutex(makeClient())
         self.location = location
         self.timeout = timeout
-        pageSize = Mutex(Portion(64...500, in: .seconds(1), timeout: timeout))
+        pages = CallSize(64...500, timeout: timeout)
+        edits = CallSize(16...CentreCall.itemsMax, timeout: timeout)
     }
 
     private var client: EstoqueClient { current.withLock { $0 } }
@@ -74,8 +75,7 @@ package final class LedgerClientCentre: StoreCentre {
             case .submit(let submission): return try await submit(submission)
             case .page(let book, let token, atLeast: let position):
                 return .page(try await page(book, token, position))
-            case .item(let sku, atLeast: let position):
-                return .item(try await item(sku, position))
+            case .items(let skus, atLeast: let position): return try await items(skus, position)
             }
         } catch {
             known.withLock { $0.doubt() }
@@ -115,12 +115,29 @@ package final class LedgerClientCentre: StoreCentre {
         return .applied(answer, credit: taken.value.credit)
     }
 
+    private func items(
+        _ skus: [SKU],
+        _ position: Position
+    ) async throws(EstoqueError) -> CentreAnswer {
+        let consistency = ReadConsistency.session(minPosition: position)
+        do throws(EstoqueError) {
+            return try await edits.call { rows throws(EstoqueError) in
+                let first = Array(skus.prefix(rows))
+                let items = try await client.items(first, consistency, timeout: timeout).value
+                return (.items(items, ofFirst: first.count), isFull: first.count == rows)
+            }
+        } catch {
+            // A node of an earlier version gives one at a time.
+            guard error.code == .unimplemented, let sku = skus.first else { throw error }
+            return .items(try await item(sku, consistency).map { [$0] } ?? [], ofFirst: 1)
+        }
+    }
+
     private func item(
         _ sku: SKU,
-        _ position: Position
+        _ consistency: ReadConsistency
     ) async throws(EstoqueError) -> Item? {
         do throws(EstoqueError) {
-            let consistency = ReadConsistency.session(minPosition: position)
             return try await client.item(sku, consistency, timeout: timeout).value.item
         } catch {
             guard error.reason == .itemNotFound else { throw error }
@@ -133,23 +150,15 @@ package final class LedgerClientCentre: StoreCentre {
         _ token: String?,
         _ position: Position
     ) async throws(EstoqueError) -> CopyPage {
-        let size = pageSize.withLock { $0.rows }
-        let asked = ContinuousClock.now
-        func noteTime() { pageSize.withLock { $0.note(size, took: .now - asked) } }
-        do {
+        try await pages.call { rows throws(EstoqueError) in
             let request = PageRequest(
-                size: size,
+                size: rows,
                 token: token,
                 minPosition: position,
                 timeout: timeout
             )
             let found = try await page(book, request)
-            // The last one may have hardly any rows.
-            if found.nextToken != nil { noteTime() }
-            return found
-        } catch {
-            if error.code == .deadlineExceeded { noteTime() }
-            throw error
+            return (found, isFull: found.nextToken != nil)
         }
     }
 

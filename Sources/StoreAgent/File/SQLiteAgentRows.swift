@@ -258,7 +258,6 @@ package struct SQLiteAgentRows: AgentRows {
     private func promote() throws(StoreError) {
         for kind in AgentKey.Kind.next {
             guard let promoted = kind.promoted else { continue }
-            try clear(promoted)
             statements.promote.bind(1, Int64(promoted.rawValue))
             statements.promote.bind(2, Int64(kind.rawValue))
             try statements.promote.run()

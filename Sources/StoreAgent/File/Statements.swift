@@ -34,7 +34,7 @@ final class Statements {
         )
         delete = try connection.prepare("DELETE FROM record WHERE kind = ? AND name = ?")
         clear = try connection.prepare("DELETE FROM record WHERE kind = ?")
-        promote = try connection.prepare("UPDATE record SET kind = ? WHERE kind = ?")
+        promote = try connection.prepare("UPDATE OR REPLACE record SET kind = ? WHERE kind = ?")
         fact = try connection.prepare("SELECT \(columns) FROM outbox WHERE sequence = ?")
         facts = try connection.prepare(
             "SELECT \(columns) FROM outbox WHERE sequence > ? ORDER BY sequence LIMIT ?"

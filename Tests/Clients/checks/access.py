@@ -96,6 +96,7 @@ METHODS = {
     "GetItem": (ALL, lambda p: reads_pb2.GetItemRequest(sku=p.sku)),
     "GetLocation": (ALL, lambda p: reads_pb2.GetLocationRequest(location_id=p.location)),
     "GetStockLevel": (ALL, lambda p: reads_pb2.GetStockLevelRequest(sku=p.sku, location_id=p.location)),
+    "BatchGetItems": (ALL, lambda p: reads_pb2.BatchGetItemsRequest(skus=[p.sku])),
     "GetAvailability": (ALL, lambda p: reads_pb2.GetAvailabilityRequest(skus=[p.sku])),
     "GetReservation": (HOLDS, lambda p: reads_pb2.GetReservationRequest(reservation_id=p.hold)),
     "GetSale": (BOOKS, lambda p: reads_pb2.GetSaleRequest(sale_id="none")),

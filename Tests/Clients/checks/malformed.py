@@ -150,6 +150,7 @@ def reads_name_what_is_wrong_too(cluster):
                  "location_id"),
                 ("GetReservation", reads_pb2.GetReservationRequest(reservation_id=bad),
                  "reservation_id"),
+                ("BatchGetItems", reads_pb2.BatchGetItemsRequest(skus=["s", bad]), "skus[1]"),
                 ("GetAvailability", reads_pb2.GetAvailabilityRequest(skus=["s", bad]), "skus[1]")):
             if field.startswith("sku") and bad in BAD_IDS and bad not in BAD_SKUS:
                 continue
@@ -157,9 +158,10 @@ def reads_name_what_is_wrong_too(cluster):
             assert (failure.code, failure.reason, failure.fields) == (
                 Code.INVALID_ARGUMENT, "MALFORMED", [field]), (method, bad, failure)
     for skus in ([], ["s"] * 101):
-        request = reads_pb2.GetAvailabilityRequest(skus=skus)
-        failure = failing(lambda: stock.GetAvailability(request, timeout=5))
-        assert (failure.code, failure.fields) == (Code.INVALID_ARGUMENT, ["skus"]), failure
+        for method in ("GetAvailability", "BatchGetItems"):
+            request = getattr(reads_pb2, f"{method}Request")(skus=skus)
+            failure = failing(lambda: getattr(stock, method)(request, timeout=5))
+            assert (failure.code, failure.fields) == (Code.INVALID_ARGUMENT, ["skus"]), failure
     for bad, field in ((reads_pb2.Consistency(level=99), "consistency.level"),
                        (reads_pb2.Consistency(level=2, max_staleness_ms=2**64 - 1),
                         "consistency.max_staleness_ms")):
@@ -173,7 +175,7 @@ def bytes_that_are_no_message_are_malformed(cluster):
     node = cluster.nodes[2]
     methods = [f"/estoque.v1.LedgerService/{kind}" for kind in [*VALID, "Batch"]]
     methods += [f"/estoque.v1.StockService/{name}" for name in (
-        "GetItem", "GetLocation", "GetStockLevel", "GetAvailability", "GetReservation")]
+        "GetItem", "BatchGetItems", "GetLocation", "GetStockLevel", "GetAvailability", "GetReservation")]
     methods += [f"/estoque.v1.ClusterService/{name}" for name in (
         "GetStatus", "GetDigest", "AddMember", "RemoveMember", "ReplaceMember", "PromoteMember",
         "DemoteMember", "TransferLeadership")]

@@ -23,10 +23,12 @@ def at(**fields):
 def every_read_at_every_level_at_every_node(cluster):
     leader = cluster.leader()
     sku, location = stocked(leader, 9)
+    other = new_item(leader)
     rid = reserve(leader, sku, location, 2).reservation_id
     written = ask(leader, "Sell", lines=[line(sku, location, 1)])
     requests = {
         "GetItem": reads_pb2.GetItemRequest(sku=sku),
+        "BatchGetItems": reads_pb2.BatchGetItemsRequest(skus=[sku, new_name("no"), other]),
         "GetLocation": reads_pb2.GetLocationRequest(location_id=location),
         "GetStockLevel": reads_pb2.GetStockLevelRequest(sku=sku, location_id=location),
         "GetAvailability": reads_pb2.GetAvailabilityRequest(skus=[sku, new_name("no")]),
@@ -53,6 +55,8 @@ def every_read_at_every_level_at_every_node(cluster):
                     assert (got.on_hand, got.reserved, got.available) == (8, 2, 6), got
                 if method == "GetItem":
                     assert [l.available for l in answer.levels] == [6], answer
+                if method == "BatchGetItems":
+                    assert [item.sku for item in answer.items] == [sku, other], answer
                 if method == "GetReservation":
                     assert answer.reservation.lines[0].requested == 2, answer
                 if method == "GetAvailability":

@@ -94,6 +94,57 @@ struct LedgerClientCentreTests {
         #expect((64...250).contains(try #require(sizes.all.last)))
     }
 
+    private static let skus = (0..<CentreCall.itemsMax).map { SKU(unchecked: "S\($0)") }
+
+    @Test func `edited items are asked for in growing portions, no older than their edits`()
+        async throws
+    {
+        let (sizes, positions) = (Cursors(), Cursors())
+        var router = GRPCRouter()
+        router.unary(ServicePath.batchGetItems) { bytes, call in
+            let asked = try? ProtoBatchGetItemsRequest(serializedBytes: [UInt8](buffer: bytes))
+            sizes.add(UInt64(asked?.skus.count ?? 0))
+            positions.add(
+                asked?.consistency.level == .session ? asked?.consistency.minPosition ?? 0 : 0
+            )
+            call.respond([UInt8]())
+        }
+        let (server, centre) = try await serve(router, timeout: .seconds(30))
+        for _ in 0..<8 {
+            let answer = await centre.answer(
+                CentreCall(id: 1, question: .items(Self.skus, atLeast: Position(7)))
+            )
+            #expect(answer == .items([], ofFirst: Int(try #require(sizes.all.last))))
+        }
+        await centre.close()
+        await server.shutdown(within: .zero)
+        #expect(sizes.all.first == 16)
+        #expect(sizes.all.last == UInt64(APILimits.skusPerReadMax))
+        #expect(Set(positions.all) == [7])
+    }
+
+    @Test func `a node of an earlier version gives one edited item at a time`() async throws {
+        var router = GRPCRouter()
+        router.unary(ServicePath.getItem) { bytes, call in
+            let asked = try? ProtoGetItemRequest(serializedBytes: [UInt8](buffer: bytes))
+            var response = ProtoGetItemResponse()
+            response.item.sku = asked?.sku ?? ""
+            response.item.state = .active
+            call.respond(response.wireBytes)
+        }
+        let (server, centre) = try await serve(router, timeout: .seconds(30))
+        let answer = await centre.answer(
+            CentreCall(id: 1, question: .items(Self.skus, atLeast: Position(7)))
+        )
+        await centre.close()
+        await server.shutdown(within: .zero)
+        guard case .items(let items, ofFirst: 1) = answer else {
+            Issue.record("\(answer)")
+            return
+        }
+        #expect(items.map(\.sku) == [Self.skus[0]])
+    }
+
     @Test func `a page is taken though it is longer than a request may be`() async throws {
         var router = GRPCRouter()
         router.unary(ServicePath.searchItems) { _, call in

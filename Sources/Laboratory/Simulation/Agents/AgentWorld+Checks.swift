@@ -171,7 +171,19 @@ extension AgentWorld {
             guard let item = centre.state.itemKey(sku), let stock = core.stock(sku) else {
                 continue
             }
-            let level = centre.state.level(LevelKey(location: place, item: item))
+            let key = LevelKey(location: place, item: item)
+            let isAsked = core.rows.record(AgentKey(.stale, sku.text)) != nil
+            let offer = core.rows.record(AgentKey(.offer, sku.text))
+            guard isAsked || stock.item == centre.state.item(item),
+                offer == centre.state.offer(key).map(AgentRecord.offer)
+            else {
+                throw Violation(
+                    .history,
+                    "\(agent.location)#\(agent.index) has another item or offer than the ledger: "
+                        + "\(stock.item), \(String(describing: offer))"
+                )
+            }
+            let level = centre.state.level(key)
             guard stock.onHand == level.onHand, stock.reserved == level.reserved else {
                 throw Violation(
                     .history,

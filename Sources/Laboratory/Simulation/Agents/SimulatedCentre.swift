@@ -81,9 +81,11 @@ struct SimulatedCentre {
             guard atLeast <= state.header.position else { return .failed }
             let page = CopyPage(book, token, rows: Self.pageRows, of: location, in: state)
             return page.map { .page($0) } ?? .failed
-        case .item(let sku, let atLeast):
+        case .items(let skus, let atLeast):
             guard atLeast <= state.header.position else { return .failed }
-            return .item(state.itemKey(sku).flatMap { state.item($0) })
+            let first = skus.prefix(Self.pageRows)
+            let items = first.compactMap { state.itemKey($0).flatMap { state.item($0) } }
+            return .items(items, ofFirst: first.count)
         }
     }
 

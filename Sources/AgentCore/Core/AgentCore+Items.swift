@@ -1,0 +1,38 @@
+import Ledger
+
+/// The feed says that an item was edited, and not what it is now: that is asked for, of many at once.
+extension AgentCore {
+    mutating func note(edited sku: SKU, at position: Position) {
+        staged.set(.number(Int64(clamping: position.rawValue)), AgentKey(.stale, sku.text))
+    }
+
+    mutating func pumpItems() throws(Rows.Failure) {
+        let isAsking = link.has { if case .items = $0 { true } else { false } }
+        guard !isAsking, session == nil else { return }
+        try flush()
+        let edited = try staged.records(.stale, after: nil, limit: CentreCall.itemsMax).compactMap {
+            entry -> EditedItem? in
+            guard case .number(let position) = entry.record else { return nil }
+            return EditedItem(sku: SKU(unchecked: entry.name), position: position)
+        }
+        guard let latest = edited.map(\.position).max() else { return }
+        call(.items(edited), .items(edited.map(\.sku), atLeast: Position(UInt64(clamping: latest))))
+    }
+
+    mutating func take(_ items: [Item], for edited: ArraySlice<EditedItem>) throws(Rows.Failure) {
+        for item in items where try self.item(item.sku)?.version ?? 0 < item.version {
+            staged.set(.item(item), AgentKey(.item, item.sku.text))
+        }
+        for edit in edited {
+            let flag = AgentKey(.stale, edit.sku.text)
+            // Edited again meanwhile: asked for again.
+            if try number(flag) == edit.position { staged.set(nil, flag) }
+        }
+    }
+}
+
+/// An item that is asked for, and where in the log it was edited last.
+struct EditedItem: Equatable, Sendable {
+    let sku: SKU
+    let position: Int64
+}
