@@ -1,4 +1,5 @@
 """Nodes on loopback for measurements: started, asked, stopped."""
+import contextlib
 import json
 import os
 import pathlib
@@ -161,6 +162,19 @@ class Cluster:
         time.sleep(0.2)
         work()
         return end()
+
+    @contextlib.contextmanager
+    def agents(self, count, *before):
+        """The agents of so many stores, connected, in one process; gives that. `before` is a command that starts it."""
+        process = self.processes["agents"] = subprocess.Popen(
+            [*before, pathlib.Path(ESTOQUE).with_name("estoque-lab"), "agents", "--stores", str(count), "--node", self.rpc(self.members)],
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
+        assert process.stdout.readline() == "connected\n"
+        # Their new databases would be on disks of their own.
+        os.sync()
+        time.sleep(3)
+        yield process
+        process.communicate(timeout=120)
 
     def processor_seconds(self, name):
         fields = pathlib.Path(f"/proc/{self.processes[name].pid}/stat").read_text().rsplit(")", 1)[1].split()

@@ -25,18 +25,7 @@ extension LedgerServices {
         }
         register("BatchGetItems", ProtoBatchGetItemsRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
-            node.find(
-                .items(try skus(request.skus)),
-                consistency: try Consistency(request.consistency),
-                deadline: deadline(of: call),
-                completion: reply(to: call) {
-                    (read) -> Result<ProtoBatchGetItemsResponse, Problem> in
-                    var response = ProtoBatchGetItemsResponse()
-                    response.items = (read.value ?? []).map(ProtoItem.init)
-                    response.stamp = ProtoReadStamp(read.stamp)
-                    return .success(response)
-                }
-            )
+            try readItems(request, for: call)
         }
         register("GetStockLevel", ProtoGetStockLevelRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
@@ -138,6 +127,26 @@ extension LedgerServices {
                 return respond(item, read.stamp)
             }
         )
+    }
+
+    /// After an edit all agents ask at once.
+    private func readItems(
+        _ request: ProtoBatchGetItemsRequest,
+        for call: GRPCServerCall
+    ) throws(InvalidRequest) {
+        let lookup = Lookup.items(try skus(request.skus))
+        let consistency = try Consistency(request.consistency)
+        let deadline = deadline(of: call)
+        let finish = reply(to: call) {
+            (read: Stamped<[Item]?>) -> Result<ProtoBatchGetItemsResponse, Problem> in
+            var response = ProtoBatchGetItemsResponse()
+            response.items = (read.value ?? []).map(ProtoItem.init)
+            response.stamp = ProtoReadStamp(read.stamp)
+            return .success(response)
+        }
+        node.runChore { [node] in
+            node.find(lookup, consistency: consistency, deadline: deadline, completion: finish)
+        }
     }
 
     private func readLevel(

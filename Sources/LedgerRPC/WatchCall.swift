@@ -93,7 +93,10 @@ private final class WatchCall {
             let message = result.mapError(services.problem).map {
                 Message(bytes: $0.wireBytes(at: services.node), next: $0.next)
             }
-            handle.run { _ in bound.value.take(message) }
+            let tell: @Sendable () -> Void = { handle.run { _ in bound.value.take(message) } }
+            // An edited item is news to every store. Without news there is an age, which must not wait.
+            guard case .success(let batch) = result, !batch.changes.isEmpty else { return tell() }
+            services.node.runChore(tell)
         }
     }
 

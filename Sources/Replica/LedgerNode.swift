@@ -145,6 +145,11 @@ package protocol LedgerNode: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     )
 
+    /// Runs short work on the loop, and lets writes go between it and the next such: thousands may come at once.
+    ///
+    /// It is always run, also on a node that has stopped.
+    func runChore(_ work: @escaping @Sendable () -> Void)
+
     /// Changes the members or moves leadership, through the leader when this node isn't it.
     func administer(
         _ request: AdminRequest,
@@ -186,6 +191,9 @@ extension LedgerNode {
 
     /// A node that keeps no note of them knows none.
     package func knowsLocation(_ id: LocationID) -> Bool { false }
+
+    /// Whoever has no loop for writes has none to spare.
+    package func runChore(_ work: @escaping @Sendable () -> Void) { work() }
 
     /// The usual one.
     package var absence: String? { nil }

@@ -222,7 +222,7 @@ extension ReplicaLoop {
             Sample(
                 "estoque_view_fetches_waiting",
                 .gauge,
-                Double(slicedReads.count),
+                Double(slicedReads.fetches.count + slicedReads.trials.count),
                 help: "Reads that wait for items which the readers' memory lacks, or for a dry run."
             ),
             Sample(

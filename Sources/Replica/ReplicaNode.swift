@@ -169,6 +169,8 @@ package final class ReplicaNode: LedgerNode {
         }
     }
 
+    package func runChore(_ work: @escaping @Sendable () -> Void) { onLoop { $0.runChore(work) } }
+
     package func administer(
         _ request: AdminRequest,
         deadline: NIODeadline,

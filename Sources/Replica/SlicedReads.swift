@@ -3,7 +3,8 @@ import Ledger
 import LedgerStore
 import NIOCore
 
-/// Reads of the state that may take long: of items which the view lacks, and of requests that only ask.
+/// Reads of the state that may take long: of items which the view lacks, of requests that only ask, and what
+/// all agents of a chain want at the same moment.
 ///
 /// The loop does them slice by slice, so that they never hold up the cluster's own traffic.
 struct SlicedReads {
@@ -16,14 +17,15 @@ struct SlicedReads {
 
     typealias Queue = WritableKeyPath<SlicedReads, Deque<Read>>
 
-    /// The two take turns, so that a file's dry run doesn't keep customers' pages waiting.
+    /// The three take turns, so that a file's dry run doesn't keep customers' pages waiting.
     var fetches = Deque<Read>()
     var trials = Deque<Read>()
+    var chores = Deque<Read>()
     /// Since the loop last rested.
     var spent = TimeAmount.zero
 
-    var count: Int { fetches.count + trials.count }
-    var isEmpty: Bool { fetches.isEmpty && trials.isEmpty }
+    var count: Int { fetches.count + trials.count + chores.count }
+    var isEmpty: Bool { count == 0 }
 }
 
 extension ReplicaLoop {
@@ -69,10 +71,21 @@ extension ReplicaLoop {
         add(read, to: \.trials, unlessWaiting: core.settings.readsWaitingMax)
     }
 
+    /// See ``LedgerNode/runChore(_:)``.
+    func runChore(_ work: @escaping () -> Void) {
+        let read = SlicedReads.Read(deadline: .distantFuture) {
+            work()
+            return true
+        } fail: { _ in
+            work()
+        }
+        add(read, to: \.chores, unlessWaiting: core.settings.readsWaitingMax)
+    }
+
     /// Those who wait are told that there is nothing to be read here now.
     func failSlicedReads() {
-        let waiting = slicedReads.fetches + slicedReads.trials
-        (slicedReads.fetches, slicedReads.trials) = ([], [])
+        let waiting = slicedReads.fetches + slicedReads.trials + slicedReads.chores
+        slicedReads = SlicedReads()
         for read in waiting { read.fail(.notReady) }
     }
 
@@ -81,6 +94,7 @@ extension ReplicaLoop {
         {
             advanceFirst(of: \.fetches)
             advanceFirst(of: \.trials)
+            advanceFirst(of: \.chores)
         }
     }
 

@@ -18,6 +18,7 @@ final class LedgerBackedNode: LedgerNode {
         var onHeld: (@Sendable () -> Void)?
         var lists: [StoreTable: StoreList] = [:]
         var onSubmit: (@Sendable () -> Void)?
+        var chores = 0
     }
 
     let eventLoop: any EventLoop = MultiThreadedEventLoopGroup.singleton.next()
@@ -27,6 +28,14 @@ final class LedgerBackedNode: LedgerNode {
     var metrics: NodeMetrics { NodeMetrics(samples: []) }
     /// How many entries the log has, so to say.
     var position: Position { state.withLock { $0.ledger.header.position } }
+
+    /// How many it was given.
+    var chores: Int { state.withLock { $0.chores } }
+
+    func runChore(_ work: @escaping @Sendable () -> Void) {
+        state.withLock { $0.chores += 1 }
+        work()
+    }
 
     /// Lets time pass.
     func advance(by duration: Milliseconds) {

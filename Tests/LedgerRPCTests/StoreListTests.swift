@@ -152,6 +152,21 @@ import Testing
         }
     }
 
+    @Test func `news and the items that they name are chores, and an age is told at once`()
+        async throws
+    {
+        try await withShop { client, node in
+            _ = try await changes(client, of: Shop.store)
+            #expect(node.chores == 1)
+            let items = try await client.items([Shop.mug, SKU(unchecked: "none"), Shop.tea]).value
+            #expect(node.chores == 2)
+            #expect(items.map(\.sku) == [Shop.mug, Shop.tea])
+            let tea = node.reading { ledger in ledger.itemKey(Shop.tea).flatMap { ledger.item($0) }
+            }
+            #expect(items.last == tea)
+        }
+    }
+
     @Test func `an agent hears of its own location and of items, and of nothing else`() async throws
     {
         try await withShop { client, node in

@@ -1,6 +1,7 @@
 import Ledger
 import NIOCore
 import Raft
+import Synchronization
 import TestSupport
 import Testing
 
@@ -8,6 +9,12 @@ import Testing
 
 /// Items of real nodes as readers see them: out of memory, and fetched when they aren't there.
 @Suite(.serialized) struct ItemReadTests {
+    private final class Tally: Sendable {
+        private let value = Atomic(0)
+        var count: Int { value.load(ordering: .relaxed) }
+        func add() { value.add(1, ordering: .relaxed) }
+    }
+
     private func receive(_ skus: [String]) -> Command {
         .receive(
             Receive(
@@ -137,6 +144,26 @@ import Testing
                 }
             }
             #expect(1...page.count ~= triedBefore)
+        }
+    }
+
+    @Test func `a write and a page go between the chores of a chain, and all of those are done`()
+        async throws
+    {
+        try await NodeCluster.run(3) { settings in
+            settings.limits.readSliceMicroseconds = 0
+        } _: { cluster in
+            let id = try await cluster.leader()
+            let node = try await cluster.node(id)
+            let (done, all) = (Tally(), 60_000)
+            node.onLoop { loop in
+                for _ in 0..<all { loop.runChore { done.add() } }
+            }
+            try await cluster.commit(.item("tea"), at: id)
+            _ = try await node.read(["tea", "cold"])
+            #expect(1..<all ~= done.count)
+            await cluster.stop(id)
+            #expect(done.count == all)
         }
     }
 

@@ -9,7 +9,7 @@ import types
 
 import grpc
 
-from estoque.v1 import access_pb2, access_pb2_grpc, ledger_pb2_grpc, types_pb2
+from estoque.v1 import access_pb2, access_pb2_grpc, ledger_pb2_grpc, reads_pb2, reads_pb2_grpc, types_pb2
 from checks.access import closed, grant, places
 from checks.asking import TIMEOUT, line, make, new_id, taken_apart
 from checks.cluster import reserve_ports
@@ -163,6 +163,15 @@ def a_till_works_at_its_agent_over_grpc_as_at_a_node(cluster):
                           owner=types_pb2.Owner(kind=1, reference="ada")) == ""
             assert reason("Confirm", tokens.ana, reservation_id=order) == ""
             eventually(lambda: reason("Fulfill", tokens.ana, reservation_id=order) == "", 10, "it is handed over")
+
+            def titles():
+                answer = reads_pb2_grpc.StockServiceStub(channel).BatchGetItems(
+                    reads_pb2.BatchGetItemsRequest(skus=[mine.sku, "none"]), timeout=TIMEOUT,
+                    metadata=[("authorization", f"Bearer {tokens.ana}")])
+                return [item.title for item in answer.items]
+
+            ask(node, "UpsertItem", sku=mine.sku, title="Edited", state=1)
+            eventually(lambda: titles() == ["Edited"], 10, "the agent has fetched the edit")
 
         access = access_pb2_grpc.AccessServiceStub(node.channel)
         told = access.ListStoreAccess(access_pb2.ListStoreAccessRequest(location_id=mine.location), timeout=TIMEOUT)
