@@ -147,6 +147,13 @@ extension ClusterTests {
                 _ = try await estoque(cluster, "export journal \(journal)")
                 let rows = try String(contentsOfFile: journal, encoding: .utf8)
                 #expect(rows.contains(",COUNT,a,s,-1,"))
+
+                let offers = try file("offers.csv", "sku,location,attribute:shelf\nb,s,A2\n")
+                _ = try await estoque(cluster, "import offers \(offers)")
+                _ = try await estoque(cluster, "export stock \(exported) --at s")
+                let shelves = try String(contentsOfFile: exported, encoding: .utf8)
+                #expect(shelves.split(whereSeparator: \.isNewline).count == 3)
+                #expect(shelves.contains(try Regex("(?s)A2.*Pear, green.*Apple")))
             }
         }
     }

@@ -11,7 +11,7 @@ import grpc
 
 from estoque.v1 import access_pb2, access_pb2_grpc, ledger_pb2_grpc, reads_pb2, reads_pb2_grpc, types_pb2
 from checks.access import closed, grant, places
-from checks.asking import TIMEOUT, line, make, new_id, taken_apart
+from checks.asking import TIMEOUT, ask, line, make, new_id, taken_apart
 from checks.cluster import reserve_ports
 from checks.http_reads import http_ask
 from checks.runner import check, eventually

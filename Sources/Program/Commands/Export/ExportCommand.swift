@@ -234,7 +234,7 @@ struct ExportOffers: AsyncParsableCommand {
         }
     }
 
-    static func page(
+    private static func page(
         _ client: EstoqueClient,
         _ page: PageRequest
     ) async throws -> ReadResult<Page<Offer>> {
@@ -267,6 +267,8 @@ struct ExportJournal: AsyncParsableCommand {
         commandName: "journal",
         abstract: "The journal, oldest first, a record for each movement.",
         discussion: """
+            It ends with what the ledger had when the export began.
+
             Example: estoque export journal journal.csv --from 2026-11-01 --until 2026-12-01
             """
     )
@@ -281,8 +283,9 @@ struct ExportJournal: AsyncParsableCommand {
 
     func run() async throws {
         for note in [from, until].compactMap({ $0?.note }) { Terminal.err(note) }
+        var end: Position?
         try await options.run(ExportRows.journal) { client, page in
-            try await client.history(
+            var found = try await client.history(
                 HistoryQuestion(
                     .all,
                     oldestFirst: true,
@@ -294,6 +297,13 @@ struct ExportJournal: AsyncParsableCommand {
                 ),
                 timeout: page.timeout
             )
+            // A busy chain may write faster than this reads.
+            let last = end ?? found.position
+            end = last
+            if let later = found.value.rows.firstIndex(where: { $0.position > last }) {
+                found.value = Page(rows: Array(found.value.rows[..<later]), nextPageToken: nil)
+            }
+            return found
         } records: {
             ExportRows.fields($0)
         }

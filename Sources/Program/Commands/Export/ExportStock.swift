@@ -46,13 +46,6 @@ struct ExportStock: AsyncParsableCommand {
         }
     }
 
-    private static func page(
-        _ client: EstoqueClient,
-        _ page: PageRequest
-    ) async throws -> ReadResult<Page<LevelView>> {
-        try await client.levels(page)
-    }
-
     /// What a location has, in the order of its shelves, and of titles on each.
     private func shelves(
         of location: LocationID,
@@ -61,8 +54,10 @@ struct ExportStock: AsyncParsableCommand {
         // Who names a location that isn't there is told so, and doesn't get an empty list.
         _ = try await client.location(location)
         var places: [SKU: ShelfPlace] = [:]
-        try await options.read(client, Self.page) { page in
-            for view in page where view.location == location { places[view.sku] = ShelfPlace(view) }
+        try await options.read(client) {
+            try await $0.levels(at: location, $1)
+        } onPage: { page in
+            for view in page { places[view.sku] = ShelfPlace(view) }
         }
         try await options.read(client, ExportItems.page) { page in
             for item in page where places[item.sku] != nil {
@@ -70,8 +65,10 @@ struct ExportStock: AsyncParsableCommand {
                 places[item.sku]?.shelf = item.attributes.value(of: shelf)
             }
         }
-        try await options.read(client, ExportOffers.page) { page in
-            for offer in page where offer.location == location {
+        try await options.read(client) {
+            try await $0.offers(at: location, $1)
+        } onPage: { page in
+            for offer in page {
                 let named = offer.attributes.value(of: shelf)
                 if !named.isEmpty { places[offer.sku]?.shelf = named }
             }
