@@ -57,6 +57,35 @@ import Testing
         #expect(cluster.onHand("a", "s1") == 3)
     }
 
+    @Test func `keeps what earlier lines did at one shop when a second one comes up`() async throws
+    {
+        let cluster = FakeCluster().stocked()
+        let receipts = "sku,location,receive,document\na,s1,10,d\na,s2,20,d\nb,s1,30,d\nb,s2,40,d\n"
+        _ = try await runImport(receipts, as: StockRows.self, into: cluster)
+        let lines = ["a,s1,1", "a,s1,2", "a,s2,4", "b,s2,8", "a,s1,16", "b,s1,32"]
+        let text = "sku,location,receive,document\n" + lines.map { $0 + ",e\n" }.joined()
+        let limits = ImportLimits.small(entriesPerBatch: 2)
+        let (effects, _) = try await dryRun(text, as: StockRows.self, at: cluster, limits: limits)
+        #expect(effects.movements.map(\.before).sorted() == [10, 20, 30, 40])
+        #expect(effects.movements.map(\.after).sorted() == [24, 29, 48, 62])
+        #expect(cluster.stockedItemReads == 2)
+
+        let holds = """
+            reservation,owner,sku,location,quantity
+            h1,customer:c,a,s1,4
+            h2,customer:c,a,s1,4
+            h3,customer:c,a,s2,4
+            h4,customer:c,a,s1,4
+            """
+        let held = try await dryRun(
+            holds,
+            as: ReservationRows.self,
+            at: cluster,
+            limits: .small(entriesPerBatch: 1)
+        )
+        #expect(held.told.tally.refusedByReason == ["INSUFFICIENT_STOCK": 1])
+    }
+
     @Test func `says of counts, offers and holds what then happens`() async throws {
         let cluster = FakeCluster().stocked()
         let (a, s1) = (SKU(unchecked: "a"), LocationID(unchecked: "s1"))

@@ -90,6 +90,29 @@ import Testing
         }
     }
 
+    @Test func `prices and one shop's files are held against no other shop's stock`() async throws {
+        let cluster = FakeCluster().stocked()
+        func bring(_ rows: (some RowMapping).Type, _ text: String) async throws {
+            let tried = try await dryRun(text, as: rows, at: cluster).told
+            let told = try await runImport(text, as: rows, into: cluster)
+            #expect([tried.tally.imported, told.tally.imported] == [2, 2], "\(text)")
+            #expect(cluster.stockedItemReads == 0, "\(text)")
+        }
+        try await bring(ItemRows.self, "sku,price,currency\na,1.50,EUR\nb,2.50,EUR\n")
+        try await bring(OfferRows.self, "sku,location,price,currency\na,s1,1,EUR\na,s2,2,EUR\n")
+        try await bring(StockRows.self, Self.receipts + "a,s1,5,d\nb,s1,5,d\n")
+        try await bring(StockRows.self, "sku,location,counted,book\na,s1,4,5\nb,s1,3,5\n")
+    }
+
+    @Test func `a node of an earlier version is asked for each item by itself`() async throws {
+        let cluster = FakeCluster().stocked()
+        cluster.isEarlierVersion = true
+        let text = "sku,title\na,a\nb,Bee\nd,Dee\n"
+        let told = try await runImport(text, as: ItemRows.self, into: cluster)
+        #expect(told.words == ["2 there", "3 ok", "4 ok"])
+        #expect(cluster.stockedItemReads == 3)
+    }
+
     @Test func `a dry run in a hurry doesn't ask whether others write`() async throws {
         let cluster = FakeCluster().stocked()
         var limits = ImportLimits.small(entriesPerBatch: 2)

@@ -61,7 +61,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     /// - Returns: What is to be said of it, where this very file or delivery has.
     /// - Throws: `ImportFileError` if others like them have, and nobody has said which delivery this is.
     func begin(_ batch: ImportBatch, _ step: ImportPace.Step) async throws -> String? {
-        try await checkZeros(batch)
+        try await checkZeros(batch, step)
         // Before several batches ask for the same at once.
         try await learn(of: batch.entries, checksEach: false, step)
         let lines = batch.entries.filter { $0.pastKey?.isLevel == true }
@@ -86,7 +86,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     }
 
     /// Stops where a spreadsheet has taken the zeros off that codes begin with.
-    private func checkZeros(_ batch: ImportBatch) async throws {
+    private func checkZeros(_ batch: ImportBatch, _ step: ImportPace.Step) async throws {
         guard !delivery.hasNewCodes else { return }
         var whole: [SKU: [SKU]] = [:]
         for entry in batch.entries where whole.count < Self.samplesMax {
@@ -96,7 +96,8 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
         guard !whole.isEmpty else { return }
         let codes = Set(whole.keys).union(whole.values.joined())
-        let there = try await reader.soldItems(among: codes.sorted(), from: position)
+        let found = try await reader.items(codes, from: position, step)
+        let there = Set(found.values.filter { $0.state == .active }.map(\.sku))
         for (code, others) in whole.sorted(by: { $0.key < $1.key }) where !there.contains(code) {
             guard let other = others.first(where: there.contains) else { continue }
             throw ImportFileError(
@@ -186,9 +187,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
                 .map(SKU.init(unchecked:)) + sku.withZeros
         }
         // It is only a hint, so nothing is lost when nobody answers.
-        let found = try? await reader.read(Set(others.values.joined()), step) { [position] in
-            try await $0.item($1, from: position)
-        }
+        let found = try? await reader.items(Set(others.values.joined()), from: position, step)
         var outcomes = outcomes
         for (index, alike) in others {
             guard case .refused(var rejection) = outcomes[index],

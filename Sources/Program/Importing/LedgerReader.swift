@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import LedgerClient
 
 /// What an import asks of the cluster before it changes anything.
@@ -7,11 +8,10 @@ protocol LedgerReader: Sendable {
     func position() async throws(EstoqueError) -> Position
     /// The item with its stock everywhere, as of a position or later; nil when there is none.
     func item(_ sku: SKU, from position: Position) async throws(EstoqueError) -> StockedItem?
-    /// Those of some items that are sold; a quick question about many.
-    func soldItems(
-        among skus: [SKU],
-        from position: Position
-    ) async throws(EstoqueError) -> Set<SKU>
+    /// Those of a few items that there are, without their stock, which in a chain is far longer.
+    func items(_ skus: [SKU], from position: Position) async throws(EstoqueError) -> [Item]
+    /// Nil when there is no such item or location.
+    func level(_ name: LevelName, from position: Position) async throws(EstoqueError) -> StockLevel?
     /// What is different about an item at a location; nil when nothing is.
     func offer(
         _ sku: SKU,
@@ -40,6 +40,12 @@ protocol LedgerReader: Sendable {
     func denial(of command: Command) async throws(EstoqueError) -> Rejection?
 }
 
+/// An item at a location.
+struct LevelName: Hashable, Sendable {
+    var sku: SKU
+    var location: LocationID
+}
+
 /// A row of the journal, by its number and its time.
 struct JournalMark: Sendable {
     var sequence: UInt64
@@ -47,6 +53,28 @@ struct JournalMark: Sendable {
 }
 
 extension LedgerReader {
+    /// Any number of items, no more in a call than would be written in one.
+    func items(
+        _ skus: Set<SKU>,
+        from position: Position,
+        _ step: ImportPace.Step
+    ) async throws -> [SKU: Item] {
+        let size = min(step.requestsPerCallMax, APILimits.skusPerReadMax)
+        let all = Array(skus)
+        var found: [SKU: Item] = [:]
+        do throws(EstoqueError) {
+            for start in stride(from: 0, to: all.count, by: size) {
+                let some = Array(all[start...].prefix(size))
+                for item in try await items(some, from: position) { found[item.sku] = item }
+            }
+            return found
+        } catch {
+            // A node of an earlier version gives one at a time.
+            guard error.code == .unimplemented else { throw error }
+            return try await read(skus, step) { try await $0.item($1, from: position)?.item }
+        }
+    }
+
     /// Asks for several things at once, but never for too many; those that aren't there are left out.
     func read<Key: Hashable & Sendable, Value: Sendable>(
         _ keys: Set<Key>,

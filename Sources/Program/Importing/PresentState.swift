@@ -3,22 +3,18 @@ import LedgerClient
 
 /// What the ledger has of what a batch speaks of.
 struct PresentState: Sendable {
-    private struct OfferKey: Hashable, Sendable {
-        var sku: SKU
-        var location: LocationID
-    }
-
     /// Those that were asked for, there or not.
     private(set) var skus: Set<SKU> = []
-    private(set) var items: [SKU: StockedItem] = [:]
+    private(set) var items: [SKU: Item] = [:]
+    private(set) var levels: [LevelName: StockLevel] = [:]
     private var locations: [LocationID: Location] = [:]
-    private var offers: [OfferKey: Offer] = [:]
+    private var offers: [LevelName: Offer] = [:]
     private var reservations: [ReservationID: Reservation] = [:]
 
     /// Asks for what is there.
     ///
-    /// With `exactly`, each item and reservation is read on its own. Otherwise items that aren't sold, and
-    /// reservations, are taken for new ones, which is quick; where that is wrong, the ledger refuses it.
+    /// With `exactly`, each reservation is read. Otherwise they are taken for new ones, which is quick; where that is
+    /// wrong, the ledger refuses it.
     init(
         of commands: [Command],
         _ reader: some LedgerReader,
@@ -26,37 +22,28 @@ struct PresentState: Sendable {
         exactly: Bool,
         _ step: ImportPace.Step
     ) async throws {
-        var edited: Set<SKU> = []
-        /// Those that can hardly be new: a row says no title, or that they are no longer sold.
-        var old: Set<SKU> = []
-        var counted: Set<SKU> = []
+        var counted: Set<LevelName> = []
         var places: Set<LocationID> = []
-        var keys: Set<OfferKey> = []
+        var keys: Set<LevelName> = []
         var holds: Set<ReservationID> = []
         for command in commands {
             switch command {
-            case .upsertItem(let item):
-                if item.fields.contains(.title), item.state == .active {
-                    edited.insert(item.sku)
-                } else {
-                    old.insert(item.sku)
-                }
+            case .upsertItem(let item): skus.insert(item.sku)
             case .upsertLocation(let location): places.insert(location.id)
             case .setOffer(let offer):
-                keys.insert(OfferKey(sku: offer.sku, location: offer.location))
+                keys.insert(LevelName(sku: offer.sku, location: offer.location))
             case .reserve(let reserve): holds.insert(reserve.reservation)
             case .count(let count):
                 // Only those can take away more than there is.
-                for line in count.lines where line.counted < line.book { counted.insert(line.sku) }
+                for line in count.lines where line.counted < line.book {
+                    counted.insert(LevelName(sku: line.sku, location: line.location))
+                }
             default: continue
             }
         }
-        if !exactly, !edited.isEmpty {
-            edited = try await reader.soldItems(among: edited.sorted(), from: position)
-        }
-        skus = edited.union(old).union(counted)
-        items = try await reader.read(skus, step) {
-            try await $0.item($1, from: position)
+        items = try await reader.items(skus, from: position, step)
+        levels = try await reader.read(counted, step) {
+            try await $0.level($1, from: position)
         }
         locations = try await reader.read(places, step) {
             try await $0.location($1, from: position)
@@ -74,12 +61,12 @@ struct PresentState: Sendable {
     func rest(of command: Command) throws(Rejection) -> Command? {
         switch command {
         case .upsertItem(let item):
-            return try item.completed(over: items[item.sku]?.item).map(Command.upsertItem)
+            return try item.completed(over: items[item.sku]).map(Command.upsertItem)
         case .upsertLocation(let location):
             return try location.completed(over: locations[location.id])
                 .map(Command.upsertLocation)
         case .setOffer(let offer):
-            let key = OfferKey(sku: offer.sku, location: offer.location)
+            let key = LevelName(sku: offer.sku, location: offer.location)
             return offer.completed(over: offers[key]).map(Command.setOffer)
         case .count(let count):
             for line in count.lines { try check(line) }
@@ -96,8 +83,8 @@ struct PresentState: Sendable {
 
     /// Refuses a count whose book value can't have been right, since less than nothing would be left.
     private func check(_ line: CountLine) throws(Rejection) {
-        guard line.counted < line.book, let item = items[line.sku] else { return }
-        let level = item.levels.first { $0.location == line.location }?.level ?? StockLevel()
+        let name = LevelName(sku: line.sku, location: line.location)
+        guard line.counted < line.book, let level = levels[name] else { return }
         // Of another version, it is the ledger's to refuse.
         guard line.bookVersion == nil || line.bookVersion == level.version,
             level.onHand + line.counted - line.book < 0

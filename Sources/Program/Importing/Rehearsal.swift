@@ -3,13 +3,12 @@ import LedgerClient
 
 /// The ledger's own rules over copies of the rows that an import names.
 struct Rehearsal {
-    private struct LevelName: Hashable, Sendable {
-        var sku: SKU
-        var location: LocationID
-    }
-
     private var rows = InMemoryLedgerState()
-    /// Of each item that was asked for, the levels that no line has named yet.
+    /// Whether the ledger has them.
+    private var askedItems: [SKU: Bool] = [:]
+    /// Those that were asked for one by one.
+    private var askedLevels: Set<LevelName> = []
+    /// Of each item whose levels were all asked for, those that no line has named yet.
     private var unnamedLevels: [SKU: [LocationID: StockLevel]] = [:]
     private var askedLocations: Set<LocationID> = []
 
@@ -86,7 +85,6 @@ struct Rehearsal {
         case .adjust(let adjust): adjust.lines.map(name)
         case .reserve(let reserve): reserve.lines.map(name)
         case .count(let count): count.lines.map { LevelName(sku: $0.sku, location: $0.location) }
-        case .setOffer(let offer): [LevelName(sku: offer.sku, location: offer.location)]
         default: []
         }
     }
@@ -99,29 +97,33 @@ struct Rehearsal {
         from position: Position,
         _ step: ImportPace.Step
     ) async throws {
-        let levels = commands.flatMap(Self.levels)
-        var (skus, ids) = (Set(levels.map(\.sku)), Set(levels.map(\.location)))
+        let levels = Set(commands.flatMap(Self.levels))
+        var (skus, ids) = (Set<SKU>(), Set<LocationID>())
         var offers = Set<LevelName>()
         for command in commands {
             if case .upsertItem(let edit) = command { skus.insert(edit.sku) }
             if case .upsertLocation(let edit) = command { ids.insert(edit.id) }
-            if case .setOffer = command { offers.formUnion(Self.levels(of: command)) }
+            if case .setOffer(let edit) = command {
+                offers.insert(LevelName(sku: edit.sku, location: edit.location))
+            }
         }
-        skus = skus.filter { unnamedLevels[$0] == nil }
+        for name in levels.union(offers) {
+            skus.insert(name.sku)
+            ids.insert(name.location)
+        }
+        skus = skus.filter { askedItems[$0] == nil }
         ids = ids.filter { askedLocations.insert($0).inserted }
-        guard max(unnamedLevels.count + skus.count, askedLocations.count) <= Self.knownMax else {
+        guard max(askedItems.count + skus.count, askedLocations.count) <= Self.knownMax else {
             throw ImportFileError(
                 "a dry run keeps at most \(Self.knownMax) items in mind; split the file"
             )
         }
         let unread = skus.subtracting(read?.skus ?? [])
-        let items = try await reader.read(unread, step) {
-            try await $0.item($1, from: position)
-        }.merging(read?.items ?? [:]) { first, _ in first }
+        let items = try await reader.items(unread, from: position, step)
         for sku in skus {
-            let levels = (items[sku]?.levels ?? []).map { ($0.location, $0.level) }
-            unnamedLevels[sku] = Dictionary(levels) { first, _ in first }
-            guard let item = items[sku]?.item else { continue }
+            let item = items[sku] ?? read?.items[sku]
+            askedItems[sku] = item != nil
+            guard let item else { continue }
             rows.header.lastItemKey += 1
             rows.setItem(item, key: ItemKey(rows.header.lastItemKey))
         }
@@ -137,6 +139,47 @@ struct Rehearsal {
         }
         for (name, offer) in found {
             if let key = key(name), rows.offer(key) == nil { rows.setOffer(offer, key: key) }
+        }
+        let unknown = levels.filter {
+            askedItems[$0.sku] == true && unnamedLevels[$0.sku] == nil && !askedLevels.contains($0)
+        }
+        // One shop's file needs nothing of the others; a chain's would ask for each item again and again.
+        if askedLocations.count == 1 {
+            try await learn(levels: unknown, beside: read?.levels ?? [:], reader, position, step)
+        } else {
+            try await learnLevels(of: Set(unknown.map(\.sku)), reader, position, step)
+        }
+    }
+
+    private mutating func learn(
+        levels names: Set<LevelName>,
+        beside read: [LevelName: StockLevel],
+        _ reader: some LedgerReader,
+        _ position: Position,
+        _ step: ImportPace.Step
+    ) async throws {
+        let found = try await reader.read(names.subtracting(read.keys), step) {
+            try await $0.level($1, from: position)
+        }
+        askedLevels.formUnion(names)
+        for name in names {
+            guard let level = found[name] ?? read[name], let key = key(name) else { continue }
+            rows.setLevel(level, key: key)
+        }
+    }
+
+    private mutating func learnLevels(
+        of skus: Set<SKU>,
+        _ reader: some LedgerReader,
+        _ position: Position,
+        _ step: ImportPace.Step
+    ) async throws {
+        let found = try await reader.read(skus, step) { try await $0.item($1, from: position) }
+        for sku in skus {
+            let levels = (found[sku]?.levels ?? [])
+                .filter { !askedLevels.contains(LevelName(sku: sku, location: $0.location)) }
+                .map { ($0.location, $0.level) }
+            unnamedLevels[sku] = Dictionary(levels) { first, _ in first }
         }
     }
 }

@@ -25,6 +25,8 @@ final class FakeCluster: BatchSender, LedgerReader {
         var inFlightMax = 0
         var reads = 0
         var readsMax = 0
+        var stockedItemReads = 0
+        var isEarlierVersion = false
         var isMended = false
         var positionsUntilFailure = Int.max
         /// How much later than its position says it is.
@@ -65,6 +67,13 @@ final class FakeCluster: BatchSender, LedgerReader {
     var calls: Int { state.withLock { $0.calls } }
     var inFlightMax: Int { state.withLock { $0.inFlightMax } }
     var readsMax: Int { state.withLock { $0.readsMax } }
+    /// How often an item was asked for with its levels at all locations.
+    var stockedItemReads: Int { state.withLock { $0.stockedItemReads } }
+    /// Then it can't give several items at once.
+    var isEarlierVersion: Bool {
+        get { state.withLock { $0.isEarlierVersion } }
+        set { state.withLock { $0.isEarlierVersion = newValue } }
+    }
 
     func onHand(_ sku: String, _ location: String) -> Quantity? {
         state.withLock { state in
@@ -172,6 +181,7 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     func item(_ sku: SKU, from position: Position) async throws(EstoqueError) -> StockedItem? {
         await read { state in
+            state.stockedItemReads += 1
             guard let key = state.ledger.itemKey(sku), let item = state.ledger.item(key) else {
                 return nil
             }
@@ -210,11 +220,27 @@ final class FakeCluster: BatchSender, LedgerReader {
         }
     }
 
-    func soldItems(
-        among skus: [SKU],
+    func items(_ skus: [SKU], from position: Position) async throws(EstoqueError) -> [Item] {
+        guard !isEarlierVersion else {
+            throw EstoqueError(
+                Problem(code: .unimplemented, reason: .unreachable, message: "no method")
+            )
+        }
+        return await read { state in
+            skus.compactMap { state.ledger.itemKey($0).flatMap(state.ledger.item) }
+        }
+    }
+
+    func level(
+        _ name: LevelName,
         from position: Position
-    ) async throws(EstoqueError) -> Set<SKU> {
-        Set(skus.filter { item($0.text)?.state == .active })
+    ) async throws(EstoqueError) -> StockLevel? {
+        await read { state in
+            guard let item = state.ledger.itemKey(name.sku),
+                let place = state.ledger.locationKey(name.location)
+            else { return nil }
+            return state.ledger.level(LevelKey(location: place, item: item))
+        }
     }
 
     func reservation(

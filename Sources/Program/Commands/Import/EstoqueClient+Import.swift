@@ -44,18 +44,24 @@ extension EstoqueClient: BatchSender, LedgerReader {
         }
     }
 
-    func soldItems(
-        among skus: [SKU],
+    func items(_ skus: [SKU], from position: Position) async throws(EstoqueError) -> [Item] {
+        try await items(skus, .session(minPosition: position)).value
+    }
+
+    func level(
+        _ name: LevelName,
         from position: Position
-    ) async throws(EstoqueError) -> Set<SKU> {
-        var sold: Set<SKU> = []
-        // As many as a node answers at once.
-        for start in stride(from: 0, to: skus.count, by: 100) {
-            let some = Array(skus[start..<min(skus.count, start + 100)])
-            let found = try await availability(some, .session(minPosition: position)).value
-            for item in found where item.status != .unknownItem { sold.insert(item.sku) }
+    ) async throws(EstoqueError) -> StockLevel? {
+        do {
+            return try await stockLevel(
+                name.sku,
+                at: name.location,
+                .session(minPosition: position)
+            )
+            .value.level
+        } catch  where error.reason == .itemNotFound || error.reason == .locationNotFound {
+            return nil
         }
-        return sold
     }
 
     func reservation(
