@@ -51,6 +51,20 @@ def stores_show_how_much_is_known_of_each_and_what_waits(shop):
         expect(page.get_by_role("heading", name="Lojas", level=2)).to_be_visible()
 
 
+@check
+def of_a_large_chain_the_stores_are_drawn_that_need_a_look(shop):
+    stores = [{"location": f"s{number}", "state": "ACTIVE", "epoch": 1, "ageMs": number, "silentMs": 1, "lastFact": 1,
+               "allotted": 0, "openConflicts": 0, "quarantined": 0} for number in range(10_000)]
+    stores[1]["state"], stores[2]["openConflicts"], stores[3]["quarantined"] = "FROZEN", 1, 1
+    with shop.visitor(locale="en-GB") as visitor:
+        visitor.page.route(re.compile(r"/v1/stores\?"), lambda route: route.fulfill(
+            response=route.fetch(), body=json.dumps({"stores": stores, "nextPageToken": None})))
+        page = visitor.go("/ops")
+        expect(page.locator("#stores")).to_contain_text("500 of 10,000 stores")
+        drawn = page.locator("#stores tbody tr").evaluate_all("rows => rows.map((row) => row.dataset.store)")
+        assert drawn == [f"s{number}" for number in [*range(9_999, 9_502, -1), 3, 2, 1]], drawn
+
+
 def silence(page, place):
     """Lists of locations are as they would be an hour and a half after this store was heard of last."""
     def silent(route):

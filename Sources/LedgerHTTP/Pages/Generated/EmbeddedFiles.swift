@@ -17,6 +17,8 @@ import { age, named, number, t, time } from "./text.js";
 const OLD = 60_000;
 const EVERY = 5_000;
 const CONFLICTS = 50;
+/** The table is drawn anew with every answer, and the page stands still meanwhile. */
+const STORES = 500;
 let askedAt = -Infinity;
 let shown = "";
 let last = null;
@@ -63,8 +65,15 @@ function conflictRow(conflict) {
     h("td", {}, h("code", {}, conflict.conflict)));
 }
 
-const storesTable = (stores) => table("stores", ["store", "state", "epoch", "knownAge", "heardOf", "lastFact", "allotted", "conflicts", "putAside"],
-  byAge(stores).map(storeRow), [2, 3, 4, 5, 6, 7, 8]);
+const needsPerson = (store) => store.state === "FROZEN" || store.openConflicts > 0 || store.quarantined > 0;
+
+function storesTable(stores) {
+  const drawn = byAge(stores).sort((a, b) => needsPerson(b) - needsPerson(a)).slice(0, STORES);
+  const rows = table("stores", ["store", "state", "epoch", "knownAge", "heardOf", "lastFact", "allotted", "conflicts", "putAside"],
+    byAge(drawn).map(storeRow), [2, 3, 4, 5, 6, 7, 8]);
+  if (drawn.length === stores.length) return [rows];
+  return [h("p", { class: "muted small" }, t("moreStores", { shown: number(drawn.length), all: number(stores.length) })), rows];
+}
 
 function conflictsTable({ conflicts, nextPageToken }) {
   if (!conflicts.length) return [h("p", { class: "muted" }, t("noConflicts"))];
@@ -75,7 +84,7 @@ function conflictsTable({ conflicts, nextPageToken }) {
 function draw(panel) {
   const [stores, conflicts] = last;
   panel.hidden = stores.length === 0;
-  panel.querySelector("#stores").replaceChildren(storesTable(stores));
+  panel.querySelector("#stores").replaceChildren(...storesTable(stores));
   panel.querySelector("#conflicts").replaceChildren(...conflictsTable(conflicts));
 }
 
@@ -2948,6 +2957,7 @@ Object.assign(words.en, {
   putAside: "Put aside",
   openConflicts: "Open conflicts",
   noConflicts: "Nothing waits for anybody.",
+  moreStores: "{shown} of {all} stores: those that wait for a person, and those of which least is known. /v1/stores has all.",
   moreConflicts: "The first {count} are shown; /v1/conflicts has the others.",
   kind: "Kind",
   item: "Item",
@@ -3080,6 +3090,7 @@ Object.assign(words["pt-BR"], {
   putAside: "De lado",
   openConflicts: "Conflitos abertos",
   noConflicts: "Nada espera por ninguém.",
+  moreStores: "{shown} de {all} lojas: as que esperam por alguém e aquelas de que menos se sabe. /v1/stores tem todas.",
   moreConflicts: "Estes são os primeiros {count}; /v1/conflicts tem os outros.",
   kind: "Tipo",
   item: "Item",
