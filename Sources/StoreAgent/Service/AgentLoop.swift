@@ -82,7 +82,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         if let end { look.fail(end) }
     }
 
-    /// Ends the thread after what has come by now.
+    /// Ends the thread after the tills that have come by now.
     func stop() {
         inbox.update { $0.isStopping = true }
     }
@@ -106,8 +106,8 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
             }
             let taken = inbox.wait(timeout: pause) { inbox -> Inbox? in
                 guard !inbox.isEmpty || inbox.isStopping else { return nil }
-                let taken = inbox
-                inbox.inputs = []
+                var taken = inbox
+                taken.inputs = inbox.inputs.takeTurn()
                 inbox.looks = []
                 return taken
             }
