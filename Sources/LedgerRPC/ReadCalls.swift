@@ -13,15 +13,7 @@ extension LedgerServices {
         register("GetItem", ProtoGetItemRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
             let sku: SKU = try identifier(request.sku, "sku")
-            readItem(sku, try Consistency(request.consistency), for: call) { item, stamp in
-                var response = ProtoGetItemResponse()
-                response.item = ProtoItem(item.item)
-                response.levels = item.levels.map {
-                    ProtoStockLevel(sku: sku, location: $0.place.location, level: $0.level)
-                }
-                response.stamp = ProtoReadStamp(stamp)
-                return .success(response)
-            }
+            readItem(sku, try Consistency(request.consistency), for: call)
         }
         register("BatchGetItems", ProtoBatchGetItemsRequest.self, in: &router) {
             (request, call) throws(InvalidRequest) in
@@ -110,21 +102,23 @@ extension LedgerServices {
         }
     }
 
-    private func readItem<Response: SwiftProtobuf.Message & Sendable>(
-        _ sku: SKU,
-        _ consistency: Replica.Consistency,
-        for call: GRPCServerCall,
-        _ respond: @escaping @Sendable (ItemView, ReadStamp) -> Result<Response, Problem>
-    ) {
+    private func readItem(_ sku: SKU, _ consistency: Replica.Consistency, for call: GRPCServerCall)
+    {
         node.items(
             [sku],
             consistency: consistency,
             deadline: deadline(of: call),
-            completion: reply(to: call) { (read) -> Result<Response, Problem> in
+            completion: reply(to: call) { (read) -> Result<ProtoGetItemResponse, Problem> in
                 guard let item = read.value.first.flatMap({ $0 }) else {
                     return .failure(Problem(.itemNotFound(sku)))
                 }
-                return respond(item, read.stamp)
+                var response = ProtoGetItemResponse()
+                response.item = ProtoItem(item.item)
+                response.levels = item.levels.map {
+                    ProtoStockLevel(sku: sku, location: $0.place.location, level: $0.level)
+                }
+                response.stamp = ProtoReadStamp(read.stamp)
+                return .success(response)
             }
         )
     }
@@ -155,44 +149,22 @@ extension LedgerServices {
         _ consistency: Replica.Consistency,
         for call: GRPCServerCall
     ) {
-        let deadline = deadline(of: call)
-        let finish = reply(to: call) {
-            (read: Stamped<LevelFound>) -> Result<ProtoGetStockLevelResponse, Problem> in
-            switch read.value {
-            case .noItem: return .failure(Problem(.itemNotFound(sku)))
-            case .noLocation: return .failure(Problem(.locationNotFound(location)))
-            case .level(let level):
-                var response = ProtoGetStockLevelResponse()
-                response.level = ProtoStockLevel(sku: sku, location: location, level: level)
-                response.stamp = ProtoReadStamp(read.stamp)
-                return .success(response)
-            }
-        }
-        node.items([sku], consistency: consistency, deadline: deadline) { [node] read in
-            switch read {
-            case .failure(let failure): finish(.failure(failure))
-            case .success(let items):
-                guard let item = items.value.first.flatMap({ $0 }) else {
-                    return finish(.success(Stamped(value: .noItem, stamp: items.stamp)))
-                }
-                if let level = item.level(at: location)?.level {
-                    return finish(.success(Stamped(value: .level(level), stamp: items.stamp)))
-                }
-                // Never any stock here: zeros, or a location that does not exist?
-                // This waits for nothing; a second round to the quorum would be missing in the item's age.
-                let asNew = Replica.Consistency.session(minPosition: items.stamp.position)
-                node.find(.location(location), consistency: asNew, deadline: deadline) {
-                    found in
-                    finish(
-                        found.map {
-                            $0.value == nil
-                                ? Stamped(value: .noLocation, stamp: $0.stamp)
-                                : Stamped(value: .level(StockLevel()), stamp: items.stamp)
-                        }
-                    )
+        node.find(
+            .level(sku, at: location),
+            consistency: consistency,
+            deadline: deadline(of: call),
+            completion: reply(to: call) { (read) -> Result<ProtoGetStockLevelResponse, Problem> in
+                switch read.value {
+                case nil: return .failure(Problem(.itemNotFound(sku)))
+                case .noLocation: return .failure(Problem(.locationNotFound(location)))
+                case .level(let level):
+                    var response = ProtoGetStockLevelResponse()
+                    response.level = ProtoStockLevel(sku: sku, location: location, level: level)
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return .success(response)
                 }
             }
-        }
+        )
     }
 
     private func readAvailability(
@@ -239,13 +211,6 @@ extension LedgerServices {
         }
         return id
     }
-}
-
-/// What there is of one item at one location.
-private enum LevelFound {
-    case noItem
-    case noLocation
-    case level(StockLevel)
 }
 
 extension Consistency {

@@ -6,8 +6,16 @@ package enum RowName: Sendable {
     case sale(SaleID)
     case transfer(TransferID)
     case offer(SKU, LocationID)
+    case level(SKU, LocationID)
     case location(LocationID)
     case items([SKU])
+}
+
+/// What there is of an item at a location.
+package enum LevelFound: Sendable {
+    case noLocation
+    /// All zeros where there never was any.
+    case level(StockLevel)
 }
 
 /// A name, with the type of what it finds.
@@ -34,6 +42,10 @@ package struct Lookup<Row: Sendable>: Sendable {
     package static func offer(_ sku: SKU, at location: LocationID) -> Self where Row == Offer {
         Self(name: .offer(sku, location))
     }
+    /// It finds nothing where there is no such item.
+    package static func level(_ sku: SKU, at location: LocationID) -> Self where Row == LevelFound {
+        Self(name: .level(sku, location))
+    }
     package static func location(_ id: LocationID) -> Self where Row == Location {
         Self(name: .location(id))
     }
@@ -51,6 +63,12 @@ package struct Lookup<Row: Sendable>: Sendable {
             guard let item = try rows.itemKey(sku), let place = try rows.locationKey(location)
             else { return nil }
             return try rows.offer(LevelKey(location: place, item: item)) as? Row
+        case .level(let sku, let location):
+            guard let item = try rows.itemKey(sku) else { return nil }
+            guard let place = try rows.locationKey(location) else {
+                return LevelFound.noLocation as? Row
+            }
+            return LevelFound.level(try rows.level(LevelKey(location: place, item: item))) as? Row
         case .location(let id):
             guard let key = try rows.locationKey(id) else { return nil }
             return try rows.location(key) as? Row

@@ -51,6 +51,16 @@ extension TillNode {
             read(consistency, completion) { desk throws(DeskClosed) in
                 try await desk.offer(sku) as? Row
             }
+        case .level(let sku, let location):
+            let isOwn = location == desk.location
+            read(consistency) { (result: Result<Stamped<Row?>, ReadFailure>) in
+                // Of another location it can only say that there is no such item.
+                completion(
+                    result.flatMap { isOwn || $0.value == nil ? result : .failure(.noQuorum) }
+                )
+            } _: { desk throws(DeskClosed) in
+                try await desk.stock(sku).map { LevelFound.level(StockLevel(of: $0)) } as? Row
+            }
         case .items(let skus):
             read(consistency, completion) { desk throws(DeskClosed) in
                 var items: [Item] = []

@@ -10,7 +10,7 @@ import subprocess
 import time
 from unittest import mock
 
-from checks.asking import line, new_id, reserve, stocked
+from checks.asking import line, new_id, reserve, level, stocked
 from checks.backup import killed_later
 from checks.feed import metric
 from checks.runner import check
@@ -167,7 +167,7 @@ def the_writer_of_the_log_goes_first_and_that_of_the_database_last(cluster):
 @check
 def readers_get_the_memory_that_was_given_to_them(cluster):
     with cluster.alone("readers", "--read-memory", "16") as node:
-        stocked(node, 1)
+        assert level(node, *stocked(node, 1)).on_hand == 1
         for page in range(700):
             node.stock.GetAvailability(
                 reads_pb2.GetAvailabilityRequest(skus=[f"none-{page}-{n}" for n in range(100)]), timeout=30)
@@ -175,4 +175,5 @@ def readers_get_the_memory_that_was_given_to_them(cluster):
         while metric(node, "estoque_view_items_fetched_total") < 70_000:
             assert time.monotonic() < deadline, "not all were fetched"
             time.sleep(0.1)
+        assert metric(node, "estoque_view_items_fetched_total") == 70_000, "one level was read with all of its item's"
         assert 15 << 20 < metric(node, "estoque_view_bytes") <= 16 << 20

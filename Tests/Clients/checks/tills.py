@@ -11,7 +11,7 @@ import grpc
 
 from estoque.v1 import access_pb2, access_pb2_grpc, ledger_pb2_grpc, reads_pb2, reads_pb2_grpc, types_pb2
 from checks.access import closed, grant, places
-from checks.asking import TIMEOUT, ask, line, make, new_id, taken_apart
+from checks.asking import TIMEOUT, ask, failing, line, make, new_id, taken_apart
 from checks.cluster import reserve_ports
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
@@ -164,12 +164,22 @@ def a_till_works_at_its_agent_over_grpc_as_at_a_node(cluster):
             assert reason("Confirm", tokens.ana, reservation_id=order) == ""
             eventually(lambda: reason("Fulfill", tokens.ana, reservation_id=order) == "", 10, "it is handed over")
 
-            def titles():
-                answer = reads_pb2_grpc.StockServiceStub(channel).BatchGetItems(
-                    reads_pb2.BatchGetItemsRequest(skus=[mine.sku, "none"]), timeout=TIMEOUT,
+            def read(method, **fields):
+                return getattr(reads_pb2_grpc.StockServiceStub(channel), method)(
+                    getattr(reads_pb2, f"{method}Request")(**fields), timeout=TIMEOUT,
                     metadata=[("authorization", f"Bearer {tokens.ana}")])
-                return [item.title for item in answer.items]
 
+            def on_hand():
+                return read("GetStockLevel", sku=mine.sku, location_id=mine.location).level.on_hand
+
+            def titles():
+                return [item.title for item in read("BatchGetItems", skus=[mine.sku, "none"]).items]
+
+            before = on_hand()
+            assert reason("Receive", tokens.ana, lines=one(mine)) == ""
+            assert on_hand() == before + 1
+            for sku, place, why in (("none", mine, "ITEM_NOT_FOUND"), ("none", theirs, "ITEM_NOT_FOUND"), (mine.sku, theirs, "NO_QUORUM")):
+                assert failing(lambda: read("GetStockLevel", sku=sku, location_id=place.location)).reason == why
             ask(node, "UpsertItem", sku=mine.sku, title="Edited", state=1)
             eventually(lambda: titles() == ["Edited"], 10, "the agent has fetched the edit")
 

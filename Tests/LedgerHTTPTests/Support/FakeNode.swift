@@ -188,7 +188,7 @@ final class FakeNode: LedgerNode {
                 var location = state.locations.contains(id) ? place(id.text) : nil
                 location?.version = state.locationVersion
                 found = location as? Row
-            case .items: break
+            case .level, .items: break
             }
             return Stamped(value: found, stamp: state.stamp)
         }
