@@ -60,9 +60,9 @@ def of_a_large_chain_the_stores_are_drawn_that_need_a_look(shop):
         visitor.page.route(re.compile(r"/v1/stores\?"), lambda route: route.fulfill(
             response=route.fetch(), body=json.dumps({"stores": stores, "nextPageToken": None})))
         page = visitor.go("/ops")
-        expect(page.locator("#stores")).to_contain_text("500 of 10,000 stores")
+        expect(page.locator("#stores")).to_contain_text("1,000 of 10,000 stores")
         drawn = page.locator("#stores tbody tr").evaluate_all("rows => rows.map((row) => row.dataset.store)")
-        assert drawn == [f"s{number}" for number in [*range(9_999, 9_502, -1), 3, 2, 1]], drawn
+        assert drawn == [f"s{number}" for number in [*range(9_999, 9_002, -1), 3, 2, 1]], drawn
 
 
 def silence(page, place):

@@ -10,7 +10,7 @@ import subprocess
 import time
 from unittest import mock
 
-from checks.asking import line, new_id, reserve, level, stocked
+from checks.asking import level, line, new_id, reserve, stocked
 from checks.backup import killed_later
 from checks.feed import metric
 from checks.runner import check

@@ -18,7 +18,7 @@ const OLD = 60_000;
 const EVERY = 5_000;
 const CONFLICTS = 50;
 /** The table is drawn anew with every answer, and the page stands still meanwhile. */
-const STORES = 500;
+const STORES = 1000;
 let askedAt = -Infinity;
 let shown = "";
 let last = null;
