@@ -4,8 +4,10 @@ extension [AgentInput] {
     /// Rows and levels of the feed that end a turn: some milliseconds of work.
     private static let changesPerTurn = 1_000
 
-    /// Takes out what one commit is to have. A node tells what an agent has missed faster than that can write it, so
-    /// tills go ahead of the rest of it; all else keeps its order.
+    /// Takes out what one commit is to have.
+    ///
+    /// A node tells what an agent has missed faster than that can write it, so tills go ahead of the rest of it; all
+    /// else keeps its order.
     mutating func takeTurn() -> [AgentInput] {
         var (turn, rest) = ([AgentInput](), [AgentInput]())
         var room = Self.changesPerTurn
