@@ -36,7 +36,6 @@ extension RaftCore {
     /// Ticks never wait for the disk, so such a leader could go on for ever while it stores nothing. It leaves
     /// the place to others, and keeps out of the next elections, which it would win only to be stuck again.
     mutating func watchStorage(_ effects: inout Effects) {
-        let isOvertaken = peers.contains { $0.isVoter && $0.match > storage.durableIndex }
         overtakenTicks = isOvertaken ? overtakenTicks + 1 : 0
         let isStalled = oldestWriteAgeTicks >= settings.electionTicks
         if isStalled != isStorageStalled {
@@ -46,6 +45,19 @@ extension RaftCore {
         guard isStalled else { return }
         holdOffUntil = now.advanced(by: 2 * settings.electionTicks)
         if role == .leader { giveWay(&effects) }
+    }
+
+    /// Whether a quorum may get on without this leader's disk: its members have more, or may have and aren't heard here.
+    ///
+    /// Fewer could elect nobody either, since a vote needs a disk too.
+    private var isOvertaken: Bool {
+        guard peers.contains(where: { $0.isVoter && $0.match > storage.durableIndex }) else {
+            return false
+        }
+        let reached = quorum(own: storage.durableIndex) { peer in
+            2 * peer.heardAt.distance(to: now) < settings.electionTicks ? peer.match : log.lastIndex
+        }
+        return reached.map { $0 > storage.durableIndex } ?? false
     }
 
     /// Disks that are shared stall together and come back nearly so, and an election would only add to that pause.
