@@ -113,8 +113,9 @@ struct SaleBench: AsyncParsableCommand {
             let requests = (start..<min(start + 500, count)).map {
                 Request(id: .mint(), actor: client.actor, command: sale($0, lines: 5))
             }
-            for result in try await client.batch(requests, timeout: .seconds(60)) {
-                _ = try result.get()
+            let results = try await client.batch(requests, timeout: .seconds(60))
+            for case (let request, .failure) in zip(requests, results) {
+                _ = try await client.send(request.command, id: request.id)
             }
         }
         return ["perSecond": [Double(count) / ((.now - begun) / .seconds(1))]]

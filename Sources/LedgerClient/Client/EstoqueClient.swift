@@ -82,7 +82,8 @@ public final class EstoqueClient: CommandSender {
 
     /// Sends several requests in one call, each for itself: not atomic.
     ///
-    /// - Returns: What became of each, in their order.
+    /// - Returns: What became of each, in their order. Those that a change of leader has cut off are not repeated: send
+    ///   them again, with their ids.
     /// - Throws: Why there is no answer to any.
     public func batch(
         _ requests: [Request],
