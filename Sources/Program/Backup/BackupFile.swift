@@ -26,9 +26,17 @@ final class BackupFile {
 
     deinit { if input != .standardInput { try? input.close() } }
 
+    /// A whole piece but at the end, though a pipe may give less than the label at once.
     private static func read(_ input: FileDescriptor) throws -> ArraySlice<UInt8> {
         var bytes = [UInt8](repeating: 0, count: pieceBytes)
-        let count = try bytes.withUnsafeMutableBytes { try input.read(into: $0) }
+        var count = 0
+        while count < pieceBytes {
+            let more = try bytes.withUnsafeMutableBytes {
+                try input.read(into: UnsafeMutableRawBufferPointer(rebasing: $0[count...]))
+            }
+            guard more > 0 else { break }
+            count += more
+        }
         return bytes[..<count]
     }
 

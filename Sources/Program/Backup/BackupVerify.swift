@@ -54,7 +54,7 @@ struct BackupVerify: AsyncParsableCommand {
 extension BackupFile {
     /// Unpacks it among the temporary files, and checks every invariant of its ledger.
     func check() throws -> VerifyReport {
-        let directory = try WorkDirectory(named: nil)
+        let directory = try WorkDirectory.forCopy()
         defer { directory.removeIfTemporary() }
         let file = StoreFile(path: "\(directory.path)/ledger.sqlite", cluster: label.cluster)
         try unpack(to: file.path)

@@ -20,7 +20,7 @@ struct StoppedNode {
     private static let logger = Logger(label: "estoque") { _ in TextLogHandler(level: .error) }
 
     func backUp(to output: SystemPackage.FileDescriptor) throws -> BackupLabel {
-        let work = try WorkDirectory(named: nil)
+        let work = try WorkDirectory.forCopy()
         defer { work.removeIfTemporary() }
         let path = DataDirectory(path: work.path).database
         let label = try withFiles { BackupLabel(try $0.backUp(to: path), of: $0) }
@@ -35,7 +35,7 @@ struct StoppedNode {
 
     /// Serves it to one client, for the time of `body`.
     func withClient(_ body: (EstoqueClient) async throws -> Void) async throws {
-        let work = try WorkDirectory(named: nil)
+        let work = try WorkDirectory.forCopy()
         defer { work.removeIfTemporary() }
         let loop = MultiThreadedEventLoopGroup.singleton.next()
         let node = try await start(in: DataDirectory(path: work.path), on: loop)

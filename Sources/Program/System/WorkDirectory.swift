@@ -5,6 +5,19 @@ import Foundation
 package struct WorkDirectory: Sendable {
     package let path: String
     let isTemporary: Bool
+    private var sweeper: ChildProcess?
+
+    /// A temporary one that goes however this process ends: a copy of a ledger is large, and names customers.
+    static func forCopy() throws -> WorkDirectory {
+        var directory = try WorkDirectory(named: nil)
+        directory.sweeper = try? ChildProcess.start(
+            "/bin/sh",
+            ["-c", #"read -r nothing; rm -rf -- "$1""#, "sh", directory.path],
+            environment: [:],
+            output: "/dev/null"
+        )
+        return directory
+    }
 
     /// Makes it; one that was named must be empty or not there yet.
     package init(named name: String?) throws {

@@ -1,8 +1,12 @@
 """Backups of a cluster that sells, new clusters of them, and a way on when most nodes are lost."""
 import contextlib
 import csv
+import fcntl
 import json
+import os
+import signal
 import subprocess
+import termios
 import threading
 
 from checks.asking import ask, level, line, make, new_id, stocked
@@ -138,6 +142,33 @@ def a_backup_that_breaks_off_begins_anew_at_another_node(cluster):
         # What has gone into a pipe can't be taken back.
         piped = subprocess.run([cluster.binary, "backup", "create", "-", "--node", nodes], capture_output=True, timeout=60)
         assert piped.returncode == 69, piped.stderr
+
+
+@check
+def a_backup_is_verified_as_it_trickles_in_and_leaves_no_copy_when_that_is_cut_short(cluster):
+    node = cluster.followers()[0]
+    file, scratch = node.directory / "piped.backup", node.directory / "scratch"
+    scratch.mkdir()
+    run(cluster, "backup", "create", file, "--node", f"127.0.0.1:{node.rpc_port}")
+    whole = file.read_bytes()
+
+    def verify():
+        return subprocess.Popen([cluster.binary, "backup", "verify", "-"], stdin=subprocess.PIPE, bufsize=0,
+                                stdout=subprocess.DEVNULL, env={**os.environ, "TMPDIR": str(scratch)})
+
+    with verify() as process:
+        process.stdin.write(whole[:20])
+        eventually(lambda: fcntl.ioctl(process.stdin, termios.FIONREAD, bytes(4)) == bytes(4), 30, "the beginning of the label is read")
+        process.communicate(whole[20:], timeout=60)
+        assert process.returncode == 0
+    for number in (signal.SIGTERM, signal.SIGKILL):
+        with verify() as process:
+            # The header with its checksum, and empty blocks: it waits for more.
+            process.stdin.write(whole[:whole.index(0, 10) + 3] + bytes.fromhex("000000ffff") * 100_000)
+            eventually(lambda: list(scratch.glob("*/ledger.sqlite")), 30, "it is being unpacked")
+            process.send_signal(number)
+            process.wait(30)
+        eventually(lambda: not list(scratch.iterdir()), 30, "the copy is gone")
 
 
 @contextlib.contextmanager
