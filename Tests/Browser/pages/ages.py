@@ -4,7 +4,7 @@ import time
 
 from playwright.sync_api import expect
 
-from checks.runner import check
+from checks.runner import check, eventually
 from pages.shop import ready, stock_of
 
 #: Keeps the page's streams, and each state of its age.
@@ -69,6 +69,28 @@ def an_answer_from_before_the_last_event_brings_back_nothing_that_was_sold(shop)
             page.evaluate("streams[0].dispatchEvent(new Event('reset'))")
         page.wait_for_timeout(300)
         assert stock.inner_text() == "Last 5"
+
+
+@check
+def sales_bring_no_new_list_of_shops_and_a_late_one_undoes_none(shop):
+    sku, lisboa, porto = shop.item("Weathercock", Lisboa=5, Porto=1)
+    with shop.visitor() as visitor:
+        # No list every 15 s.
+        visitor.page.add_init_script("window.setInterval = () => 0")
+        page = ready(visitor.go(f"/item/{sku}"))
+        late = []
+        page.route(re.compile(f"/v1/items/{sku}/locations"), lambda route: late.append((route, route.fetch())))
+        shop.sell(sku, lisboa, 1)
+        expect(stock_of(page)).to_have_text("Last 5")
+        assert not late
+        shop.sell(sku, porto, 1)
+        eventually(lambda: page.wait_for_timeout(20) or late, 30, "an empty shelf brings a list")
+        shop.sell(sku, lisboa, 2)
+        expect(stock_of(page, lisboa)).to_have_text("Last 2")
+        [(route, answer)] = late
+        route.fulfill(response=answer)
+        expect(stock_of(page)).to_have_text("Last 2")
+        assert stock_of(page, lisboa).inner_text() == "Last 2"
 
 
 @check

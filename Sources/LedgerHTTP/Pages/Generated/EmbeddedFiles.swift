@@ -3400,18 +3400,24 @@ export function product(root, sku) {
   let listener = null;
   /** Of the last event: an answer from before it, out of a cache, would bring back what was sold. */
   let position = 0;
+  /** The last event of each place. */
+  const events = new Map();
   const heading = h("h1", { class: "product-title" }, t("loading"));
   const body = h("div", { class: "product" }, heading);
   root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))), body);
   const view = { title: sku, heading, end() { isGone = true; clearTimeout(retry); clearInterval(listener); stop(); } };
 
-  /** All at once, so that nothing jumps when a part comes later. */
-  async function look() {
+  /** All at once, so that nothing jumps when a part comes later. Places that the stream keeps up to date may be given. */
+  async function look(kept) {
     const [item, total, places] = await Promise.all([
-      get(including(position, `/v1/items/${segment(sku)}`)), availability([sku], position), locationsOf(sku, position),
-      askSilence().catch(() => {})]);
-    certify(earliest([item.stamp, total.stamp, places.stamp]));
-    return { item: item.data, entry: total.found.get(sku), locations: places.locations };
+      get(including(position, `/v1/items/${segment(sku)}`)), availability([sku], position),
+      kept ?? locationsOf(sku, position), askSilence().catch(() => {})]);
+    if (!kept) certify(earliest([item.stamp, total.stamp, places.stamp]));
+    const newest = (place) => {
+      const event = events.get(place.location);
+      return event?.position > places.stamp.position ? { ...place, ...event } : place;
+    };
+    return { item: item.data, entry: total.found.get(sku), locations: places.locations.map(newest), places };
   }
 
   async function load() {
@@ -3460,11 +3466,23 @@ export function product(root, sku) {
     }
     draw(first, false);
     // What is nowhere in an event, such as the sum over all places, is asked for; a rush makes few questions.
-    const ask = gathered(async () => draw(await look(), true), 300);
+    // The places are kept unless they are wished for: else each sale costs a chain's whole list for everybody who looks.
+    let { places } = first;
+    let [wishes, granted] = [0, 0];
+    const refresh = gathered(async () => {
+      const wish = wishes;
+      const found = await look(wish === granted ? places : null);
+      [places, granted] = [found.places, wish];
+      draw(found, true);
+    }, 300);
+    const ask = () => { wishes += 1; refresh(); };
     const told = (kind, data) => {
       position = Math.max(position, data.position);
-      if (kind === "availability" && data.location) order.told(data);
-      ask();
+      if (kind !== "availability" || !data.location) return ask();
+      events.set(data.location, data);
+      order.told(data);
+      // Only the list says what is on its way to an empty shelf.
+      return data.available > 0 ? refresh() : ask();
     };
     listener = setInterval(() => { if (!document.hidden) ask(); }, SILENCE_EVERY);
     // By places, since a sum that is capped doesn't move with each of them.
