@@ -1,5 +1,6 @@
 import Foundation
 import Logging
+import Synchronization
 
 /// Log lines for people: time, level, message, then the facts.
 struct TextLogHandler: LogHandler {
@@ -15,12 +16,14 @@ struct TextLogHandler: LogHandler {
         set { metadata[key] = newValue }
     }
 
-    func log(event: LogEvent) {
+    func log(event: LogEvent) { LogOutput.write(event, as: line) }
+
+    private func line(_ event: LogEvent) -> String {
         let facts = metadata.merging(event.metadata ?? [:]) { $1 }
             .sorted { $0.key < $1.key }
             .map { "\($0.key)=\($0.value)" }
             .joined(separator: " ")
-        Terminal.err("\(LogTimes.now()) \(event.level) \(event.message) \(facts)")
+        return "\(LogTimes.now()) \(event.level) \(event.message) \(facts)"
     }
 }
 
@@ -38,18 +41,43 @@ struct JSONLogHandler: LogHandler {
         set { metadata[key] = newValue }
     }
 
-    func log(event: LogEvent) {
+    func log(event: LogEvent) { LogOutput.write(event, as: line) }
+
+    private func line(_ event: LogEvent) -> String {
         var fields = metadata.merging(event.metadata ?? [:]) { $1 }.mapValues { "\($0)" }
         fields["time"] = LogTimes.now()
         fields["level"] = event.level.rawValue
         fields["message"] = "\(event.message)"
-        guard
-            let data = try? JSONSerialization.data(
-                withJSONObject: fields,
-                options: [.sortedKeys, .withoutEscapingSlashes]
-            )
-        else { return }
-        Terminal.err(String(decoding: data, as: UTF8.self))
+        let data = try? JSONSerialization.data(
+            withJSONObject: fields,
+            options: [.sortedKeys, .withoutEscapingSlashes]
+        )
+        return data.map { String(decoding: $0, as: UTF8.self) } ?? "{}"
+    }
+}
+
+/// Standard error, for as long as somebody takes what is there: lines come from the threads that serve, and a
+/// collector of logs that hangs would stop all nodes at once.
+private enum LogOutput {
+    /// Lines that were left out since the last one that wasn't.
+    private static let dropped = Mutex(0)
+    private static let patienceMilliseconds: Int32 = 100
+
+    static func write(_ event: LogEvent, as line: (LogEvent) -> String) {
+        dropped.withLock { dropped in
+            var output = pollfd(fd: STDERR_FILENO, events: Int16(POLLOUT), revents: 0)
+            guard poll(&output, 1, dropped > 0 ? 0 : patienceMilliseconds) != 0 else {
+                dropped += 1
+                return
+            }
+            var event = event
+            if dropped > 0 {
+                event.metadata = (event.metadata ?? [:])
+                    .merging(["log.dropped": "\(dropped)"]) { $1 }
+            }
+            dropped = 0
+            Terminal.err(line(event))
+        }
     }
 }
 
