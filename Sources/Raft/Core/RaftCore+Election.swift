@@ -25,6 +25,19 @@ extension RaftCore {
         electionDeadlineTicks = random.ticks(in: settings.electionDeadlineTicks)
     }
 
+    /// The timer stands while an election waits for this node's disk, or slow disks would end none in time (rule 18).
+    mutating func advanceElectionTimer(_ effects: inout Effects) {
+        guard leader == nil, !storage.isDone(hardStateTicket) else {
+            electionElapsedTicks += 1
+            if electionElapsedTicks >= electionDeadlineTicks { electionTimerFired(&effects) }
+            return
+        }
+        // The voters' disks may be as slow, and have another write to finish first.
+        if role == .candidate, electionDeadlineTicks < 10 * settings.electionTicks {
+            electionDeadlineTicks += 2
+        }
+    }
+
     mutating func electionTimerFired(_ effects: inout Effects) {
         restartElectionTimer()
         guard mayCampaign, !leavesElectionToOthers() else {

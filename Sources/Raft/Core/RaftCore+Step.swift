@@ -83,8 +83,7 @@ extension RaftCore {
             tickAsLeader(&effects)
         } else if now > silenceCountsFrom {
             campaignIfLeaderIsLate(&effects)
-            electionElapsedTicks += 1
-            if electionElapsedTicks >= electionDeadlineTicks { electionTimerFired(&effects) }
+            advanceElectionTimer(&effects)
         }
     }
 
