@@ -36,7 +36,12 @@ extension RaftCore {
     /// Ticks never wait for the disk, so such a leader could go on for ever while it stores nothing. It leaves
     /// the place to others, and keeps out of the next elections, which it would win only to be stuck again.
     mutating func watchStorage(_ effects: inout Effects) {
-        overtakenTicks = isOvertaken ? overtakenTicks + 1 : 0
+        overtaking.tick(
+            commit: commitIndex,
+            last: log.lastIndex,
+            durable: storage.durableIndex,
+            patienceTicks: settings.electionTicks / 2
+        )
         let isStalled = oldestWriteAgeTicks >= settings.electionTicks
         if isStalled != isStorageStalled {
             isStorageStalled = isStalled
@@ -47,25 +52,10 @@ extension RaftCore {
         if role == .leader { giveWay(&effects) }
     }
 
-    /// Whether a quorum may get on without this leader's disk: its members have more, or may have and aren't heard here.
-    ///
-    /// Fewer could elect nobody either, since a vote needs a disk too.
-    private var isOvertaken: Bool {
-        guard peers.contains(where: { $0.isVoter && $0.match > storage.durableIndex }) else {
-            return false
-        }
-        let reached = quorum(own: storage.durableIndex) { peer in
-            2 * peer.heardAt.distance(to: now) < settings.electionTicks ? peer.match : log.lastIndex
-        }
-        return reached.map { $0 > storage.durableIndex } ?? false
-    }
-
-    /// Disks that are shared stall together and come back nearly so, and an election would only add to that pause.
     private mutating func giveWay(_ effects: inout Effects) {
         if oldestWriteAgeTicks < 10 * settings.electionTicks {
-            guard overtakenTicks > settings.heartbeatTicks, transfer == nil else { return }
-            // Who commit without this disk can elect without it, too.
-            if commitIndex > storage.durableIndex { tryHandingOver(&effects) }
+            guard overtaking.isLasting, transfer == nil else { return }
+            tryHandingOver(&effects)
             guard transfer == nil else { return }
         }
         stepDown(.storageStalled, &effects)

@@ -39,8 +39,7 @@ public struct RaftCore: Sendable {
     /// No campaign before this moment: the disk was stalled (rule 18).
     var holdOffUntil: Tick = 0
     var isStorageStalled = false
-    /// For so long a quorum may have done without this leader's disk.
-    var overtakenTicks = 0
+    var overtaking = Overtaking()
     /// The state machine can't apply what it is given.
     var isApplyBlocked = false
     /// It has lost its contents, and waits for a copy (rule 28).
