@@ -52,6 +52,7 @@ package struct WorkDirectory: Sendable {
 
     package func removeIfTemporary() {
         guard isTemporary else { return }
-        try? FileManager.default.removeItem(atPath: path)
+        // The sweeper begins as soon as it is let go of.
+        withExtendedLifetime(sweeper) { try? FileManager.default.removeItem(atPath: path) }
     }
 }

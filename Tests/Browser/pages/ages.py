@@ -79,7 +79,7 @@ def sales_bring_no_new_list_of_shops_and_a_late_one_undoes_none(shop):
         visitor.page.add_init_script("window.setInterval = () => 0")
         page = ready(visitor.go(f"/item/{sku}"))
         late = []
-        page.route(re.compile(f"/v1/items/{sku}/locations"), lambda route: late.append((route, route.fetch())))
+        page.route(re.compile(f"/v1/items/{sku}/locations"), lambda route: late.append((route, route.fetch())), times=1)
         shop.sell(sku, lisboa, 1)
         expect(stock_of(page)).to_have_text("Last 5")
         assert not late

@@ -1,9 +1,10 @@
 """Nodes whose log lines nobody takes."""
 import contextlib
 import os
+import subprocess
 
 from checks.asking import ask, line, stocked
-from checks.backup import killed_later, run
+from checks.backup import killed_later
 from checks.runner import check, eventually
 
 
@@ -29,7 +30,9 @@ def nodes_sell_on_while_their_collector_of_logs_hangs_and_say_how_many_lines_it_
                 pass
 
         def change_leader():
-            run(own, "cluster", "transfer-leader", "--node", f"127.0.0.1:{own.leader().rpc_port}")
+            # The one wait for the reader is a third of the time that a handover has.
+            command = [own.binary, "cluster", "transfer-leader", "--node", f"127.0.0.1:{own.leader().rpc_port}"]
+            eventually(lambda: subprocess.run(command, capture_output=True, timeout=60).returncode == 0, 20, "another leads")
 
         sku, location = stocked(own.leader(), 5)
         change_leader()
