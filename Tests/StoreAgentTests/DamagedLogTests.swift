@@ -1,33 +1,66 @@
 import AgentCore
-import Doubles
 import Ledger
 import LedgerStore
 import StoreAgent
 import TestSupport
 import Testing
 
-@Suite("One flipped bit in the write-ahead log of a killed agent")
+/// The transactions are made here: behind a service, an acknowledgement may or may not be the last one.
+@Suite("The write-ahead log of an agent that died")
 struct DamagedLogTests {
-    /// What a killed agent leaves, with a sale more in each copy.
-    private func lives() async throws -> (folder: Folder, told: [String: TillAnswer]) {
-        let folder = Folder()
-        var left: Folder?
-        var told: [String: TillAnswer] = [:]
-        try await AgentService<EntryFactCodec>.run(folder.file(), TestCentre()) { service in
-            try await eventually("ready") { try await service.isReady() }
-            for number in 0..<6 {
-                told["sale-\(number)"] = try await service.sell(1, "sale-\(number)")
-            }
-            left = folder.afterDeath()
-        }
-        return (try #require(left), told)
+    private static let name = "agent.db-wal"
+    private static let frameBytes = 24 + 4_096
+
+    /// One transaction, with further facts.
+    @discardableResult
+    private func add(_ count: UInt64, to rows: SQLiteAgentRows) throws -> [OutboxRow] {
+        var head = try rows.head()
+        var samples = RowSamples(seed: head.sequence)
+        var writes = AgentWrites()
+        writes.facts = (1...count).map { samples.fact(head.sequence + $0) }
+        head.sequence += count
+        head.hash = try #require(writes.facts.last).hash
+        writes.records[.head] = .head(head)
+        try rows.commit(writes)
+        return writes.facts
     }
 
-    @Test("Nothing that a till was told is forgotten: it has all of it, or it refuses")
-    func refusesOrKeeps() async throws {
-        let (folder, told) = try await lives()
-        let name = "agent.db-wal"
-        let log = Folder.read(folder.file(name))
+    /// What is left when the power goes during a transaction: once for each frame that may miss the disk, and once for
+    /// each at which the file may end.
+    private func tear(_ count: UInt64, in folder: Folder) throws -> [Folder] {
+        let rows = try RowsTests.open(folder)
+        let before = folder.afterDeath()
+        let old = Folder.read(before.file(Self.name))
+        try add(count, to: rows)
+        let new = Folder.read(folder.file(Self.name))
+        let holes = old + repeatElement(0, count: max(0, new.count - old.count))
+        var logs: [[UInt8]] = []
+        for start in stride(from: 32, to: new.count, by: Self.frameBytes) {
+            let frame = start..<start + Self.frameBytes
+            guard holes[frame] != new[frame] else { continue }
+            var holed = new
+            holed[frame] = holes[frame]
+            logs += [holed, Array(new[..<start] + old.dropFirst(start))]
+        }
+        return logs.map { log in
+            let copy = before.afterDeath()
+            Folder.write(log, to: copy.file(Self.name))
+            return copy
+        }
+    }
+
+    /// What a killed agent leaves that has written six facts, each by itself.
+    private func lives() throws -> (folder: Folder, told: [OutboxRow]) {
+        let folder = Folder()
+        let rows = try RowsTests.open(folder)
+        let told = try (0..<6).flatMap { _ in try add(1, to: rows) }
+        return withExtendedLifetime(rows) { (folder.afterDeath(), told) }
+    }
+
+    @Test("With a flipped bit it has all that tills were told, or it refuses")
+    func refusesOrKeeps() throws {
+        let (folder, told) = try lives()
+        let log = Folder.read(folder.file(Self.name))
         #expect(log.count > 4_096 * 12)
         var random = SplitMix(seed: 3)
         var refused = 0
@@ -42,18 +75,11 @@ struct DamagedLogTests {
                 default: Int.random(in: 0..<log.count, using: &random)
                 }
             damaged[place] ^= 1 << UInt8.random(in: 0..<8, using: &random)
-            Folder.write(damaged, to: copy.file(name))
-            do throws(StoreError) {
-                let rows = try AgentFile.open(
-                    copy.file(),
-                    location: TestCentre.location,
-                    instance: Reference(unchecked: "0123")
-                )
-                for (id, answer) in told {
-                    let kept = try rows.fact(answering: RequestID(unchecked: id))?.till?.answer
-                    #expect(kept == answer, "\(id) after a bit flipped at \(place)")
-                }
-            } catch {
+            Folder.write(damaged, to: copy.file(Self.name))
+            do {
+                let kept = try RowsTests.open(copy).facts(after: 0, limit: 100)
+                #expect(kept == told, "after a bit flipped at \(place)")
+            } catch let error as StoreError {
                 #expect(error.code == .corrupt, "\(error)")
                 refused += 1
             }
@@ -62,18 +88,22 @@ struct DamagedLogTests {
     }
 
     @Test("A last transaction that is torn, and was never told of, is no damage")
-    func takesTornTails() async throws {
-        let (folder, told) = try await lives()
-        let log = Folder.read(folder.file("agent.db-wal"))
-        let frame = 4_096 + 24
-        // As if another sale had been on its way when the power went: frames without an end.
-        let torn = log + log[(log.count - 3 * frame)..<(log.count - frame)]
-        Folder.write(torn + [UInt8](repeating: 0, count: 5_000), to: folder.file("agent.db-wal"))
-        let rows = try AgentFile.open(
-            folder.file(),
-            location: TestCentre.location,
-            instance: Reference(unchecked: "0123")
-        )
-        #expect(try rows.head().sequence == UInt64(told.count))
+    func takesTornTails() throws {
+        let (folder, told) = try lives()
+        let remains = try tear(1, in: folder)
+        #expect(remains.count >= 4)
+        for copy in remains {
+            #expect(try RowsTests.open(copy).facts(after: 0, limit: 100) == told)
+        }
+    }
+
+    @Test("Nor is a second one, over the frames of a longer first")
+    func takesTornTailsTwice() throws {
+        let (folder, told) = try lives()
+        for first in try tear(200, in: folder) {
+            for second in try tear(1, in: first) {
+                #expect(try RowsTests.open(second).facts(after: 0, limit: 300) == told)
+            }
+        }
     }
 }

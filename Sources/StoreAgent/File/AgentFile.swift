@@ -107,6 +107,9 @@ package enum AgentFile {
         if isToBeWhole {
             try check(head, rows: rows, path)
             try rows.readCodes()
+            // What a death left behind the end of the log would look like a later transaction, were the next one torn
+            // too. On a full disk it stays.
+            try? connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
         }
         return rows
     }
