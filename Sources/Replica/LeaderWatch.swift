@@ -31,6 +31,11 @@ struct LeaderWatch {
         failures = 0
     }
 
+    /// Time that questions or answers spend behind a long message says nothing against the leader.
+    mutating func waitedOnLine(with peer: NodeID, until now: NodeInstant) {
+        if peer == leader { answeredAsOf = max(answeredAsOf, now) }
+    }
+
     mutating func failedToReach(_ peer: NodeID) {
         if peer == leader { failures += 1 }
     }
@@ -65,6 +70,9 @@ struct LeaderWatch {
 
 extension ReplicaCore {
     mutating func watchLeader(now: NodeInstant) {
+        if let long = forwarded.values.first(where: \.isLong) {
+            leaderWatch.waitedOnLine(with: long.leader, until: now)
+        }
         let patience = settings.leaderAnswerNanoseconds
         if let isLate = leaderWatch.look(raft.status, patience: patience, at: now) {
             stepRaft(.leaderLate(isLate))

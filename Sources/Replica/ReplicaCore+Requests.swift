@@ -125,7 +125,8 @@ extension ReplicaCore {
             forwarded[lastForwardID] = ForwardedRequest(
                 token: token,
                 leader: leader,
-                deadline: request.deadline
+                deadline: request.deadline,
+                isLong: request.entry.count >= Entry.longPayloadBytes
             )
             peerMessages.append((leader, .forward(id: lastForwardID, entry: request.entry)))
         }

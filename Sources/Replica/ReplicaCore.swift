@@ -41,6 +41,7 @@ package struct ReplicaCore<State: ReplicaState> {
         var token: SubmitToken
         var leader: NodeID
         var deadline: NodeInstant
+        var isLong: Bool
     }
 
     let settings: ReplicaSettings
@@ -168,6 +169,11 @@ package struct ReplicaCore<State: ReplicaState> {
             }
         case .peer(let message, let sender):
             receive(message, from: sender, now: now)
+        case .arriving(let peer, let isOfConsensus):
+            // Other messages may come on and on from a node that leads no more.
+            guard isOfConsensus || raft.role == .leader else { return }
+            stepRaft(.arriving(from: peer))
+            leaderWatch.waitedOnLine(with: peer, until: now)
         case .peerConnected(let peer, let version):
             versions[peer] = version
         case .peerUnreachable(let peer):

@@ -27,6 +27,8 @@ package enum ReplicaInput: Sendable {
     case raft(Envelope)
     /// What a peer says beside consensus.
     case peer(PeerMessage, from: NodeID)
+    /// A long message of either kind has got further by a good piece.
+    case arriving(from: NodeID, isOfConsensus: Bool)
     /// A peer is connected, and speaks this version of ``PeerMessage``.
     case peerConnected(NodeID, version: UInt16)
     /// The connection to a peer broke: what was sent there lately may be lost.

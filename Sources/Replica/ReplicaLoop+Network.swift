@@ -37,6 +37,11 @@ extension ReplicaLoop: PeerNetworkDelegate {
         }
     }
 
+    func receiving(kind: UInt8, from peer: NodeID) {
+        guard !isStopped else { return }
+        step(.arriving(from: peer, isOfConsensus: kind == FrameKinds.raft))
+    }
+
     /// Peers of an earlier version are not sent what they don't know.
     func isUnderstood(_ message: PeerMessage, by peer: NodeID) -> Bool {
         message.version <= network.version(of: peer) ?? PeerMessage.versions.lowerBound

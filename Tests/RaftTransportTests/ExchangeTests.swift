@@ -30,6 +30,24 @@ import Testing
         try await b.shutdown()
     }
 
+    @Test func `a long frame is told of while it arrives`() async throws {
+        let node = try await TestNode.start("b")
+        let socket = try await RawSocket.connect(to: node.address)
+        let piece = PeerNetworkLimits.progressBytes
+        var frame = WireBytes.frame(7, Array(repeating: 1, count: 3 * piece))
+        try await socket.write(WireBytes.hello(from: "x", to: "b") + WireBytes.frame(1, [2]))
+        for count in 1...3 {
+            let bytes = frame.readSlice(length: piece)
+            try await socket.write(try #require(bytes))
+            try await eventually { try await node.record { $0.progress.count } == count }
+        }
+        try await socket.write(frame)
+        try await eventually { try await node.record { $0.frames.count } == 2 }
+        #expect(try await node.record { $0.progress } == [7, 7, 7])
+        await socket.close()
+        try await node.shutdown()
+    }
+
     @Test func `three nodes reach one another`() async throws {
         let nodes = [
             try await TestNode.start("a"), try await TestNode.start("b"),

@@ -1,5 +1,6 @@
 package import Ledger
 import Raft
+import RaftTransport
 
 @testable import Replica
 
@@ -37,9 +38,11 @@ struct TestCluster {
     var disconnected: Set<NodeID> = []
     /// Nodes whose logs' writes don't end, and the newest of each.
     private var stalled: [NodeID: Ticket] = [:]
-    /// Bytes a second at which pieces of states travel; all else waits behind them.
+    /// Bytes a second at which entries and pieces of states travel from one node to another; all else waits behind them.
     var lineRate: UInt64?
-    private var lineFreeAt: [NodeID: NodeInstant] = [:]
+    private var lineFreeAt: [[NodeID]: NodeInstant] = [:]
+    /// How many of them have.
+    private(set) var carriedBytes = 0
     /// Whether much waits for every socket.
     var isCrowded = false
     /// These take nothing in, not even ticks.
@@ -150,11 +153,19 @@ struct TestCluster {
     }
 
     private mutating func deliver(_ input: ReplicaInput, from: NodeID, to: NodeID) {
-        var leaves = max(now, lineFreeAt[to] ?? now)
-        if let lineRate, case .peer(.snapshotChunk(_, let chunk), _) = input {
-            let time = UInt64(chunk.bytes.count) * 1_000_000_000 / lineRate
-            leaves = leaves.advanced(byNanoseconds: time)
-            lineFreeAt[to] = leaves
+        var leaves = max(now, lineFreeAt[[from, to]] ?? now)
+        if let lineRate, let (count, isOfConsensus) = input.load {
+            func after(_ bytes: Int) -> NodeInstant {
+                leaves.advanced(byNanoseconds: UInt64(bytes) * 1_000_000_000 / lineRate)
+            }
+            let piece = PeerNetworkLimits.progressBytes
+            for bytes in stride(from: piece, to: count, by: piece) {
+                let arriving = ReplicaInput.arriving(from: from, isOfConsensus: isOfConsensus)
+                underWay.append((after(bytes), to, arriving))
+            }
+            leaves = after(count)
+            lineFreeAt[[from, to]] = leaves
+            carriedBytes += count
         }
         let due = leaves.advanced(byNanoseconds: delays[from] ?? 0)
         if delays[from] != nil || due > now {
@@ -338,6 +349,20 @@ struct TestCluster {
     /// The age a node would claim now.
     func age(_ id: NodeID) -> UInt64? {
         nodes[id]?.completeAsOf.map { now.nanoseconds(since: $0) }
+    }
+}
+
+extension ReplicaInput {
+    /// The bytes of a message that may be long.
+    fileprivate var load: (count: Int, isOfConsensus: Bool)? {
+        switch self {
+        case .peer(.snapshotChunk(_, let chunk), _): return (chunk.bytes.count, false)
+        case .peer(.forward(_, let entry), _): return (entry.count, false)
+        case .raft(let envelope):
+            guard case .append(let append) = envelope.message else { return nil }
+            return (append.entries.reduce(0) { $0 + $1.payload.count }, true)
+        default: return nil
+        }
     }
 }
 

@@ -29,6 +29,8 @@ extension RaftCore {
             tick(&effects)
         case .received(let envelope):
             try receive(envelope, &effects)
+        case .arriving(let peer):
+            try messageArriving(from: peer, &effects)
         case .propose(let proposal):
             propose(proposal, &effects)
         case .read(let token):

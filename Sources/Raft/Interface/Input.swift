@@ -4,6 +4,8 @@ public enum Input: Sendable {
     case tick
     /// A message arrived.
     case received(Envelope)
+    /// A long message of a peer's is arriving, and has got further by a good piece.
+    case arriving(from: NodeID)
     /// Commands to be replicated; answered at once by a `ProposalOutcome`.
     case propose(Proposal)
     /// A linearizable read; answered by a `ReadOutcome`, later if it must be confirmed.

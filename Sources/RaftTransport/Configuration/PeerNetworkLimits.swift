@@ -2,6 +2,10 @@ package import NIOCore
 
 /// Every bound that the network between peers keeps.
 package struct PeerNetworkLimits: Sendable {
+    /// The owner is told each time that so much more of one frame has arrived. Where that takes longer than an election
+    /// timeout, below some 2 Mbit/s, a leader with a better line is looked for.
+    package static let progressBytes = 64 << 10
+
     /// The longest payload of one frame, in bytes; a frame that announces more ends its connection.
     package var payloadBytesMax = 8 << 20
     /// What may wait for one peer's socket, in bytes; beyond it frames are dropped.

@@ -48,10 +48,12 @@ struct FrameHeader {
         guard checksum == bytes.littleEndian(UInt32.self, at: offset + checkedByteCount) else {
             throw .checksum
         }
-        return FrameHeader(
-            kind: bytes.littleEndian(UInt8.self, at: offset + 5),
-            payloadByteCount: payloadByteCount
-        )
+        return FrameHeader(kind: kind(in: bytes, at: offset), payloadByteCount: payloadByteCount)
+    }
+
+    /// What the header at `offset` says that its frame is.
+    static func kind(in bytes: RawSpan, at offset: Int) -> UInt8 {
+        bytes.littleEndian(UInt8.self, at: offset + 5)
     }
 
     /// Appends one frame; `payload` writes its bytes at the buffer's end, and the header is filled

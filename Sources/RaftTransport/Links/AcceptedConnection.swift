@@ -53,6 +53,10 @@ final class AcceptedConnection: FrameEndpoint {
         if !isCut { liveness.heard() }
     }
 
+    func receiving(kind: UInt8) {
+        if let peer, !isCut { network.delegate?.receiving(kind: kind, from: peer) }
+    }
+
     func received(kind: UInt8, payload: RawSpan) {
         switch phase {
         case .open(let inbound):

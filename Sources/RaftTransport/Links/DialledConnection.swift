@@ -93,6 +93,8 @@ final class DialledConnection: FrameEndpoint {
 
     func heard() { liveness.heard() }
 
+    func receiving(kind: UInt8) {}
+
     func readCompleted() {}
 
     func received(kind: UInt8, payload: RawSpan) {

@@ -11,6 +11,8 @@ protocol FrameEndpoint: AnyObject {
 
     /// Some bytes arrived.
     func heard()
+    /// A long frame has got further by a piece.
+    func receiving(kind: UInt8)
     /// A whole and undamaged frame arrived.
     func received(kind: UInt8, payload: RawSpan)
     /// All frames of one read of the socket were given.
@@ -41,9 +43,13 @@ final class FrameHandler<Endpoint: FrameEndpoint>: ChannelInboundHandler {
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         guard endpoint.isReading else { return }
         endpoint.heard()
+        let pieces = accumulator.byteCount / PeerNetworkLimits.progressBytes
         var bytes = accumulator.join(unwrapInboundIn(data))
         do throws(FrameFault) {
             bytes.moveReaderIndex(forwardBy: try deliver(bytes.readableBytesSpan))
+            if endpoint.isReading, bytes.readableBytes / PeerNetworkLimits.progressBytes > pieces {
+                endpoint.receiving(kind: FrameHeader.kind(in: bytes.readableBytesSpan, at: 0))
+            }
             accumulator.keep(bytes)
         } catch {
             endpoint.ended(.damaged(error))

@@ -12,6 +12,8 @@ final class Recorder: PeerNetworkDelegate {
     }
 
     var frames: [Frame] = []
+    /// The kind of a long frame, for each time that it got further.
+    var progress: [UInt8] = []
     /// How many frames each read brought.
     var batches: [Int] = []
     var states: [NodeID: [PeerState]] = [:]
@@ -29,6 +31,8 @@ final class Recorder: PeerNetworkDelegate {
         )
         onFrame()
     }
+
+    func receiving(kind: UInt8, from peer: NodeID) { progress.append(kind) }
 
     func readCompleted() {
         batches.append(unbatched)

@@ -10,6 +10,7 @@ enum ScriptTrace {
         switch input {
         case .tick: "tick"
         case .received(let envelope): "received \(link(envelope))"
+        case .arriving(let peer): "arriving peer=\(peer)"
         case .propose(let proposal):
             "propose " + proposal.payloads.map(quoted).joined(separator: " ")
         case .read: "read"
