@@ -4,8 +4,8 @@ import Raft
 
 /// The way back of a forwarded request.
 ///
-/// A short request can have an answer of megabytes, such as that to a batch that extends large holds. What no frame
-/// takes, or would crowd consensus out of the line, is not sent: the follower applies the same entry, and looks it up.
+/// A short request can have an answer of megabytes, such as that to a batch that extends large holds. What would
+/// crowd consensus out of the line is not sent: the follower applies the same entry, and looks it up.
 extension ReplicaCore {
     struct AwaitedAnswer {
         /// Its key in `forwarded`, where it stays until it is told or given up.
@@ -16,8 +16,8 @@ extension ReplicaCore {
 
     /// So long an answer is always sent: all that a follower may wait for fit into half of what may wait for its socket.
     private static var shortAnswerBytes: Int { 1 << 10 }
-    /// Half of a frame.
-    private static var sentAnswerBytesMax: Int { 4 << 20 }
+    /// Heartbeats wait behind it, and over a thin line the follower would lose its leader.
+    private static var sentAnswerBytesMax: Int { 64 << 10 }
 
     /// Tells a follower what came of the entry that it had forwarded.
     mutating func reply(

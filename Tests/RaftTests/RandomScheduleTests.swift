@@ -60,7 +60,8 @@ private final class Schedule {
         if cluster.hasSpares, below(5) == 0 { return changeMembers(cluster.leader ?? id) }
         switch below(100) {
         case 0..<30: cluster.tick([id], 1 + below(3))
-        case 30..<62: deliverSome()
+        case 30..<61: deliverSome()
+        case 61: cluster.input(id, .arriving(from: anyNode()))
         case 62..<74: proposeSome(cluster.leader ?? id)
         case 74..<78: read(cluster.leader ?? id)
         case 78..<80: read(id)

@@ -40,6 +40,7 @@ struct LongAnswerTests {
 
     @Test(arguments: [
         (count: 100, lines: 330, isCrowded: false, version: 13, isSent: false),
+        (count: 3, lines: 330, isCrowded: false, version: 13, isSent: false),
         (count: 1, lines: 20, isCrowded: true, version: 13, isSent: false),
         (count: 1, lines: 20, isCrowded: false, version: 13, isSent: true),
         (count: 1, lines: 1, isCrowded: true, version: 13, isSent: true),

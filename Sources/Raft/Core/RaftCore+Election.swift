@@ -27,13 +27,12 @@ extension RaftCore {
 
     /// The timer stands while an election waits for this node's disk, or slow disks would end none in time (rule 18).
     mutating func advanceElectionTimer(_ effects: inout Effects) {
-        guard leader == nil, !storage.isDone(hardStateTicket) else {
+        let waitsForDisk = leader == nil && !storage.isDone(hardStateTicket)
+        if !waitsForDisk {
             electionElapsedTicks += 1
             if electionElapsedTicks >= electionDeadlineTicks { electionTimerFired(&effects) }
-            return
-        }
-        // The voters' disks may be as slow, and have another write to finish first.
-        if role == .candidate, electionDeadlineTicks < 10 * settings.electionTicks {
+        } else if role == .candidate, electionDeadlineTicks < 10 * settings.electionTicks {
+            // The voters' disks may be as slow, and have another write to finish first.
             electionDeadlineTicks += 2
         }
     }
