@@ -3,7 +3,6 @@ import Foundation
 import GRPCWire
 import LedgerAPI
 import NIOCore
-import NIOPosix
 import SwiftProtobuf
 import Synchronization
 import TestSupport
@@ -19,18 +18,10 @@ struct ExportReadingTests {
         _ words: [String] = [],
         from router: GRPCRouter
     ) async throws -> [Substring] {
-        var router = router
-        router.unary(ServicePath.getAvailability) { _, call in call.respond([UInt8]()) }
-        let server = try await GRPCServer.start(
-            on: MultiThreadedEventLoopGroup.singleton,
-            host: "127.0.0.1",
-            port: 0,
-            router: router
-        )
+        let (server, node) = try await router.startAsNode()
         let directory = try TemporaryDirectory()
         defer { withExtendedLifetime(directory) {} }
         let file = directory.path("export.csv")
-        let node = "127.0.0.1:\(try #require(server.localAddress.port))"
         var parsed = try command.parse([file, "--node", node, "--timeout", "60s"] + words)
         await #expect(throws: Never.self) { try await parsed.run() }
         await server.shutdown()

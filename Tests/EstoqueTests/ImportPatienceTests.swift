@@ -3,7 +3,6 @@ import Foundation
 import GRPCWire
 import LedgerAPI
 import NIOCore
-import NIOPosix
 import Synchronization
 import TestSupport
 import Testing
@@ -14,7 +13,6 @@ struct ImportPatienceTests {
     @Test func `a read that a busy node leaves unanswered is asked again`() async throws {
         let asked = Mutex(0)
         var router = GRPCRouter()
-        router.unary(ServicePath.getAvailability) { _, call in call.respond([UInt8]()) }
         router.unary(ServicePath.listTable) { _, call in
             let isFirst = asked.withLock { count in
                 count += 1
@@ -22,17 +20,11 @@ struct ImportPatienceTests {
             }
             if !isFirst { call.fail(GRPCStatus(.invalidArgument, "that ends it")) }
         }
-        let server = try await GRPCServer.start(
-            on: MultiThreadedEventLoopGroup.singleton,
-            host: "127.0.0.1",
-            port: 0,
-            router: router
-        )
+        let (server, node) = try await router.startAsNode()
         let directory = try TemporaryDirectory()
         defer { withExtendedLifetime(directory) {} }
         let file = directory.path("items.csv")
         try "sku,title\ntea,Tea\n".write(toFile: file, atomically: false, encoding: .utf8)
-        let node = "127.0.0.1:\(try #require(server.localAddress.port))"
         // On a machine that stalls it may end before it gets that far.
         try await eventually("the import reads the locations") {
             try? await ImportItems.parse([file, "--node", node]).run()

@@ -1,0 +1,20 @@
+import GRPCWire
+import LedgerAPI
+import NIOCore
+import NIOPosix
+import Testing
+
+extension GRPCRouter {
+    /// Starts a node that has no methods but these; gives its address for `--node` too.
+    func startAsNode() async throws -> (server: GRPCServer, address: String) {
+        var router = self
+        router.unary(ServicePath.getAvailability) { _, call in call.respond([UInt8]()) }
+        let server = try await GRPCServer.start(
+            on: MultiThreadedEventLoopGroup.singleton,
+            host: "127.0.0.1",
+            port: 0,
+            router: router
+        )
+        return (server, "127.0.0.1:\(try #require(server.localAddress.port))")
+    }
+}
