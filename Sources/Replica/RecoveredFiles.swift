@@ -56,6 +56,12 @@ struct RecoveredFiles: Sendable {
                     "a recovery was cut off; the same `estoque node recover` finishes it"
                 )
             }
+            guard try !fileSystem.exists(directory.restoring) else {
+                throw NodeStartError.dataDirectory(
+                    path: directory.path,
+                    reason: DataDirectory.unfinishedRestore
+                )
+            }
             if let note = try HaltNote(in: directory.path) { throw NodeStartError.halted(note) }
             var log = try openLog(settings, clusterID)
             note(log.recovered.report, logger)

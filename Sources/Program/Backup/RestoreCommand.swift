@@ -3,6 +3,7 @@ import Foundation
 import Ledger
 import LedgerStore
 import Raft
+import RaftLog
 import RaftTransport
 import Replica
 
@@ -79,12 +80,16 @@ struct RestoreCommand: AsyncParsableCommand {
         if let note = until?.note { Terminal.err(note) }
         let backup = try BackupFile(try BackupFolder(file).map(generation) ?? file)
         if backup.label.isUnconfirmed { Terminal.err(BackupLabel.unconfirmedNote) }
-        try makeDirectory()
+        try make(directory)
+        let files = PosixFileSystem()
         do {
+            try files.replace(directory.restoring, in: data, with: [])
             try backup.unpack(to: directory.database)
             let list = "\(data)/left-out.jsonl"
             let (kept, leftOut) = try replay(after: backup.label, in: directory, listingIn: list)
             let position = try cluster.found(in: directory)
+            try FileManager.default.removeItem(atPath: directory.restoring)
+            try files.syncDirectory(data)
             var note = """
                 Everything up to position \(kept) is in \(data); what was written later is lost. \
                 New positions begin after \(position).
@@ -150,7 +155,10 @@ struct RestoreCommand: AsyncParsableCommand {
         return (replay.reached.rawValue, try replay.listLeftOut(in: list))
     }
 
-    private func makeDirectory() throws {
+    private func make(_ directory: DataDirectory) throws {
+        guard !FileManager.default.fileExists(atPath: directory.restoring) else {
+            throw CommandFailure("\(data) can't be used: \(DataDirectory.unfinishedRestore)")
+        }
         do {
             try FileManager.default.createDirectory(
                 atPath: data,

@@ -29,7 +29,13 @@ package struct DataDirectory: Sendable {
     package var copies: String { path + "/copies" }
     /// There while the files of a new cluster take the place of an old one's.
     package var recovery: String { path + "/recovery" }
+    /// There while a backup is restored.
+    package var restoring: String { path + "/restoring" }
     package var halted: String { path + "/halted" }
+
+    /// What is said where ``restoring`` is found.
+    package static let unfinishedRestore =
+        "a restore into it is under way, or was cut off: then empty it, and restore again"
 
     /// A file that gets its name once it is whole and durable.
     package static func draft(of path: String) -> String { path + ".tmp" }

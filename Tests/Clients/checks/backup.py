@@ -113,6 +113,21 @@ def a_backup_taken_while_selling_makes_a_new_cluster(cluster):
     for name in ("damaged", "short"):
         assert "damaged" in run(cluster, "backup", "verify", directory / name, code=1)
 
+    half = directory / "half"
+    there = ["--data", half, "--id", "r0", "--peer-address", "127.0.0.1:1"]
+    with subprocess.Popen([cluster.binary, "restore", "-", *there], stdin=subprocess.PIPE) as cut_off:
+        # The label, and more empty blocks than are read at once.
+        whole = file.read_bytes()
+        cut_off.stdin.write(whole[:whole.index(0, 10) + 3] + b"\0\0\0\xff\xff" * 60_000)
+        cut_off.stdin.flush()
+        eventually((half / "ledger.sqlite").exists, 20, "the restore has begun")
+        cut_off.kill()
+    assert "was cut off" in run(cluster, "restore", file, *there, code=1)
+    start = subprocess.run([cluster.binary, "node", "start", "--members", "r0=127.0.0.1:1", *there,
+                            "--rpc-address", "127.0.0.1:2", "--http-address", "127.0.0.1:3"],
+                           capture_output=True, text=True, timeout=20)
+    assert start.returncode == 1 and "was cut off" in start.stderr, start
+
     def restore(new, code=0):
         return run(cluster, "restore", file, "--data", directory / new.name, "--id", new.name,
                    "--peer-address", new.peer, code=code)
