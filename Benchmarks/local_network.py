@@ -19,6 +19,8 @@ from local_cluster import Cluster
 LIBC = ctypes.CDLL(None, use_errno=True)
 CLONE_NEWNET, TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x4000_0000, 0x4004_54CA, 0x0001, 0x1000
 CALLERS = "10.0.0.254"
+# A packet that would wait longer for its line is lost.
+QUEUE_SECONDS = 0.05
 
 
 def leave_the_machines_network():
@@ -38,6 +40,9 @@ class Network:
     def __init__(self, milliseconds):
         self.milliseconds = milliseconds
         self.loss = 0
+        # Of each line from one node to another, if they have a limit; what they have carried, and when each is free.
+        self.megabits = None
+        self.carried, self.free_at = 0, {}
         # Hosts that get nothing and whose packets go nowhere, with no word to anybody.
         self.dark = set()
         # Pairs of hosts between which it is the same.
@@ -70,6 +75,18 @@ class Network:
         self.namespaces[host], self.devices[host] = os.open("/proc/thread-self/ns/net", os.O_RDONLY), device
         self.poll.register(device, select.EPOLLIN)
 
+    def carry(self, line, count):
+        """When the line will have taken so many bytes; None if they find no room."""
+        now = time.monotonic()
+        if not self.megabits:
+            return now
+        start = max(now, self.free_at.get(line, 0))
+        if start - now > QUEUE_SECONDS:
+            return None
+        self.carried += count
+        self.free_at[line] = start + count / (self.megabits * 125_000)
+        return self.free_at[line]
+
     def switch(self):
         chance, numbers, on_the_way = random.Random(1), itertools.count(), []
         while True:
@@ -80,8 +97,8 @@ class Network:
                     continue
                 if CALLERS in ends:
                     os.write(self.devices[ends[1]], packet)
-                elif chance.random() >= self.loss:
-                    due = time.monotonic() + self.milliseconds / 1_000
+                elif chance.random() >= self.loss and (through := self.carry(tuple(ends), len(packet))):
+                    due = through + self.milliseconds / 1_000
                     heapq.heappush(on_the_way, (due, next(numbers), self.devices[ends[1]], packet))
             while on_the_way and on_the_way[0][0] <= time.monotonic():
                 os.write(*heapq.heappop(on_the_way)[2:])

@@ -17,7 +17,8 @@ extension RaftCore {
 }
 
 extension AppendReply {
-    /// A refusal of nothing, which leaders of every version take for a sign of life and no more. After a heartbeat's reply
-    /// they would send the long message again.
+    /// A refusal of nothing, which leaders of every version take for a sign of life and no more.
+    ///
+    /// After a heartbeat's reply they would send the long message again.
     static var stillReceiving: AppendReply { .rejected(previous: 0, hint: .zero) }
 }

@@ -2,8 +2,9 @@ package import NIOCore
 
 /// Every bound that the network between peers keeps.
 package struct PeerNetworkLimits: Sendable {
-    /// The owner is told each time that so much more of one frame has arrived. Where that takes longer than an election
-    /// timeout, below some 1 Mbit/s, a leader with a better line is looked for.
+    /// The owner is told each time that so much more of one frame has arrived.
+    ///
+    /// Where that takes longer than an election timeout, below some 1 Mbit/s, a leader with a better line is looked for.
     package static let progressBytes = 32 << 10
 
     /// The longest payload of one frame, in bytes; a frame that announces more ends its connection.
