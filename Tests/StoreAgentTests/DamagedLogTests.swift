@@ -32,7 +32,7 @@ struct DamagedLogTests {
         let before = folder.afterDeath()
         let old = Folder.read(before.file(Self.name))
         try add(count, to: rows)
-        let new = Folder.read(folder.file(Self.name))
+        let new = withExtendedLifetime(rows) { Folder.read(folder.file(Self.name)) }
         let holes = old + repeatElement(0, count: max(0, new.count - old.count))
         var logs: [[UInt8]] = []
         for start in stride(from: 32, to: new.count, by: Self.frameBytes) {
@@ -42,6 +42,7 @@ struct DamagedLogTests {
             holed[frame] = holes[frame]
             logs += [holed, Array(new[..<start] + old.dropFirst(start))]
         }
+        #expect(logs.count >= 4)
         return logs.map { log in
             let copy = before.afterDeath()
             Folder.write(log, to: copy.file(Self.name))
@@ -90,9 +91,7 @@ struct DamagedLogTests {
     @Test("A last transaction that is torn, and was never told of, is no damage")
     func takesTornTails() throws {
         let (folder, told) = try lives()
-        let remains = try tear(1, in: folder)
-        #expect(remains.count >= 4)
-        for copy in remains {
+        for copy in try tear(1, in: folder) {
             #expect(try RowsTests.open(copy).facts(after: 0, limit: 100) == told)
         }
     }
