@@ -25,8 +25,8 @@ struct DamagedLogTests {
         return writes.facts
     }
 
-    /// What is left when the power goes during a transaction: once for each frame that may miss the disk, and once for
-    /// each at which the file may end.
+    /// What is left when the power goes during a transaction: each frame may miss the disk, and the file may end
+    /// before it or within it.
     private func tear(_ count: UInt64, in folder: Folder) throws -> [Folder] {
         let rows = try RowsTests.open(folder)
         let before = folder.afterDeath()
@@ -40,9 +40,12 @@ struct DamagedLogTests {
             guard holes[frame] != new[frame] else { continue }
             var holed = new
             holed[frame] = holes[frame]
-            logs += [holed, Array(new[..<start] + old.dropFirst(start))]
+            logs.append(holed)
+            for end in [start, start + Self.frameBytes / 2] {
+                logs.append(Array(new[..<end] + old.dropFirst(end)))
+            }
         }
-        #expect(logs.count >= 4)
+        #expect(logs.count >= 6)
         return logs.map { log in
             let copy = before.afterDeath()
             Folder.write(log, to: copy.file(Self.name))
