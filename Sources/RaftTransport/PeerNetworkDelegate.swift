@@ -6,7 +6,7 @@ package protocol PeerNetworkDelegate: AnyObject {
     func received(kind: UInt8, payload: RawSpan, from peer: NodeID)
 
     /// A further ``PeerNetworkLimits/progressBytes`` of a frame have arrived, and not yet its end.
-    func receiving(kind: UInt8, from peer: NodeID)
+    func arriving(kind: UInt8, from peer: NodeID)
 
     /// All frames of one read of one socket were given: the moment to work on them as one batch.
     func readCompleted()

@@ -37,7 +37,7 @@ extension ReplicaLoop: PeerNetworkDelegate {
         }
     }
 
-    func receiving(kind: UInt8, from peer: NodeID) {
+    func arriving(kind: UInt8, from peer: NodeID) {
         guard !isStopped else { return }
         step(.arriving(from: peer, isOfConsensus: kind == FrameKinds.raft))
     }

@@ -133,7 +133,7 @@ private final class Anybody: PeerNetworkDelegate {
         incarnation: Incarnation,
         returnAddress: PeerAddress?
     ) -> PeerVerdict { .welcome }
-    func receiving(kind: UInt8, from peer: NodeID) {}
+    func arriving(kind: UInt8, from peer: NodeID) {}
     func peerInterrupted(_ peer: NodeID) {}
     func peerChanged(_ peer: NodeID, to state: PeerState) {}
     func peerOverflowed(_ peer: NodeID) {}

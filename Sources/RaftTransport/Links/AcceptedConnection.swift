@@ -53,8 +53,8 @@ final class AcceptedConnection: FrameEndpoint {
         if !isCut { liveness.heard() }
     }
 
-    func receiving(kind: UInt8) {
-        if let peer, !isCut { network.delegate?.receiving(kind: kind, from: peer) }
+    func arriving(kind: UInt8) {
+        if let peer, !isCut { network.delegate?.arriving(kind: kind, from: peer) }
     }
 
     func received(kind: UInt8, payload: RawSpan) {

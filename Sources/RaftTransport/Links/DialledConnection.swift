@@ -93,7 +93,7 @@ final class DialledConnection: FrameEndpoint {
 
     func heard() { liveness.heard() }
 
-    func receiving(kind: UInt8) {}
+    func arriving(kind: UInt8) {}
 
     func readCompleted() {}
 

@@ -12,7 +12,7 @@ protocol FrameEndpoint: AnyObject {
     /// Some bytes arrived.
     func heard()
     /// A long frame has got further by a piece.
-    func receiving(kind: UInt8)
+    func arriving(kind: UInt8)
     /// A whole and undamaged frame arrived.
     func received(kind: UInt8, payload: RawSpan)
     /// All frames of one read of the socket were given.
@@ -48,7 +48,7 @@ final class FrameHandler<Endpoint: FrameEndpoint>: ChannelInboundHandler {
         do throws(FrameFault) {
             bytes.moveReaderIndex(forwardBy: try deliver(bytes.readableBytesSpan))
             if endpoint.isReading, bytes.readableBytes / PeerNetworkLimits.progressBytes > pieces {
-                endpoint.receiving(kind: FrameHeader.kind(in: bytes.readableBytesSpan, at: 0))
+                endpoint.arriving(kind: FrameHeader.kind(in: bytes.readableBytesSpan, at: 0))
             }
             accumulator.keep(bytes)
         } catch {

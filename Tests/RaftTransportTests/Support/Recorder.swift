@@ -32,7 +32,7 @@ final class Recorder: PeerNetworkDelegate {
         onFrame()
     }
 
-    func receiving(kind: UInt8, from peer: NodeID) { progress.append(kind) }
+    func arriving(kind: UInt8, from peer: NodeID) { progress.append(kind) }
 
     func readCompleted() {
         batches.append(unbatched)
