@@ -70,7 +70,8 @@ struct LeaderWatch {
 
 extension ReplicaCore {
     mutating func watchLeader(now: NodeInstant) {
-        if let long = forwarded.values.first(where: \.isLong) {
+        longForwarded = longForwarded.filter { forwarded[$0] != nil }
+        if let long = longForwarded.last.flatMap({ forwarded[$0] }) {
             leaderWatch.waitedOnLine(with: long.leader, until: now)
         }
         let patience = settings.leaderAnswerNanoseconds

@@ -125,9 +125,9 @@ extension ReplicaCore {
             forwarded[lastForwardID] = ForwardedRequest(
                 token: token,
                 leader: leader,
-                deadline: request.deadline,
-                isLong: request.entry.count >= Entry.longPayloadBytes
+                deadline: request.deadline
             )
+            if request.entry.count >= Entry.longPayloadBytes { longForwarded.append(lastForwardID) }
             peerMessages.append((leader, .forward(id: lastForwardID, entry: request.entry)))
         }
     }

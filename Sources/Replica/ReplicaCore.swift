@@ -41,7 +41,6 @@ package struct ReplicaCore<State: ReplicaState> {
         var token: SubmitToken
         var leader: NodeID
         var deadline: NodeInstant
-        var isLong: Bool
     }
 
     let settings: ReplicaSettings
@@ -55,6 +54,8 @@ package struct ReplicaCore<State: ReplicaState> {
     var queuedBytes = 0
     var pending = Deque<PendingRequest>()
     var forwarded: [UInt64: ForwardedRequest] = [:]
+    /// Keys of those that take long to cross a thin line; some may have been answered since the last tick.
+    var longForwarded: [UInt64] = []
     var awaitedAnswers = Deque<AwaitedAnswer>()
     var lastForwardID: UInt64 = 0
     var lastProposal: UInt64 = 0
