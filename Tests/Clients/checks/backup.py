@@ -113,21 +113,6 @@ def a_backup_taken_while_selling_makes_a_new_cluster(cluster):
     for name in ("damaged", "short"):
         assert "damaged" in run(cluster, "backup", "verify", directory / name, code=1)
 
-    half = directory / "half"
-    there = ["--data", half, "--id", "r0", "--peer-address", "127.0.0.1:1"]
-    with subprocess.Popen([cluster.binary, "restore", "-", *there], stdin=subprocess.PIPE) as cut_off:
-        # The label, and more empty blocks than are read at once.
-        whole = file.read_bytes()
-        cut_off.stdin.write(whole[:whole.index(0, 10) + 3] + b"\0\0\0\xff\xff" * 60_000)
-        cut_off.stdin.flush()
-        eventually((half / "ledger.sqlite").exists, 20, "the restore has begun")
-        cut_off.kill()
-    assert "was cut off" in run(cluster, "restore", file, *there, code=1)
-    start = subprocess.run([cluster.binary, "node", "start", "--members", "r0=127.0.0.1:1", *there,
-                            "--rpc-address", "127.0.0.1:2", "--http-address", "127.0.0.1:3"],
-                           capture_output=True, text=True, timeout=20)
-    assert start.returncode == 1 and "was cut off" in start.stderr, start
-
     def restore(new, code=0):
         return run(cluster, "restore", file, "--data", directory / new.name, "--id", new.name,
                    "--peer-address", new.peer, code=code)
@@ -144,6 +129,26 @@ def a_backup_taken_while_selling_makes_a_new_cluster(cluster):
         ask(first, "Fulfill", reservation_id=hold.reservation_id)
         assert level(first, sku, location).reserved == 0
         grown_and_sound(cluster, first, ("r2", "r3"), sku, location)
+
+
+@check
+def a_restore_that_was_cut_off_is_named_by_the_next_one_and_by_a_node(cluster):
+    node = cluster.followers()[0]
+    file, half = node.directory / "cut-off.backup", node.directory / "half"
+    run(cluster, "backup", "create", file, "--node", f"127.0.0.1:{node.rpc_port}")
+    there = ["--data", half, "--id", "r0", "--peer-address", "127.0.0.1:1"]
+    with subprocess.Popen([cluster.binary, "restore", "-", *there], stdin=subprocess.PIPE) as cut_off:
+        # The label, and more empty blocks than are read at once.
+        whole = file.read_bytes()
+        cut_off.stdin.write(whole[:whole.index(0, 10) + 3] + b"\0\0\0\xff\xff" * 60_000)
+        cut_off.stdin.flush()
+        eventually((half / "ledger.sqlite").exists, 20, "the restore has begun")
+        cut_off.kill()
+    assert "was cut off" in run(cluster, "restore", file, *there, code=1)
+    start = subprocess.run([cluster.binary, "node", "start", "--members", "r0=127.0.0.1:1", *there,
+                            "--rpc-address", "127.0.0.1:2", "--http-address", "127.0.0.1:3"],
+                           capture_output=True, text=True, timeout=20)
+    assert start.returncode == 1 and "was cut off" in start.stderr, start
 
 
 @check
