@@ -1,6 +1,7 @@
 import Foundation
 import TestSupport
 import Testing
+import Threads
 
 @testable import Ledger
 @testable import LedgerStore
@@ -17,7 +18,9 @@ struct VolumeTests {
         var day: UInt32 = 0
         private var requests = 0
 
-        init(keeping days: UInt32 = 8, volumeDays: UInt32? = nil) throws {
+        /// With `patience` its shelf is a directory that somebody has named.
+        init(keeping days: UInt32 = 8, volumeDays: UInt32? = nil, patience: Duration? = nil) throws
+        {
             var limits = StoreLimits()
             limits.traceSegmentRows = 256
             limits.identitiesPendingMin = 256
@@ -25,6 +28,11 @@ struct VolumeTests {
             limits.volumeRoundMilliseconds = 5
             directory = try TemporaryDirectory()
             var shelf = VolumeShelf(beside: directory.path("ledger.db"))
+            if let patience {
+                (limits.shelfReadPatience, limits.shelfWritePatience) = (patience, patience)
+                try shelf.prepare()
+                shelf = VolumeShelf(directory: shelf.directory)
+            }
             shelf.days = volumeDays
             twin = try Twin(
                 StoreFile(
@@ -96,10 +104,9 @@ struct VolumeTests {
         }
 
         var volumes: [String] {
-            let shelf = twin.file.shelf
-            return shelf.names().filter { $0.hasSuffix(".volume") }.sorted().map {
-                "\(shelf.directory)/\($0)"
-            }
+            let directory = twin.file.shelf.directory
+            let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+            return names.filter { $0.hasSuffix(".volume") }.sorted().map { "\(directory)/\($0)" }
         }
     }
 
@@ -226,19 +233,23 @@ struct VolumeTests {
         let volume = try #require(try shop.reader.rows.volumes?.all().first?.volume)
         let url = URL(filePath: shop.volumes[0])
         let sound = try Data(contentsOf: url)
-        try VolumeFile(volume, at: url.path).check()
+        try VolumeFile(volume, at: url.path, by: ShelfWay()).check()
         for offset in sound.indices {
             var flipped = sound
             flipped[offset] ^= 1 << (offset % 8)
             for spoilt in [flipped, sound.prefix(offset)] {
                 try spoilt.write(to: url)
-                #expect(throws: StoreError.self) { try VolumeFile(volume, at: url.path).check() }
+                #expect(throws: StoreError.self) {
+                    try VolumeFile(volume, at: url.path, by: ShelfWay()).check()
+                }
                 #expect(!FileManager.default.fileExists(atPath: url.path))
             }
         }
         // Nor does another volume pass under its name.
         try Data(contentsOf: URL(filePath: shop.volumes[0])).write(to: url)
-        #expect(throws: StoreError.self) { try VolumeFile(volume, at: url.path).check() }
+        #expect(throws: StoreError.self) {
+            try VolumeFile(volume, at: url.path, by: ShelfWay()).check()
+        }
     }
 
     @Test(arguments: [
@@ -269,11 +280,12 @@ struct VolumeTests {
         #expect(error?.code == .notKept)
     }
 
-    @Test(arguments: [0, 3] as [UInt32])
+    @Test(arguments: [0, 3] as [UInt32], [nil, Duration.seconds(60)])
     func `the keeper seals, cuts, and drops what is older than it is told`(
-        days: UInt32
+        days: UInt32,
+        patience: Duration?
     ) async throws {
-        var shop = try Shop(volumeDays: days)
+        var shop = try Shop(volumeDays: days, patience: patience)
         try shop.pass(days: 14)
         try shop.pass(days: 6, keeping: false)
         try await Self.keeping(shop.twin.file) { _, _, _, answer in
@@ -328,13 +340,54 @@ struct VolumeTests {
         #expect(try shop.reader.retentionReport().report.rowsLive == 9)
     }
 
+    /// Whoever opens a pipe waits for its other end, as for a share whose server is gone.
+    @Test(arguments: [\.note, \.draft] as [any KeyPath<VolumeShelf, String> & Sendable])
+    func
+        `a shelf that doesn't answer holds no reader, and the keeper tells of it and goes on afterwards`(
+            file: any KeyPath<VolumeShelf, String> & Sendable
+        ) async throws
+    {
+        var shop = try Shop(patience: .seconds(1))
+        try shop.pass(days: 12, keeping: false)
+        let nobody: VolumeKeeper.Source = { _, _, _, answer in answer(.nobody) }
+        let isKept = { try shop.reader.rows.cut().sequence + 9 == shop.twin.memory.journal.count }
+        try await Self.keeping(shop.twin.file, source: nobody, until: isKept)
+        try shop.pass(days: 1, keeping: false)
+
+        let pipe = shop.twin.file.shelf[keyPath: file]
+        try await eventually("the last draft is gone") {
+            (try? shop.twin.file.shelf.writing.call { true }) == true
+        }
+        try #require(mkfifo(pipe, 0o600) == 0)
+        let failure = Monitor<StoreError?>(nil)
+        try await Self.keeping(shop.twin.file, source: nobody) {
+            failure.current == .silentShelf
+        } report: { _, found in
+            failure.update { $0 = found }
+        }
+        #expect(try !isKept())
+        let recent = try shop.reader.history(HistoryQuery(.item(Shop.tea), pageSize: 3))
+        #expect(recent.page.entries.map(\.row) == shop.twin.memory.journal.suffix(3).reversed())
+        if file == \.note {
+            #expect(throws: StoreError.silentShelf) { try shop.reader.retentionReport() }
+            #expect(throws: StoreError.silentShelf) { try shop.reader.sold("day-1") }
+        }
+
+        let otherEnd = open(pipe, O_RDWR)
+        defer { close(otherEnd) }
+        unlink(pipe)
+        try await Self.keeping(shop.twin.file, source: nobody, until: isKept)
+        try await eventually("an old sale is found") { (try? shop.reader.sold("day-1")) != nil }
+    }
+
     private static func keeping(
         _ file: StoreFile,
         source: @escaping VolumeKeeper.Source,
-        until isDone: () throws -> Bool
+        until isDone: () throws -> Bool,
+        report: @escaping VolumeKeeper.Report = { _, _ in }
     ) async throws {
         let writer = try StoreWriter(file, progress: StoreProgress(try file.prepare())) { _ in }
-        let keeper = VolumeKeeper(file, writer: writer, source: source) { _, _ in }
+        let keeper = VolumeKeeper(file, writer: writer, source: source, report: report)
         defer {
             keeper.stop()
             writer.stop()

@@ -21,7 +21,7 @@ package struct StoreFile: Sendable {
         pageGuard: PageGuard? = nil,
         shelf: VolumeShelf? = nil
     ) {
-        self.shelf = shelf ?? VolumeShelf(beside: path)
+        self.shelf = shelf?.opened(limits) ?? VolumeShelf(beside: path)
         self.path = path
         self.cluster = cluster
         self.limits = limits

@@ -29,6 +29,8 @@ extension StoreReader {
                 for row in found { try sealer.add(row) }
                 next = last.sequence + 1
             }
+            // Not within the snapshot: the shelf may take long.
+            try sealer.writeFullBlocks()
             guard pause() else { throw StoreError(.cancelled, "the volume was given up") }
         }
         let volume = try sealer.finish(range)
@@ -66,6 +68,7 @@ private struct VolumeSealer {
     private var traces: [TraceEntry] = []
     private var end = JournalPlace()
     private var blocks: [VolumeFormat.Section: (bytes: [UInt8], number: UInt64)] = [:]
+    private var full: [(bytes: [UInt8], key: UInt64, end: JournalPlace)] = []
 
     init(_ reader: StoreReader, _ draft: VolumeDraft?) throws(StoreError) {
         self.draft = draft
@@ -80,7 +83,7 @@ private struct VolumeSealer {
         checksum = CRC.of(bytes, after: checksum)
         guard draft != nil else { return }
         end = row.place
-        try add(bytes, to: .rows)
+        add(bytes, to: .rows)
         for term in try tracer.terms(of: row) {
             traces.append(TraceEntry(term: term, sequence: row.sequence))
         }
@@ -88,8 +91,8 @@ private struct VolumeSealer {
         bytes = []
         document.outcome.encode(into: &bytes)
         switch document {
-        case .reservation: try add(bytes, to: .reservations)
-        case .transfer: try add(bytes, to: .transfers)
+        case .reservation: add(bytes, to: .reservations)
+        case .transfer: add(bytes, to: .transfers)
         // No table lists sales.
         case .sale: break
         }
@@ -99,8 +102,9 @@ private struct VolumeSealer {
         let volume = Volume(rows: rows, checksum: checksum)
         guard let draft else { return volume }
         for section in [.rows, .reservations, .transfers] as [VolumeFormat.Section] {
-            try flush(section)
+            closeBlock(of: section)
         }
+        try writeFullBlocks()
         IndexSort.sort(&traces)
         try TraceLeaf.pack(traces, base: rows.lowerBound, bytesMax: limits.pageBytes) {
             (prefix, leaf) throws(StoreError) in
@@ -111,17 +115,19 @@ private struct VolumeSealer {
         return volume
     }
 
-    private mutating func add(
-        _ record: [UInt8],
-        to section: VolumeFormat.Section
-    ) throws(StoreError) {
-        blocks[section, default: ([], 0)].bytes.append(record: record)
-        if blocks[section]?.bytes.count ?? 0 >= limits.volumeBlockBytes { try flush(section) }
+    mutating func writeFullBlocks() throws(StoreError) {
+        for block in full { try draft?.add(block.bytes, key: block.key, end: block.end) }
+        full = []
     }
 
-    private mutating func flush(_ section: VolumeFormat.Section) throws(StoreError) {
+    private mutating func add(_ record: [UInt8], to section: VolumeFormat.Section) {
+        blocks[section, default: ([], 0)].bytes.append(record: record)
+        if blocks[section]?.bytes.count ?? 0 >= limits.volumeBlockBytes { closeBlock(of: section) }
+    }
+
+    private mutating func closeBlock(of section: VolumeFormat.Section) {
         guard let (bytes, number) = blocks[section], !bytes.isEmpty else { return }
-        try draft?.add(bytes, key: section.key(section == .rows ? end.sequence : number), end: end)
+        full.append((bytes, section.key(section == .rows ? end.sequence : number), end))
         blocks[section] = ([], number + 1)
     }
 }

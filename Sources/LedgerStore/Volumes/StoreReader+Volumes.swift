@@ -32,7 +32,7 @@ extension StoreReader {
             let sealed = try rows.volumes?.all() ?? []
             guard !sealed.isEmpty else { return (report, header.position) }
             let dropped = try shelf.dropped()
-            let names = shelf.names()
+            let names = try shelf.names()
             let wanted = sealed.filter { $0.end.sequence > dropped }.map(\.volume)
             report.rowsDropped = min(dropped, report.rowsCut)
             report.missing = wanted.reversed().filter { !names.contains($0.name) }
@@ -97,6 +97,20 @@ extension StoreReader {
         limit: Int
     ) throws(StoreError) -> [UInt64] {
         let cut = try rows.cut().sequence
+        // The shelf is left alone while the database has enough.
+        if newestFirst, bounds.lowerBound <= cut, cut < bounds.upperBound {
+            var found: [UInt64] = []
+            for part in [cut + 1...bounds.upperBound, bounds.lowerBound...cut]
+            where found.count < limit {
+                found += try sequences(
+                    range,
+                    in: part,
+                    newestFirst: true,
+                    limit: limit - found.count
+                )
+            }
+            return found
+        }
         let dropped = bounds.lowerBound > cut ? 0 : min(try shelf.dropped(), cut)
         var (first, last) = (max(bounds.lowerBound, dropped + 1), bounds.upperBound)
         guard let range else {
@@ -164,7 +178,7 @@ extension StoreReader {
         if let openVolume, openVolume.volume.rows.contains(sequence) { return openVolume }
         let volume = try sealed(with: sequence).volume
         do {
-            let file = try VolumeFile(volume, at: shelf.path(volume))
+            let file = try VolumeFile(volume, at: shelf.path(volume), by: shelf.reading)
             openVolume = file
             return file
         } catch {

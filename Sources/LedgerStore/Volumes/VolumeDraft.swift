@@ -5,33 +5,35 @@ import Threads
 /// A volume's file while it is written; it is removed unless it is shelved.
 final class VolumeDraft {
     private let shelf: VolumeShelf
-    private let descriptor: Int32
+    private let file: ShelfFile
     private(set) var byteCount = 0
     private var entries: [VolumeFormat.Entry] = []
 
     init(on shelf: VolumeShelf) throws(StoreError) {
         try shelf.prepare()
-        descriptor = open(shelf.draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o644)
-        guard descriptor >= 0 else { throw Directory.failure("open", shelf.draft) }
+        file = try shelf.writing.call { [path = shelf.draft] () throws(StoreError) in
+            guard let file = ShelfFile(path, O_WRONLY | O_CREAT | O_TRUNC, by: shelf.writing)
+            else { throw Directory.failure("open", path) }
+            return file
+        }
         self.shelf = shelf
     }
 
-    deinit {
-        close(descriptor)
-        Directory.removeIfThere(shelf.draft)
-    }
+    deinit { shelf.remove(shelf.draft) }
 
     func write(_ bytes: [UInt8]) throws(StoreError) {
-        var done = 0
-        while done < bytes.count {
-            let count = bytes[done...].withUnsafeBytes {
-                Glibc.write(descriptor, $0.baseAddress, $0.count)
+        try shelf.writing.call { [file, shelf] () throws(StoreError) in
+            var done = 0
+            while done < bytes.count {
+                let count = bytes[done...].withUnsafeBytes {
+                    Glibc.write(file.descriptor, $0.baseAddress, $0.count)
+                }
+                guard count > 0 else { throw Directory.failure("write", shelf.draft) }
+                done += count
             }
-            guard count > 0 else { throw Directory.failure("write", shelf.draft) }
-            done += count
+            SharedDisk.beginWriteback(file.descriptor)
         }
-        byteCount += done
-        SharedDisk.beginWriteback(descriptor)
+        byteCount += bytes.count
     }
 
     /// Packs and writes a part.
@@ -63,7 +65,7 @@ final class VolumeDraft {
 
     /// Reads it back, and gives it its name: the rows may leave the database after this.
     func shelve(as volume: Volume) throws(StoreError) {
-        try VolumeFile(volume, at: shelf.draft).check()
+        try VolumeFile(volume, at: shelf.draft, by: shelf.writing).check()
         try shelf.shelve(volume)
     }
 }

@@ -10,19 +10,28 @@ final class VolumeFile {
 
     let volume: Volume
     private let path: String
-    private let descriptor: Int32
+    private let way: ShelfWay
+    private let file: ShelfFile
     private var directory = 0
     private var count = 0
     /// The block of rows that was read last.
     private var block: [JournalRow] = []
 
-    init(_ volume: Volume, at path: String) throws(StoreError) {
-        let descriptor = open(path, O_RDONLY | O_CLOEXEC)
-        guard descriptor >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
-        self.descriptor = descriptor
+    init(_ volume: Volume, at path: String, by way: ShelfWay) throws(StoreError) {
+        let (file, length) = try way.call { () throws(StoreError) in
+            guard let file = ShelfFile(path, O_RDONLY, by: way) else {
+                throw Self.missing(path, String(cString: strerror(errno)))
+            }
+            // A disk that fails says nothing of the file's length.
+            let length = lseek(file.descriptor, 0, SEEK_END)
+            guard length >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
+            return (file, Int(length))
+        }
+        self.way = way
+        self.file = file
         self.volume = volume
         self.path = path
-        let end = Int(lseek(descriptor, 0, SEEK_END)) - VolumeFormat.trailerBytes
+        let end = length - VolumeFormat.trailerBytes
         guard end >= 0 else { throw damaged() }
         var trailer = ByteReader(try read(at: end, VolumeFormat.trailerBytes))
         guard let count = trailer.number(), trailer.rest() == VolumeFormat.magic, count > 0,
@@ -31,8 +40,6 @@ final class VolumeFile {
         self.count = Int(count)
         directory = end - self.count * Entry.bytes
     }
-
-    deinit { close(descriptor) }
 
     /// Holds every byte against its checksum.
     func check() throws(StoreError) {
@@ -145,15 +152,18 @@ final class VolumeFile {
     }
 
     private func read(at offset: Int, _ count: Int) throws(StoreError) -> [UInt8] {
-        var bytes = [UInt8](repeating: 0, count: count)
-        let found = pread(descriptor, &bytes, count, off_t(offset))
-        guard found >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
+        let (bytes, found) = try way.call { [file, path] () throws(StoreError) in
+            var bytes = [UInt8](repeating: 0, count: count)
+            let found = pread(file.descriptor, &bytes, count, off_t(offset))
+            guard found >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
+            return (bytes, found)
+        }
         guard found == count else { throw damaged() }
         return bytes
     }
 
     private func damaged() -> StoreError {
-        if path.hasSuffix(volume.name) { rename(path, path + ".damaged") }
+        if path.hasSuffix(volume.name) { way.later { [path] in rename(path, path + ".damaged") } }
         return Self.missing(path, "it is damaged")
     }
 

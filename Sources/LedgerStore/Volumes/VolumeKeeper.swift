@@ -23,8 +23,8 @@ package final class VolumeKeeper: Sendable {
             _ answer: @escaping @Sendable (Piece) -> Void
         ) -> Void
 
-    /// What a round has come to: how it stands, and what has failed.
-    package typealias Report = @Sendable (RetentionReport, StoreError?) -> Void
+    /// What a round has come to: how it stands, if the shelf has told, and what has failed.
+    package typealias Report = @Sendable (RetentionReport?, StoreError?) -> Void
 
     private let isStopping = Monitor(false)
     private let thread: PlatformThread
@@ -73,7 +73,7 @@ package final class VolumeKeeper: Sendable {
                 if error.code == .cancelled { return }
                 failure = error
             }
-            if let standing = try? reader.retentionReport().report { report(standing, failure) }
+            report(try? reader.retentionReport().report, failure)
         }
 
         private mutating func keep(_ reader: StoreReader, _ report: Report) throws(StoreError) {
@@ -98,17 +98,17 @@ package final class VolumeKeeper: Sendable {
             guard number.isMultiple(of: Self.roundsPerCheck), !sealed.isEmpty else { return }
             let volume = sealed[Int.random(in: sealed.indices)].volume
             // One that is damaged is put aside, and missed in the next round.
-            try? VolumeFile(volume, at: file.shelf.path(volume)).check()
+            try? VolumeFile(volume, at: file.shelf.path(volume), by: file.shelf.reading).check()
         }
 
         private func drop(_ old: ArraySlice<SealedVolume>) throws(StoreError) {
             guard let last = old.last else { return }
             try file.shelf.drop(through: last.end.sequence)
-            let names = file.shelf.names()
+            let names = try file.shelf.names()
             for sealed in old {
                 for name in [sealed.volume.name, sealed.volume.name + ".damaged"]
                 where names.contains(name) {
-                    Directory.removeIfThere("\(file.shelf.directory)/\(name)")
+                    file.shelf.remove("\(file.shelf.directory)/\(name)")
                 }
             }
         }

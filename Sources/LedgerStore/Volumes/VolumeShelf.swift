@@ -1,11 +1,12 @@
 import Glibc
 import Ledger
+import Threads
 
 /// The directory of a node's volumes, and how long they stay there.
 ///
 /// Volumes never change, and several nodes may share a directory. The file `dropped` has the last row that is no longer
 /// wanted: what is missing up to there was dropped, and what is missing behind it is missed.
-package struct VolumeShelf: Equatable, Sendable {
+package struct VolumeShelf: Sendable {
     package var directory: String
     /// Days beyond the horizon that a volume is kept for; nil: for good.
     package var days: UInt32?
@@ -15,6 +16,8 @@ package struct VolumeShelf: Equatable, Sendable {
     package var isReadOnly = false
     /// A directory that somebody has named isn't made: a disk that isn't mounted must not be stood in for.
     private var isMade = false
+    /// Two, so that no question waits behind a sync.
+    private(set) var (reading, writing) = (ShelfWay(), ShelfWay())
 
     package init(directory: String) { self.directory = directory }
 
@@ -24,15 +27,24 @@ package struct VolumeShelf: Equatable, Sendable {
         isMade = true
     }
 
+    /// For use: a directory that somebody has named may be another machine's, and is waited for within limits.
+    func opened(_ limits: StoreLimits) -> VolumeShelf {
+        guard !isMade else { return self }
+        var shelf = self
+        shelf.reading.courier = Courier(name: "shelf-reader", patience: limits.shelfReadPatience)
+        shelf.writing.courier = Courier(name: "shelf-writer", patience: limits.shelfWritePatience)
+        return shelf
+    }
+
     func path(_ volume: Volume) -> String { "\(directory)/\(volume.name)" }
 
     /// Where a volume is until it is whole and durable.
     var draft: String { "\(directory)/\(String(CRC.of(Array(owner.utf8)), radix: 16)).draft" }
-    private var note: String { directory + "/dropped" }
+    var note: String { directory + "/dropped" }
 
     /// The last row that was dropped.
     func dropped() throws(StoreError) -> UInt64 {
-        let bytes = try Directory.read(note, at: 0, count: 32) ?? []
+        let bytes = try read(note, at: 0, count: 32) ?? []
         return UInt64(String(decoding: bytes.prefix { $0 != 10 }, as: UTF8.self)) ?? 0
     }
 
@@ -40,7 +52,14 @@ package struct VolumeShelf: Equatable, Sendable {
     func drop(through sequence: UInt64) throws(StoreError) {
         guard sequence > (try dropped()) else { return }
         try prepare()
-        try Directory.write(Array("\(sequence)\n".utf8), to: note)
+        try writing.call { () throws(StoreError) in
+            try Directory.write(Array("\(sequence)\n".utf8), to: note)
+        }
+    }
+
+    /// Nobody waits for it; only on the log's disk is its room given back gently.
+    func remove(_ path: String) {
+        writing.later { if isMade { Directory.removeIfThere(path) } else { unlink(path) } }
     }
 
     /// Whether a volume that ends at a time is kept, with the horizon where it is.
@@ -55,7 +74,11 @@ package struct VolumeShelf: Equatable, Sendable {
     }
 
     /// The names of the files that are there.
-    func names() -> Set<String> {
+    func names() throws(StoreError) -> Set<String> {
+        try reading.call { Self.names(in: directory) }
+    }
+
+    private static func names(in directory: String) -> Set<String> {
         guard let listing = opendir(directory) else { return [] }
         defer { closedir(listing) }
         var names: Set<String> = []
@@ -70,13 +93,26 @@ package struct VolumeShelf: Equatable, Sendable {
 
     /// Gives the draft a volume's name, durably.
     func shelve(_ volume: Volume) throws(StoreError) {
-        try Directory.syncContents(of: draft)
-        guard rename(draft, path(volume)) == 0 else { throw Directory.failure("rename", draft) }
-        try Directory.sync(containing: draft)
+        try writing.call { [draft] () throws(StoreError) in
+            try Directory.syncContents(of: draft)
+            guard rename(draft, path(volume)) == 0 else { throw Directory.failure("rename", draft) }
+            try Directory.sync(containing: draft)
+        }
     }
 
     /// A piece of a volume's file for another node, empty at its end; nil when it isn't here.
     package func piece(of volume: Volume, at offset: Int, count: Int) -> [UInt8]? {
-        try? Directory.read(path(volume), at: offset, count: count)
+        try? read(path(volume), at: offset, count: count)
+    }
+
+    /// Whatever fails here, the database is sound, and another node may answer.
+    private func read(_ path: String, at offset: Int, count: Int) throws(StoreError) -> [UInt8]? {
+        do {
+            return try reading.call { () throws(StoreError) in
+                try Directory.read(path, at: offset, count: count)
+            }
+        } catch {
+            throw StoreError(.volumeMissing, error.message)
+        }
     }
 }

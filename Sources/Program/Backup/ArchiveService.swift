@@ -1,12 +1,12 @@
 import Foundation
 import Ledger
 import Logging
-import NIOPosix
 import Raft
 import RaftLog
 import Replica
 import ServiceLifecycle
 import Synchronization
+import Threads
 
 /// Where a node's committed entries go, and how often.
 struct ArchiveSettings: CustomStringConvertible {
@@ -43,6 +43,9 @@ final class ArchiveService: Service {
     private let logger: Logger
     private let progress: Mutex<Progress>
     private static let commandLimit = Duration.seconds(300)
+    private static let patience = Duration.seconds(10)
+    /// The archive's disk may be another machine's, and hang: no thread that others need goes there.
+    private let courier = Courier(name: "archive", patience: patience)
 
     init(_ settings: ArchiveSettings, of node: ReplicaNode, in data: DataDirectory, logger: Logger)
     {
@@ -126,7 +129,12 @@ final class ArchiveService: Service {
         switch settings.destination {
         case .directory(let directory):
             // It isn't made: a volume that isn't mounted must not be stood in for by this machine's disk.
-            guard FileManager.default.isWritableFile(atPath: directory) else {
+            guard
+                try await reach(
+                    directory,
+                    { FileManager.default.isWritableFile(atPath: directory) }
+                )
+            else {
                 throw CommandFailure("\(directory) isn't there, or this user may not write into it")
             }
             try await write(bytes, to: "\(directory)/\(name)", in: directory)
@@ -140,8 +148,26 @@ final class ArchiveService: Service {
     }
 
     private func write(_ bytes: [UInt8], to path: String, in directory: String) async throws {
-        try await NIOThreadPool.singleton.runIfActive {
+        try await reach(directory) {
             try PosixFileSystem().replace(path, in: directory, with: bytes)
+        }
+    }
+
+    /// Waits however long it takes, since a second try would only queue behind it; but not in silence.
+    private func reach<R: Sendable>(
+        _ directory: String,
+        _ call: @escaping @Sendable () throws -> R
+    ) async throws -> R {
+        let watch = Task { [logger] in
+            guard (try? await Task.sleep(for: Self.patience)) != nil else { return }
+            logger.error(
+                "entries can't be archived",
+                metadata: ["reason": "\(directory) doesn't answer"]
+            )
+        }
+        defer { watch.cancel() }
+        return try await withCheckedThrowingContinuation { continuation in
+            courier.later { continuation.resume(with: Result(catching: call)) }
         }
     }
 

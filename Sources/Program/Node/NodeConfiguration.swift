@@ -9,6 +9,7 @@ import Raft
 import RaftTransport
 import Replica
 import SecureWire
+import Threads
 
 /// The settings of one node, checked.
 struct NodeConfiguration {
@@ -133,7 +134,13 @@ struct NodeConfiguration {
         archive = try Self.archive(settings)
         node.isArchived = archive != nil
         if let directory = settings.text("volumes") {
-            guard FileManager.default.isWritableFile(atPath: directory + "/.") else {
+            // A share that doesn't answer keeps no node from starting.
+            let isWritable = Courier(
+                name: "shelf-check",
+                patience: node.limits.store.shelfReadPatience
+            )
+            .call { FileManager.default.isWritableFile(atPath: directory + "/.") }
+            guard isWritable != false else {
                 throw ValidationError(
                     "--volumes \(directory): there is no such directory, or this user may not write into it"
                 )

@@ -30,7 +30,7 @@ struct VolumeWatch {
             ),
             (
                 "estoque_volumes_failing", failure == nil ? 0 : 1,
-                "1 while volumes can't be written, fetched or dropped."
+                "1 while volumes can't be read, written, fetched or dropped."
             ),
         ]
         .map { NodeMetrics.Sample($0, .gauge, $1, help: $2) }
@@ -39,17 +39,19 @@ struct VolumeWatch {
 
 /// Volumes between nodes: a copy of the state has none, so a new node serves at once and fetches them afterwards.
 extension ReplicaLoop {
-    func volumesStand(_ standing: RetentionReport, _ failure: StoreError?) {
+    func volumesStand(_ standing: RetentionReport?, _ failure: StoreError?) {
         if let failure, failure != volumes.failure {
             logger.error("volumes can't be kept", metadata: ["store.error": "\(failure)"])
         }
+        volumes.failure = failure
+        guard let standing else { return }
         if let newest = standing.missing.first, volumes.standing.missing.isEmpty {
             logger.warning(
                 "volumes are missing, and fetched from other nodes",
                 metadata: ["count": "\(standing.missing.count)", "newest": "\(newest.name)"]
             )
         }
-        (volumes.standing, volumes.failure) = (standing, failure)
+        volumes.standing = standing
     }
 
     /// The leader is asked last: it has the most to do.

@@ -8,6 +8,7 @@ import time
 from checks import agents
 from checks.asking import ask, level, line, stocked
 from checks.backup import founded, kill, killed_later, run
+from checks.cluster import preloaded
 from checks.http_reads import http_ask
 from checks.metrics import exposition, samples
 from checks.runner import check, eventually
@@ -98,6 +99,21 @@ def an_archive_command_that_fails_is_tried_again_and_old_generations_go(cluster)
         node.process.terminate()
         assert node.process.wait(timeout=15) == 0
     assert restore(cluster, folder, "from-command")["restoredPosition"] >= last
+
+
+@check
+def a_node_starts_and_sells_while_its_share_does_not_answer_and_says_so(cluster):
+    share = new_folder(cluster, "share")
+    silence = share.with_suffix(".silent")
+    silence.touch()
+    with preloaded("silent_share", share.parent, SHARE=f"{share}"), \
+            cluster.alone("with-a-share", "--volumes", share, "--archive", share, "--archive-seconds", "1") as node:
+        sku, location = stocked(node, 100)
+        eventually(lambda: f"{share} doesn't answer" in node.log, 40, "the log says why")
+        last = ask(node, "Sell", lines=[line(sku, location, 1)]).position
+        assert samples(exposition(node))["estoque_archive_position"] == 0
+        silence.unlink()
+        archived([node], last)
 
 
 @check

@@ -8,6 +8,7 @@ import signal
 import socket
 import subprocess
 import time
+import unittest.mock
 
 import grpc
 
@@ -57,6 +58,16 @@ def ended(one):
         while more := one.recv(65536):
             received += more
     return received
+
+
+@contextlib.contextmanager
+def preloaded(name, directory, **variables):
+    """Processes that start meanwhile have these variables, and the library of that name beside the checks."""
+    source, library = pathlib.Path(__file__).parent.parent / f"{name}.c", directory / f"{name}.so"
+    if not library.exists():
+        subprocess.run(["clang", "-shared", "-fPIC", source, "-o", library, "-ldl"], check=True, timeout=60)
+    with unittest.mock.patch.dict(os.environ, LD_PRELOAD=str(library), **variables):
+        yield
 
 
 class Node:

@@ -2,29 +2,19 @@
 import contextlib
 import csv
 import os
-import pathlib
 import subprocess
 
 import grpc
 
 from checks.backup import kill, killed_later, run
+from checks.cluster import preloaded
 from checks.runner import check, eventually
 from estoque.v1 import books_pb2
 
-SHIFTED_CLOCK = pathlib.Path(__file__).parent.parent / "shifted_clock.c"
 
-
-@contextlib.contextmanager
 def days_ago(directory, days):
     """Processes that start meanwhile live so many days in the past."""
-    library = directory / "shifted-clock.so"
-    if not library.exists():
-        subprocess.run(["clang", "-shared", "-fPIC", SHIFTED_CLOCK, "-o", library, "-ldl"], check=True, timeout=60)
-    os.environ.update(LD_PRELOAD=str(library), SECONDS_BACK=str(days * 86_400))
-    try:
-        yield
-    finally:
-        del os.environ["LD_PRELOAD"], os.environ["SECONDS_BACK"]
+    return preloaded("shifted_clock", directory, SECONDS_BACK=str(days * 86_400))
 
 
 class Shop:
