@@ -52,6 +52,14 @@ let package = Package(
         .target(name: "Bytes"),
         // The status codes of gRPC, for the wire and for the API above it.
         .target(name: "GRPCCodes"),
+        // How whoever connects finds a name's addresses.
+        .target(
+            name: "HostNames",
+            dependencies: [
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ]
+        ),
 
         // floor 1
         .target(name: "Raft", dependencies: ["Bytes"]),
@@ -61,7 +69,7 @@ let package = Package(
         .target(
             name: "GRPCWire",
             dependencies: [
-                "GRPCCodes",
+                "GRPCCodes", "HostNames",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHTTP2", package: "swift-nio-http2"),
@@ -86,7 +94,7 @@ let package = Package(
         .target(
             name: "RaftTransport",
             dependencies: [
-                "Raft", "CChecksum",
+                "Raft", "CChecksum", "HostNames",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "Logging", package: "swift-log"),
@@ -332,7 +340,7 @@ let package = Package(
         .testTarget(
             name: "GRPCWireTests",
             dependencies: [
-                "GRPCWire", "TestSupport",
+                "GRPCWire", "HostNames", "TestSupport", "Threads",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHPACK", package: "swift-nio-http2"),

@@ -1,3 +1,4 @@
+import HostNames
 package import NIOCore
 import NIOHTTP2
 import NIOPosix
@@ -65,8 +66,8 @@ package final class GRPCClientConnection: Sendable {
     ) async throws(GRPCStatus) -> GRPCClientConnection {
         let eventLoop = group.next()
         let ready = eventLoop.makePromise(of: Void.self)
-        let bootstrap = ClientBootstrap(group: eventLoop)
-            .connectTimeout(limits.handshakeTimeout)
+        let bootstrap = HostNames.system
+            .bootstrap(to: host, on: eventLoop, within: limits.handshakeTimeout)
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .channelOption(.writeBufferWaterMark, value: .init(low: 128 * 1_024, high: 256 * 1_024))
         do {
@@ -100,7 +101,10 @@ package final class GRPCClientConnection: Sendable {
             // Settles the promise if nothing ever connected; otherwise it is settled already.
             ready.fail(error)
             if let status = error as? GRPCStatus { throw status }
-            throw GRPCStatus(.unavailable, "cannot connect to \(host):\(port): \(error)")
+            throw GRPCStatus(
+                .unavailable,
+                "cannot connect to \(host):\(port): \(HostNames.reason(of: error))"
+            )
         }
     }
 

@@ -11,15 +11,26 @@ enum TakenAddress {
     ) throws {
         for case (let address?, let flag) in addresses {
             let beginning = "\(program) can't listen on \(address)"
-            switch failure(at: address) {
+            let remedy =
+                "\(flag == "--peer-address" ? "--peer-listen" : flag) 0.0.0.0:\(address.port)"
+            guard
+                let resolved = try? SocketAddress.makeAddressResolvingHost(
+                    address.host,
+                    port: address.port
+                )
+            else {
+                throw CommandFailure(
+                    "\(beginning): no name server knows that name, or none answers; say \(remedy), which needs none"
+                )
+            }
+            switch failure(at: resolved) {
             case EADDRINUSE:
                 throw CommandFailure(
                     "\(beginning), where another process does; give another address with \(flag)"
                 )
             case EADDRNOTAVAIL:
-                let flag = flag == "--peer-address" ? "--peer-listen" : flag
                 throw CommandFailure(
-                    "\(beginning), which is no address of this machine; behind NAT or in a container say \(flag) 0.0.0.0:\(address.port)"
+                    "\(beginning), which is no address of this machine; behind NAT or in a container say \(remedy)"
                 )
             // Whatever else is wrong is told by whoever listens in earnest.
             default: continue
@@ -28,9 +39,7 @@ enum TakenAddress {
     }
 
     /// It binds and doesn't listen: who called just then would be let in, and never be answered.
-    private static func failure(at address: PeerAddress) -> CInt? {
-        let resolved = try? SocketAddress.makeAddressResolvingHost(address.host, port: address.port)
-        guard let resolved else { return EADDRNOTAVAIL }
+    private static func failure(at resolved: SocketAddress) -> CInt? {
         let probe = socket(resolved.protocol.rawValue, CInt(SOCK_STREAM.rawValue), 0)
         guard probe >= 0 else { return errno }
         defer { close(probe) }

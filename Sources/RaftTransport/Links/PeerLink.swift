@@ -1,4 +1,4 @@
-import Glibc
+import HostNames
 import Logging
 import NIOCore
 import NIOPosix
@@ -119,18 +119,18 @@ final class PeerLink {
 
     private func connect() -> EventLoopFuture<any Channel> {
         let bound = NIOLoopBound(self, eventLoop: network.eventLoop)
-        let bootstrap = ClientBootstrap(group: network.eventLoop)
-            .connectTimeout(network.limits.connectTimeout)
+        let address = status.address
+        return HostNames.system
+            .bootstrap(
+                to: address.host,
+                on: network.eventLoop,
+                within: network.limits.connectTimeout
+            )
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture { try bound.value.prepare(channel) }
             }
-        let address = status.address
-        // A literal address needs no resolver, and so no thread.
-        if let literal = try? SocketAddress(ipAddress: address.host, port: address.port) {
-            return bootstrap.connect(to: literal)
-        }
-        return bootstrap.connect(host: address.host, port: address.port)
+            .connect(host: address.host, port: address.port)
     }
 
     private func prepare(_ channel: any Channel) throws {
@@ -152,14 +152,8 @@ final class PeerLink {
             enter(.greeting)
             connection.greet()
         case .failure(let error):
-            fail(.unreachable(Self.reason(of: error)))
+            fail(.unreachable(HostNames.reason(of: error)))
         }
-    }
-
-    /// The system's words where there are some.
-    private static func reason(of error: any Error) -> String {
-        guard let error = error as? IOError else { return String(describing: error) }
-        return String(cString: strerror(error.errnoCode))
     }
 
     // MARK: what becomes of a connection

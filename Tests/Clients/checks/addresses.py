@@ -6,7 +6,7 @@ import time
 
 from checks.apart import Folders, apart, fetch
 from checks.asking import ask, level, line, stocked
-from checks.cluster import reserve_ports
+from checks.cluster import preloaded, reserve_ports
 from checks.ports import run
 from checks.relay import relay
 from checks.runner import check, eventually
@@ -26,6 +26,28 @@ def a_node_behind_nat_joins_at_the_address_that_it_advertises(cluster):
             assert added.returncode == 0, added
             own.wait_ready(node, 30)
             assert level(node, sku, location).on_hand == 9
+
+
+@check
+def nodes_and_commands_find_a_name_whose_lookup_takes_longer_than_a_connection_may(cluster):
+    names = cluster.nodes[0].directory / "names"
+    names.mkdir()
+    (names / "slow.test").write_text("2500 127.0.0.1")
+    (names / "silent.test").write_text("0 silence")
+    with preloaded("slow_names", names, NAMES=str(names)), apart(cluster) as own, reserve_ports(1)[0] as reserved:
+        port, leader = reserved.getsockname()[1], own.leader().rpc_port
+        with own.joiner("by-name", "--peer-address", f"slow.test:{port}", "--peer-listen", f"127.0.0.1:{port}") as node:
+            added = run(own, "cluster", "add", f"by-name=slow.test:{port}", "--learner", "--node", f"127.0.0.1:{leader}", "--timeout", "40s")
+            assert added.returncode == 0, added
+            own.wait_ready(node, 30)
+        listed = run(own, "item", "list", "--node", f"slow.test:{leader}", "--timeout", "30s")
+        assert listed.returncode == 0, listed
+        for host, words in (("silent.test", "no name server has said where"), ("other.test", "no machine is known by the name")):
+            refused = run(own, "item", "list", "--node", f"{host}:{leader}", "--timeout", "2s")
+            assert f"{words} {host}" in refused.stderr, refused
+        start = run(own, "node", "start", "--id", "a", "--data", names / "a", "--members", f"a=silent.test:{port}",
+                    "--peer-address", f"silent.test:{port}", "--rpc-address", "127.0.0.1:2", "--http-address", "127.0.0.1:3")
+        assert "no name server knows that name, or none answers; say --peer-listen 0.0.0.0" in start.stderr, start
 
 
 @check
