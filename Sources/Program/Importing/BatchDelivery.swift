@@ -13,6 +13,8 @@ struct BatchDelivery {
     private(set) var outdated: [Int] = []
     /// The entries that the last requests were for.
     private var asked: [Int] = []
+    /// All entries before it are told.
+    private var firstOpen = 0
 
     init(_ batch: ImportBatch, start: Position, limits: ImportLimits) {
         entries = batch.entries
@@ -48,7 +50,9 @@ struct BatchDelivery {
         asked.removeAll(keepingCapacity: true)
         var requests: [Request] = []
         var weight = 0
-        for index in entries.indices where told[index] == nil && weight < requestsMax {
+        firstOpen = told[firstOpen...].firstIndex { $0 == nil } ?? told.count
+        for index in firstOpen..<entries.count where told[index] == nil {
+            guard weight < requestsMax else { break }
             guard case .command(let command, let identity) = entries[index].content else {
                 continue
             }

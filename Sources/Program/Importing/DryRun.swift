@@ -35,7 +35,7 @@ struct DryRun<Reader: LedgerReader> {
         onBatch: (ImportBatch, [EntryOutcome]) throws -> Void
     ) async throws {
         var isFirst = true
-        while let batch = try await source.next() {
+        while let batch = try await source.next(pace.step) {
             if isFirst, let notice = try await comparison.begin(batch, pace.step) {
                 onNotice(notice)
             }

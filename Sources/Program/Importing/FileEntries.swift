@@ -1,3 +1,4 @@
+import Glibc
 import Ledger
 import NIOPosix
 import Synchronization
@@ -48,13 +49,14 @@ final class FileEntries<Rows: RowMapping>: EntrySource {
     /// How many rows the file had so far, without those above its own and blank ones.
     var recordsRead: Int { state.withLock { $0.rowsRead } }
 
-    func next() async throws -> ImportBatch? {
+    func next(_ step: ImportPace.Step) async throws -> ImportBatch? {
         try await NIOThreadPool.singleton.runIfActive { [self] in
-            try state.withLock { state in try nextBatch(&state) }
+            try state.withLock { state in try nextBatch(&state, resting: step.rests) }
         }
     }
 
-    private func nextBatch(_ state: inout State) throws -> ImportBatch? {
+    /// A batch takes milliseconds to read, which on a node's machine its answers would wait for a processor.
+    private func nextBatch(_ state: inout State, resting: Bool) throws -> ImportBatch? {
         var batch = ImportBatch()
         let start = state.reader.bytesConsumed
         while batch.entries.count < limits.entriesPerBatchMax,
@@ -62,6 +64,7 @@ final class FileEntries<Rows: RowMapping>: EntrySource {
             let entry = try wholeEntry(&state)
         {
             batch.entries.append(entry)
+            if resting, batch.entries.count.isMultiple(of: 50) { usleep(100) }
         }
         batch.bytesConsumed = state.reader.fileBytesConsumed
         return batch.entries.isEmpty ? nil : batch

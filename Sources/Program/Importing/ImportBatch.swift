@@ -61,5 +61,5 @@ struct ImportLimits: Sendable {
 /// Where an import's lines come from.
 protocol EntrySource: Sendable {
     /// The next lines; nil at the end. One caller at a time.
-    func next() async throws -> ImportBatch?
+    func next(_ step: ImportPace.Step) async throws -> ImportBatch?
 }

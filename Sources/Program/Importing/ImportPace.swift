@@ -12,7 +12,7 @@ struct ImportPace: Sendable {
         var requestsPerCallMax: Int
         /// Questions that are under way for one batch.
         var readsAtOnce: Int
-        /// Whether the import rests after a call for as long as that took.
+        /// Whether the import rests after a call for as long as that took, and now and then while it reads its file.
         var rests: Bool
 
         static let gentle = Step(

@@ -49,7 +49,7 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         // Replays from behind it are this run's own, asked again after a lost answer.
         let start = try await sender.position()
         let comparison = ImportComparison(sender, at: start, delivery)
-        let first = try await source.next()
+        let first = try await source.next(.gentle)
         let pace = SharedPace(ImportPace(after: start, limits: limits, now: .now))
         if let first, let notice = try await comparison.begin(first, pace.step) { onNotice(notice) }
         try await withThrowingTaskGroup(of: Finished.self) { group in
@@ -69,7 +69,7 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                         )
                     }
                     sent += 1
-                    next = try await source.next()
+                    next = try await source.next(pace.step)
                     continue
                 }
                 guard let done = try await group.next() else { break }
@@ -101,7 +101,8 @@ struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         while true {
             let problem: EstoqueError?
             do {
-                guard var open = delivery else {
+                // Taken out, or each call would copy what is known of all lines.
+                guard var open = delivery.take() else {
                     let rest = try await comparison.compare(batch, exactly: false, pace.step).rest
                     // Before anything can fail: comparing uses up the earlier lines that it finds.
                     delivery = BatchDelivery(rest, start: start, limits: limits)

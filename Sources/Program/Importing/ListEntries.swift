@@ -18,7 +18,7 @@ final class ListEntries: EntrySource {
 
     var count: Int { entries.count }
 
-    func next() async -> ImportBatch? {
+    func next(_: ImportPace.Step) async -> ImportBatch? {
         sent.withLock { sent in
             guard sent < entries.count else { return nil }
             let end = min(entries.count, sent + limits.entriesPerBatchMax)
