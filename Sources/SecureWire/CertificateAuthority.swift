@@ -75,7 +75,7 @@ package struct CertificateAuthority {
             now.addingTimeInterval(TimeInterval(days) * Self.day),
             certificate.notValidAfter
         )
-        let (name, names) = Self.names(of: holder)
+        let (name, names) = try Self.names(of: holder)
         let isServer = !names.isEmpty
         let authority = try certificate.extensions.subjectKeyIdentifier?.keyIdentifier
         let issued = try Certificate(
@@ -103,7 +103,7 @@ package struct CertificateAuthority {
     /// Clocks differ a little.
     private static let allowance: TimeInterval = 3_600
 
-    private static func names(of holder: Holder) -> (name: String, names: [GeneralName]) {
+    private static func names(of holder: Holder) throws -> (name: String, names: [GeneralName]) {
         let hosts: [String]
         let name: String
         var names: [GeneralName] = []
@@ -115,6 +115,12 @@ package struct CertificateAuthority {
         case .client(let client, let places):
             name = client
             hosts = places
+        }
+        if let host = hosts.first(where: { !HostName.isMatchable($0) }) {
+            throw CertificateProblem(
+                "'\(host)' can't stand in a certificate: give each host by itself and without a port, "
+                    + "as an address or as a name of ASCII letters, digits, hyphens and dots"
+            )
         }
         names += hosts.map { host in
             HostName.address(host).map { .ipAddress(ASN1OctetString(contentBytes: $0[...])) }

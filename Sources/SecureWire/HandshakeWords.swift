@@ -75,6 +75,10 @@ final class HandshakeWords: ChannelInboundHandler {
         ("BAD_CERTIFICATE", "the other side doesn't accept this certificate"),
         ("CERTIFICATE_UNKNOWN", "the other side doesn't accept this certificate"),
         ("failedToValidateHostname", "the other side's certificate is for another host or address"),
+        (
+            "serverHostnameImpossibleToMatch",
+            "no certificate can have that name; use an address, or a name without underscores"
+        ),
         ("EOF during handshake", "the other side closed the connection: it may speak plain text"),
         ("uncleanShutdown", "the connection was cut off"),
     ]

@@ -43,6 +43,15 @@ enum HostName {
         }
     }
 
+    /// Whether a client can find it in a certificate: an address, or a name of which the first label may be `*`.
+    static func isMatchable(_ host: String) -> Bool {
+        let name = host.hasPrefix("*.") ? host.dropFirst(2) : host[...]
+        let isName = name.allSatisfy {
+            $0.isASCII && ($0.isLetter || $0.isNumber || "-.".contains($0))
+        }
+        return (isName && !name.isEmpty) || address(host) != nil
+    }
+
     /// In any letter case; a first label of `*` stands for any one label (RFC 6125, 6.4).
     static func matches(_ host: String, _ pattern: String) -> Bool {
         let host = host.lowercased().split(separator: ".", omittingEmptySubsequences: false)

@@ -26,6 +26,16 @@ import X509
         }
     }
 
+    @Test(arguments: ["10.0.0.1:7002", "[::1]", "a,b", "https://db", "shop_db", "são", "a.*.b", ""])
+    func aHostThatNoClientCouldMatchIsRefused(host: String) throws {
+        let folders = try Folders()
+        let problem = #expect(throws: CertificateProblem.self) {
+            try folders.issue("n1", .node("n1", hosts: ["localhost", host]))
+        }
+        #expect(problem?.description.hasPrefix("'\(host)' can't stand in a certificate") == true)
+        #expect(!FileManager.default.fileExists(atPath: folders.directory.path("n1")))
+    }
+
     @Test func whatIsMissingIsNamed() throws {
         let directory = try TemporaryDirectory()
         func problem() -> String {

@@ -23,6 +23,8 @@ import Testing
         let client = try folders.wire("till", .client("till", hosts: []))
         let refusal = try #require(await echo.refusal(of: client))
         #expect(refusal.contains("for another host or address"), "\(refusal)")
+        let byName = try #require(await echo.refusal(of: client, as: "shop_db"))
+        #expect(byName.contains("a name without underscores"), "\(byName)")
         await echo.stop()
     }
 

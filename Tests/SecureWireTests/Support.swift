@@ -71,10 +71,13 @@ struct Echo {
     }
 
     /// A connection, in plain text without a wire.
-    func connect(_ wire: SecureWire?) async throws(GRPCStatus) -> GRPCClientConnection {
+    func connect(
+        _ wire: SecureWire?,
+        as host: String = "127.0.0.1"
+    ) async throws(GRPCStatus) -> GRPCClientConnection {
         var prepare: (@Sendable (any Channel) throws -> Void)?
         if let wire {
-            prepare = { try wire.dialServer($0, host: "127.0.0.1") }
+            prepare = { try wire.dialServer($0, host: host) }
         }
         return try await GRPCClientConnection.connect(
             host: "127.0.0.1",
@@ -91,9 +94,9 @@ struct Echo {
     }
 
     /// Why there is no connection; nil when there is one.
-    func refusal(of wire: SecureWire?) async -> String? {
+    func refusal(of wire: SecureWire?, as host: String = "127.0.0.1") async -> String? {
         do throws(GRPCStatus) {
-            let connection = try await connect(wire)
+            let connection = try await connect(wire, as: host)
             // With TLS 1.3 a client learns late that its certificate isn't wanted.
             defer { Task { await connection.close() } }
             return await Self.failure(on: connection)
