@@ -81,6 +81,11 @@ private final class BackupCall {
             case .piece(let bytes, let isLast):
                 response.piece = Data(bytes)
                 self = .some(ByteBuffer(bytes: response.wireBytes), isLast: isLast)
+            case .failed(.read(.overloaded)):
+                var problem = services.problem(ReadFailure.overloaded)
+                problem.message =
+                    "\(services.node.status.id) gives one backup at a time; wait, or ask another node"
+                self = .failure(problem)
             case .failed(let failure):
                 self = .failure(services.problem(failure))
             }

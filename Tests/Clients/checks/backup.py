@@ -9,10 +9,13 @@ import subprocess
 import termios
 import threading
 
+import grpc
+
 from checks.asking import ask, level, line, make, new_id, stocked
 from checks.cluster import Cluster, Node, reserve_ports
 from checks.relay import relay
 from checks.runner import check, eventually
+from estoque.v1 import books_pb2
 
 
 def run(cluster, *arguments, code=0):
@@ -129,6 +132,24 @@ def a_backup_taken_while_selling_makes_a_new_cluster(cluster):
         ask(first, "Fulfill", reservation_id=hold.reservation_id)
         assert level(first, sku, location).reserved == 0
         grown_and_sound(cluster, first, ("r2", "r3"), sku, location)
+
+
+@check
+def a_node_says_that_it_gives_one_backup_at_a_time(cluster):
+    node = cluster.followers()[0]
+
+    def second_is_refused():
+        calls = [node.books.Backup(books_pb2.BackupRequest(), timeout=60) for _ in range(2)]
+        refusals = []
+        for call in calls:
+            try:
+                assert len(list(call)) > 1
+            except grpc.RpcError:
+                refusals.append(call.details())
+        assert all("gives one backup at a time" in words for words in refusals), refusals
+        return len(refusals) == 1
+
+    eventually(second_is_refused, 60, "two backups meet")
 
 
 @check
