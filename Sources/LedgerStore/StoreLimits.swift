@@ -56,9 +56,9 @@ package struct StoreLimits: Equatable, Sendable {
     package var cutRows: UInt64 = 2_048
     /// So often it is looked whether a volume is due, missing or too old.
     package var volumeRoundMilliseconds = 10_000
-    /// So long a call to a directory of volumes that somebody has named is waited for, by those who read and by the keeper's writes.
+    /// So long a call to a directory of volumes that somebody has named is waited for, if it reads.
     package var shelfReadPatience = Duration.seconds(3)
-    /// See ``shelfReadPatience``.
+    /// And if it writes: only the keeper waits then, and a sync may send a whole volume.
     package var shelfWritePatience = Duration.seconds(60)
 
     /// A page of a list ends after about so many bytes: an answer by gRPC has 64 MiB at most.
