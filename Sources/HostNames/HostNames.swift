@@ -11,14 +11,16 @@ package final class HostNames: Sendable {
     package typealias LookUp = @Sendable (String) -> Result<[SocketAddress], NameFailure>
 
     private struct Name {
-        /// What was found last; it stands in until the servers say something else.
-        var known: [SocketAddress] = []
+        /// What the servers said last; it stands until they say something else.
+        var said: Result<[SocketAddress], NameFailure>
         /// Of the lookup that is under way.
         var begunAt: NIODeadline?
         var waiters: [ObjectIdentifier: EventLoopPromise<[SocketAddress]>] = [:]
     }
 
     package static let system = HostNames(lookUp: SystemNames.lookUp)
+    /// Beyond so many they are forgotten: peers name their own addresses.
+    private static let namesMax = 1_024
 
     private let lookUp: LookUp
     /// So long a lookup is waited for although addresses are known: a node that has moved is found at the first attempt.
@@ -34,12 +36,12 @@ package final class HostNames: Sendable {
     /// Gives the time from which waiting is of no use, if there is one.
     func find(_ host: String, _ promise: EventLoopPromise<[SocketAddress]>) -> NIODeadline? {
         let (isNew, enough) = names.withLock { names in
-            var name = names[host] ?? Name()
+            var name = names[host] ?? Name(said: .failure(.unanswered(host)))
             let (isNew, begunAt) = (name.begunAt == nil, name.begunAt ?? .now())
             name.begunAt = begunAt
             name.waiters[ObjectIdentifier(promise.futureResult)] = promise
             names[host] = name
-            return (isNew, name.known.isEmpty ? nil : begunAt + grace)
+            return (isNew, (try? name.said.get()) == nil ? nil : begunAt + grace)
         }
         if isNew { DispatchQueue(label: "name").async { [self] in end(host, lookUp(host)) } }
         return enough
@@ -47,29 +49,22 @@ package final class HostNames: Sendable {
 
     /// Completes it with what is known, unless the lookup has done so.
     func settle(_ promise: EventLoopPromise<[SocketAddress]>, for host: String) {
-        let known = names.withLock { names in
+        let name = names.withLock { names in
             names[host]?.waiters.removeValue(forKey: ObjectIdentifier(promise.futureResult))
-                .flatMap { _ in names[host]?.known }
+                .flatMap { _ in names[host] }
         }
-        guard let known else { return }
-        if known.isEmpty {
-            promise.fail(NameFailure.unanswered(host))
-        } else {
-            promise.succeed(known)
-        }
+        if let name { promise.completeWith(name.said.mapError { $0 }) }
     }
 
     private func end(_ host: String, _ found: Result<[SocketAddress], NameFailure>) {
-        let (result, waiters) = names.withLock { names in
-            let name = names.removeValue(forKey: host) ?? Name()
-            var result = found
-            if case .failure(.unanswered) = found, !name.known.isEmpty {
-                result = .success(name.known)
-            }
-            if case .success(let addresses) = result { names[host] = Name(known: addresses) }
-            return (result, name.waiters.values)
+        let name = names.withLock { names in
+            var name = names[host] ?? Name(said: found)
+            if found != .failure(.unanswered(host)) { name.said = found }
+            if names.count > Self.namesMax { names = names.filter { $0.value.begunAt != nil } }
+            names[host] = Name(said: name.said)
+            return name
         }
-        for waiter in waiters { waiter.completeWith(result.mapError { $0 }) }
+        for waiter in name.waiters.values { waiter.completeWith(name.said.mapError { $0 }) }
     }
 }
 

@@ -74,5 +74,10 @@ struct HostNamesTests {
             try servers.answer("node", step.said)
             #expect(await (try? servers.find("node")) == step.found)
         }
+        // An attempt that has no time left tells the same cause as those before it.
+        await #expect(throws: NameFailure.unknown("node")) {
+            try await servers.find("node", within: .zero)
+        }
+        try servers.answer("node", .failure(.unknown("node")))
     }
 }
