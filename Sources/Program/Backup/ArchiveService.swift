@@ -129,12 +129,10 @@ final class ArchiveService: Service {
         switch settings.destination {
         case .directory(let directory):
             // It isn't made: a volume that isn't mounted must not be stood in for by this machine's disk.
-            guard
-                try await reach(
-                    directory,
-                    { FileManager.default.isWritableFile(atPath: directory) }
-                )
-            else {
+            let isWritable = try await reach(directory) {
+                FileManager.default.isWritableFile(atPath: directory)
+            }
+            guard isWritable else {
                 throw CommandFailure("\(directory) isn't there, or this user may not write into it")
             }
             try await write(bytes, to: "\(directory)/\(name)", in: directory)

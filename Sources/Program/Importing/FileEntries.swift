@@ -55,7 +55,7 @@ final class FileEntries<Rows: RowMapping>: EntrySource {
         }
     }
 
-    /// A batch takes milliseconds to read, which on a node's machine its answers would wait for a processor.
+    /// Without rests it keeps a processor for milliseconds, and a node on the same machine waits for that.
     private func nextBatch(_ state: inout State, resting: Bool) throws -> ImportBatch? {
         var batch = ImportBatch()
         let start = state.reader.bytesConsumed
