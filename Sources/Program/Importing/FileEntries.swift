@@ -64,6 +64,7 @@ final class FileEntries<Rows: RowMapping>: EntrySource {
             let entry = try wholeEntry(&state)
         {
             batch.entries.append(entry)
+            // It waits for nothing, and holds no thread of Swift's own pool: only a processor that is idle fetches others.
             if resting, batch.entries.count.isMultiple(of: 50) { usleep(100) }
         }
         batch.bytesConsumed = state.reader.fileBytesConsumed
