@@ -1,10 +1,10 @@
 import Glibc
-package import NIOCore
+import NIOCore
 
 /// What `/etc/hosts` and the name servers say.
-package enum SystemNames {
+enum SystemNames {
     /// Blocks.
-    package static func lookUp(_ host: String) -> Result<[SocketAddress], NameFailure> {
+    static func lookUp(_ host: String) -> Result<[SocketAddress], NameFailure> {
         var hints = addrinfo()
         hints.ai_socktype = CInt(SOCK_STREAM.rawValue)
         var list: UnsafeMutablePointer<addrinfo>?

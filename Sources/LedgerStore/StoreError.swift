@@ -6,6 +6,8 @@ package struct StoreError: Error, Equatable, Sendable, CustomStringConvertible {
         case full
         /// Another process holds the database.
         case busy
+        /// The process or the machine has as many files open as it may; the disk was not asked.
+        case tooManyFiles
         /// The disk failed.
         case io
         /// The file is damaged, or holds what this version could not have written.

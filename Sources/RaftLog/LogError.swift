@@ -34,6 +34,7 @@ package enum LogError: Error, Hashable, CustomStringConvertible {
 
     package var description: String {
         switch self {
+        case .disk(let error) where error.reason == .tooManyFiles: error.description
         case .disk(let error): "the log's disk failed: \(error)"
         case .noSpace(let error): "the log's disk is full: \(error)"
         case .locked(let directory): "another process uses the data directory \(directory)"

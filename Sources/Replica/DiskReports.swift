@@ -41,7 +41,7 @@ final class DiskReports: Sendable {
         case .durable(let ticket):
             send { $0.logBecameDurable(ticket) }
         case .failed(let error, let ticket):
-            send { $0.logFailed(ticket ?? .zero, error.description) }
+            send { $0.logFailed(ticket ?? .zero, error) }
         case .waitingForSpace(let error):
             send { $0.logWaitsForSpace(error.description) }
         case .compacted(let position):

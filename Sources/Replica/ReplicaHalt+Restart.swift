@@ -1,5 +1,6 @@
 import LedgerStore
 import Raft
+import RaftLog
 
 extension ReplicaHalt {
     /// What has to happen before the node may run again.
@@ -30,20 +31,23 @@ extension ReplicaHalt {
 
     /// Why the ledger's state, or the log, could not be read or written.
     init(_ error: any Error) {
-        switch error as? StoreError {
-        case let error? where error.isDamage: self = .damage(error.message)
-        case let error? where Self.isShortage(error): self = .shortage("\(error)")
-        default: self = .state("\(error)")
+        if let error = error as? StoreError, error.isDamage {
+            self = .damage(error.message)
+        } else {
+            self = Self.isShortage(error) ? .shortage("\(error)") : .state("\(error)")
         }
     }
 
-    private static func isShortage(_ error: StoreError) -> Bool {
-        switch error.code {
-        case .full, .busy, .cancelled: true
-        default: shortages.contains(error.sqliteCode & 0xFF)
+    private static func isShortage(_ error: any Error) -> Bool {
+        switch error {
+        case let error as StoreError:
+            [.full, .busy, .tooManyFiles, .cancelled].contains(error.code)
+                || shortages.contains(error.sqliteCode & 0xFF)
+        case let error as FileSystemError, LogError.disk(let error): error.reason == .tooManyFiles
+        default: false
         }
     }
 
-    /// SQLite's codes for no memory, and for a file that can't be opened, most often one too many.
+    /// SQLite's codes for no memory, and for a file that can't be opened.
     private static let shortages: Set<Int32> = [7, 14]
 }

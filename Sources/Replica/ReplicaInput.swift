@@ -154,7 +154,7 @@ package enum ReplicaHalt: Error, Equatable, Sendable {
     case state(String)
     /// The ledger's state is not what was written, and no other node has brought a sound one.
     case damage(String)
-    /// The ledger's state can't be had for want of something that a new process may have.
+    /// The ledger's state or the log can't be had for want of something that a new process may have.
     case shortage(String)
     /// The log holds an entry that this version doesn't understand (rule 21).
     case unreadableEntry(LogIndex, String)

@@ -19,9 +19,12 @@ extension ReplicaLoop {
         step(.storageDone(ticket))
     }
 
-    func logFailed(_ ticket: Ticket, _ reason: String) {
+    func logFailed(_ ticket: Ticket, _ error: LogError) {
         guard !isStopped else { return }
-        logger.critical("log failed", metadata: ["log.error": "\(reason)"])
+        logger.critical("log failed", metadata: ["log.error": "\(error)"])
+        let halt = ReplicaHalt(error)
+        // The disk has not failed then: a start finds the log as a crash would have left it.
+        if case .shortage = halt { return stopAfter(halt) }
         step(.storageFailed(ticket))
     }
 

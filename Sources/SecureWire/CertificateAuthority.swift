@@ -116,14 +116,14 @@ package struct CertificateAuthority {
             name = client
             hosts = places
         }
-        if let host = hosts.first(where: { !HostName.isMatchable($0) }) {
+        if let host = hosts.first(where: { !CertifiedHost.isMatchable($0) }) {
             throw CertificateProblem(
                 "'\(host)' can't stand in a certificate: give each host by itself and without a port, "
                     + "as an address or as a name of ASCII letters, digits, hyphens and dots"
             )
         }
         names += hosts.map { host in
-            HostName.address(host).map { .ipAddress(ASN1OctetString(contentBytes: $0[...])) }
+            CertifiedHost.address(host).map { .ipAddress(ASN1OctetString(contentBytes: $0[...])) }
                 ?? .dnsName(host)
         }
         return (name, names)

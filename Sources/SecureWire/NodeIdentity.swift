@@ -21,10 +21,10 @@ enum NodeIdentity {
         }
         if !nodes.isEmpty { return nodes.contains(node) }
         guard let host else { return false }
-        let address = HostName.address(host)
+        let address = CertifiedHost.address(host)
         return names.contains { name in
             switch name {
-            case .dnsName(let pattern): address == nil && HostName.matches(host, pattern)
+            case .dnsName(let pattern): address == nil && CertifiedHost.matches(host, pattern)
             case .ipAddress(let bytes): address.map { $0.elementsEqual(bytes.bytes) } ?? false
             default: false
             }
@@ -33,7 +33,7 @@ enum NodeIdentity {
 }
 
 /// Host names as certificates have them.
-enum HostName {
+enum CertifiedHost {
     /// The bytes of an IP address; nil for a name.
     static func address(_ host: String) -> [UInt8]? {
         switch try? SocketAddress(ipAddress: host, port: 0) {

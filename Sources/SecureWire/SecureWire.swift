@@ -84,7 +84,7 @@ package final class SecureWire: Sendable {
     package func dialServer(_ channel: any Channel, host: String) throws {
         let context = credentials.withLock { $0.toServers }
         // An address is compared with the one that the socket has.
-        let isAddress = HostName.address(host) != nil
+        let isAddress = CertifiedHost.address(host) != nil
         try channel.pipeline.secure(
             NIOSSLClientHandler(context: context, serverHostname: isAddress ? nil : host)
         )

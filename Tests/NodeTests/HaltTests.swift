@@ -1,5 +1,6 @@
 import LedgerStore
 import Raft
+import RaftLog
 import Testing
 
 @testable import Replica
@@ -13,6 +14,10 @@ import Testing
         (ReplicaHalt(StoreError(.corrupt, sqliteCode: 11, "malformed")), .admin),
         (ReplicaHalt(StoreError(.io, sqliteCode: 14, "unable to open")), .restart),
         (ReplicaHalt(StoreError(.sqlite, sqliteCode: 7, "out of memory")), .restart),
+        (ReplicaHalt(StoreError(.tooManyFiles, "open ledger.sqlite-wal")), .restart),
+        (ReplicaHalt(FileSystemError(.open, "peers", .tooManyFiles)), .restart),
+        (ReplicaHalt(LogError.disk(FileSystemError(.open, "log", .tooManyFiles))), .restart),
+        (ReplicaHalt(LogError.disk(FileSystemError(.sync, "log", .other("I/O error")))), .admin),
         (.unreadableEntry(9, "kind 200"), .upgrade),
         (.consensus(.unreadableConfiguration(9)), .upgrade),
     ])

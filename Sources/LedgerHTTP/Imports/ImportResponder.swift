@@ -39,7 +39,7 @@ final class ImportResponder: HTTPResponder {
     }
 
     private func answer(_ request: Request) async throws -> Response {
-        try HostName.check(request.head.authority, isLocal: isLocal)
+        try LocalHost.check(request.head.authority, isLocal: isLocal)
         let path = request.head.path ?? "/"
         let target = RequestTarget(path)
         if target.route.isOfShops {

@@ -16,6 +16,7 @@ package struct ImportServer: Service {
         doorkeeper: Doorkeeper? = nil,
         host: String,
         port: Int,
+        limits: TillLimits = TillLimits(),
         prepareChannel: ChannelPreparation? = nil,
         eventLoopGroup: any EventLoopGroup,
         logger: Logger,
@@ -34,11 +35,11 @@ package struct ImportServer: Service {
                     cookie: .node,
                     isSecure: prepareChannel != nil
                 ),
-                isLocal: HostName.isLocal(host)
+                isLocal: LocalHost.isLocal(host)
             ),
             host: host,
             port: port,
-            limits: TillLimits(),
+            limits: limits,
             prepareChannel: prepareChannel,
             eventLoopGroup: eventLoopGroup,
             logger: logger,

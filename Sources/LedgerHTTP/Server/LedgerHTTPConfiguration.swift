@@ -109,7 +109,10 @@ package struct HTTPLimits: Sendable {
 
     package init() {}
 
-    /// Takes at most half of the files that the process may have open: the others are the node's own.
+    /// Those that are served, and the spare ones.
+    package var heldConnectionsMax: Int { connectionsMax + 2 * spareConnectionsMax }
+
+    /// Takes at most half of the files that the process may have open.
     package mutating func fit(files: Int) {
         spareConnectionsMax = min(spareConnectionsMax, files / 16)
         connectionsMax = min(connectionsMax, files / 2 - 2 * spareConnectionsMax)

@@ -77,7 +77,7 @@ private struct PreparedChannel: ServerChildChannel {
 }
 
 /// Names of this very machine.
-enum HostName {
+enum LocalHost {
     private static let local: Set<String> = ["127.0.0.1", "::1", "localhost"]
 
     static func isLocal(_ host: String) -> Bool { local.contains(host.lowercased()) }

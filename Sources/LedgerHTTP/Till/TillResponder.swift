@@ -66,7 +66,7 @@ final class TillResponder: HTTPResponder {
         _ context: Context,
         _ omitsBody: Bool
     ) async throws -> Response {
-        try HostName.check(request.head.authority, isLocal: isLocal)
+        try LocalHost.check(request.head.authority, isLocal: isLocal)
         let (route, query) = Self.target(request)
         if route == .other { throw Problem.notFound }
         let caller = TillCaller(request, to: route, on: context.channel, doorkeeper)

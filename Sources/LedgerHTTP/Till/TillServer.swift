@@ -73,7 +73,7 @@ package struct TillServer: Service {
             TillResponder(
                 desk: desk,
                 limits: limits,
-                isLocal: HostName.isLocal(host),
+                isLocal: LocalHost.isLocal(host),
                 isSecure: prepareChannel != nil,
                 doorkeeper: doorkeeper,
                 forward: forward

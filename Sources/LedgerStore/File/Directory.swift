@@ -75,10 +75,18 @@ enum Directory {
     static func failure(_ call: String, _ path: String) -> StoreError {
         let code = errno
         // After a sync that failed, what had been written may be gone: trying again is no cure.
-        let hasNoRoom = [ENOSPC, EDQUOT].contains(code) && call != "fsync"
-        return StoreError(
-            hasNoRoom ? .full : .io,
-            "\(call) \(path): \(String(cString: strerror(code)))"
-        )
+        let kind = call == "fsync" ? .io : StoreError.Code(errno: code)
+        return StoreError(kind, "\(call) \(path): \(String(cString: strerror(code)))")
+    }
+}
+
+extension StoreError.Code {
+    /// Of a call to the system that has failed.
+    init(errno code: Int32) {
+        switch code {
+        case ENOSPC, EDQUOT: self = .full
+        case EMFILE, ENFILE: self = .tooManyFiles
+        default: self = .io
+        }
     }
 }

@@ -194,18 +194,18 @@ extension StoreError {
     /// The error behind a result code of SQLite.
     init(sqlite code: Int32, on handle: OpaquePointer?, doing what: String) {
         // What the system said last in this thread: SQLite doesn't keep it for a COMMIT that fails.
-        let hasNoRoom = [ENOSPC, EDQUOT].contains(errno)
+        let said = Code(errno: errno)
         let text = handle.map { String(cString: sqlite3_errmsg($0)) } ?? "out of memory"
         let kind: Code =
             switch code & 0xFF {
             case SQLITE_FULL: .full
             // SQLite knows of a write that finds the disk full; not of quotas, nor of new files.
-            case SQLITE_IOERR where hasNoRoom && !Self.syncCodes.contains(code): .full
-            case SQLITE_CANTOPEN where hasNoRoom: .full
+            case SQLITE_IOERR where said == .full && !Self.syncCodes.contains(code): .full
+            case SQLITE_CANTOPEN: said
             // The index of the write-ahead log is a file too, and finds no room to grow.
             case SQLITE_IOERR where code == Self.indexSizeCode: .full
             case SQLITE_BUSY, SQLITE_LOCKED: .busy
-            case SQLITE_IOERR, SQLITE_CANTOPEN, SQLITE_READONLY: .io
+            case SQLITE_IOERR, SQLITE_READONLY: .io
             case SQLITE_CORRUPT: .corrupt
             case SQLITE_NOTADB: .notAStore
             default: .sqlite

@@ -19,7 +19,7 @@ package struct WriteAheadLog: ~Copyable {
         self.path = path
         guard descriptor >= 0 else {
             if errno == ENOENT { return nil }
-            throw StoreError(.io, "open \(path): \(String(cString: strerror(errno)))")
+            throw Directory.failure("open", path)
         }
     }
 

@@ -1,3 +1,4 @@
+import Dispatch
 import Foundation
 import Ledger
 import Logging
@@ -6,7 +7,6 @@ import RaftLog
 import Replica
 import ServiceLifecycle
 import Synchronization
-import Threads
 
 /// Where a node's committed entries go, and how often.
 struct ArchiveSettings: CustomStringConvertible {
@@ -45,7 +45,7 @@ final class ArchiveService: Service {
     private static let commandLimit = Duration.seconds(300)
     private static let patience = Duration.seconds(10)
     /// The archive's disk may be another machine's, and hang: no thread that others need goes there.
-    private let courier = Courier(name: "archive", patience: patience)
+    private let queue = DispatchQueue(label: "archive")
 
     init(_ settings: ArchiveSettings, of node: ReplicaNode, in data: DataDirectory, logger: Logger)
     {
@@ -165,7 +165,7 @@ final class ArchiveService: Service {
         }
         defer { watch.cancel() }
         return try await withCheckedThrowingContinuation { continuation in
-            courier.later { continuation.resume(with: Result(catching: call)) }
+            queue.async { continuation.resume(with: Result(catching: call)) }
         }
     }
 

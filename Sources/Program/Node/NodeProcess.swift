@@ -37,6 +37,13 @@ struct NodeProcess {
         var logger = Logger(label: "estoque")
         logger[metadataKey: "node"] = "\(configuration.node.id)"
 
+        var shares = ConnectionShares(
+            http: configuration.httpLimits,
+            rpc: configuration.wireLimits,
+            hasStaff: configuration.staff != nil
+        )
+        shares.fit(logger: logger)
+
         let loops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let httpLoops = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         let halts = AsyncStream.makeStream(of: ReplicaHalt.self)
@@ -85,8 +92,7 @@ struct NodeProcess {
         http.doorkeeper = doorkeeper
         http.storefront = configuration.storefront
         http.trustedProxies = configuration.trustedProxies
-        http.limits = configuration.httpLimits
-        http.limits.fit(files: FileLimit.raise())
+        http.limits = shares.http
         let services = LedgerServices(
             node: node,
             books: node,
@@ -97,7 +103,7 @@ struct NodeProcess {
         let health = ServiceHealth(of: node)
         var router = try GRPCRouter(services, health, on: loops.next())
         router.whenFull = { services.fullStatus(room: node.rooms.others) }
-        let acceptor = GRPCAcceptor(router: router, limits: configuration.wireLimits)
+        let acceptor = GRPCAcceptor(router: router, limits: shares.rpc)
         node.rooms.measure { acceptor.room }
         var rpc = RPCService.listening(
             acceptor,
@@ -149,6 +155,7 @@ struct NodeProcess {
             running.append(
                 StaffService(
                     at: staff,
+                    limits: shares.small,
                     security: configuration.wire,
                     directory: configuration.node.dataDirectory,
                     node: node,

@@ -13,6 +13,7 @@ struct StaffService: Service {
 
     init(
         at address: PeerAddress,
+        limits: TillLimits,
         security wire: SecureWire?,
         directory: String,
         node ledgerNode: any LedgerNode,
@@ -38,6 +39,7 @@ struct StaffService: Service {
             doorkeeper: doorkeeper,
             host: address.host,
             port: address.port,
+            limits: limits,
             prepareChannel: wire?.preparation(for: .http),
             eventLoopGroup: loops,
             logger: logger

@@ -36,7 +36,8 @@ struct StoreProcess {
         }
         var logger = Logger(label: "estoque")
         logger[metadataKey: "location"] = "\(configuration.location)"
-        _ = FileLimit.raise()
+        var shares = ConnectionShares()
+        shares.fit(logger: logger)
 
         let loops = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         let nodes = configuration.nodes
@@ -74,13 +75,14 @@ struct StoreProcess {
                 logger: logger
             ) : nil
         let doorkeeper = access?.doorkeeper
-        let rpc = try await startRPC(till, health, doorkeeper, on: loops)
+        let rpc = try await startRPC(till, health, doorkeeper, shares.rpc, on: loops)
         let rpcAddress =
             "\(configuration.rpc.host):\(rpc.localAddress.port ?? configuration.rpc.port)"
         let http = TillServer(
             desk: desk,
             host: configuration.http.host,
             port: configuration.http.port,
+            limits: shares.small,
             doorkeeper: doorkeeper,
             prepareChannel: try preparation(of: configuration.http, for: .http),
             forward: forward,
@@ -168,6 +170,7 @@ struct StoreProcess {
         _ till: TillNode,
         _ health: ServiceHealth,
         _ doorkeeper: Doorkeeper?,
+        _ limits: GRPCLimits,
         on loops: any EventLoopGroup
     ) async throws -> GRPCServer {
         let services = LedgerServices(node: till, books: nil, doorkeeper: doorkeeper)
@@ -179,6 +182,7 @@ struct StoreProcess {
                 host: configuration.rpc.host,
                 port: configuration.rpc.port,
                 router: router,
+                limits: limits,
                 prepareChannel: prepareChannel
             )
         } catch {

@@ -22,6 +22,8 @@ package struct FileSystemError: Error, Hashable, CustomStringConvertible {
         case notFound
         /// The disk or the quota is full.
         case noSpace
+        /// The process or the machine has as many files open as it may; the disk was not asked.
+        case tooManyFiles
         /// Anything else, with the operating system's own words.
         case other(String)
     }
@@ -45,6 +47,7 @@ package struct FileSystemError: Error, Hashable, CustomStringConvertible {
             switch reason {
             case .notFound: "no such file"
             case .noSpace: "no space left"
+            case .tooManyFiles: "too many open files"
             case .other(let text): text
             }
         return "\(operation.rawValue) \(path): \(words)"

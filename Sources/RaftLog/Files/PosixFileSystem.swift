@@ -184,6 +184,7 @@ extension FileSystemError {
             switch code {
             case ENOENT: .notFound
             case ENOSPC, EDQUOT: .noSpace
+            case EMFILE, ENFILE: .tooManyFiles
             default: .other(String(cString: strerror(code)))
             }
         self.init(operation, path, reason)

@@ -69,7 +69,7 @@ package final class StateExchange: SnapshotExchange {
         do throws(FileSystemError) {
             try InstallMarker.remove(from: directory, fileSystem)
         } catch {
-            throw LogError.exchange(error.description)
+            throw error.reason == .tooManyFiles ? .disk(error) : .exchange(error.description)
         }
         reopen(install)
     }
@@ -78,6 +78,7 @@ package final class StateExchange: SnapshotExchange {
         switch error {
         case let error as LogError: error
         case let error as FileSystemError where error.reason == .noSpace: .noSpace(error)
+        case let error as FileSystemError where error.reason == .tooManyFiles: .disk(error)
         default: .exchange("\(error)")
         }
     }

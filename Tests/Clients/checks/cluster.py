@@ -24,7 +24,8 @@ FILES = min(9_216, resource.getrlimit(resource.RLIMIT_NOFILE)[1])
 
 # A shell sets the limit and becomes the node: code of ours between fork and exec would run beside gRPC's threads,
 # whose fork handlers end the child now and then.
-LIMITED = ["/bin/sh", "-c", f'ulimit -n {FILES} && exec "$0" "$@"']
+def limited(files):
+    return ["/bin/sh", "-c", f'ulimit -n {files} && exec "$0" "$@"']
 
 
 def reserve_ports(count):
@@ -86,13 +87,13 @@ class Node:
     def log(self):
         return (self.directory / f"{self.name}.log").read_text(errors="replace")
 
-    def start(self, binary, members, joining=None, settings=()):
+    def start(self, binary, members, joining=None, settings=(), files=FILES):
         """Runs it; with the id of a cluster, as a node that waits to be added to that one."""
         environment = {k: v for k, v in os.environ.items() if not k.startswith("ESTOQUE_")}
         environment["SWIFT_BACKTRACE"] = "enable=no"
         with open(self.directory / f"{self.name}.log", "ab") as log:
             self.process = subprocess.Popen(
-                [*LIMITED, binary, "node", "start", "--id", self.name,
+                [*limited(files), binary, "node", "start", "--id", self.name,
                  "--data", str(self.directory / self.name),
                  "--peer-address", f"127.0.0.1:{self.peer_port}",
                  "--rpc-address", f"127.0.0.1:{self.rpc_port}",
@@ -177,11 +178,11 @@ class Cluster:
                 one.close()
 
     @contextlib.contextmanager
-    def alone(self, name, *settings):
+    def alone(self, name, *settings, files=FILES):
         """A node that is a cluster of its own, with settings of its own; it ends with the block."""
         reserved = reserve_ports(3)
         node = Node(name, self.nodes[0].directory, [one.getsockname()[1] for one in reserved])
-        node.start(self.binary, f"{name}=127.0.0.1:{node.peer_port}", settings=settings)
+        node.start(self.binary, f"{name}=127.0.0.1:{node.peer_port}", settings=settings, files=files)
         try:
             self.wait_ready(node, 30)
             yield node

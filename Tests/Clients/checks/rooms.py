@@ -1,7 +1,12 @@
-"""A node that has all the connections that it serves."""
+"""A node that has all the connections that it serves, or all the files that it may open."""
 import contextlib
+import os
+import resource
+import socket
 
+from checks.asking import stocked
 from checks.backup import kill, killed_later, run
+from checks.cluster import ended, listens, reserve_ports
 from checks.runner import check, eventually
 from estoque.v1 import cluster_pb2, cluster_pb2_grpc
 
@@ -22,3 +27,34 @@ def a_node_that_is_full_says_where_there_is_room(cluster):
                 "full3, full2", "full2, full3"), 20, "the others are named")
             run(own, *alone[:-1], f"{alone[-1]},127.0.0.1:{own.nodes[1].rpc_port}")
         run(own, *alone)
+
+
+@check
+def a_crowd_at_every_port_leaves_a_node_files_of_its_own(cluster):
+    (reserved,) = reserve_ports(1)
+    staff = reserved.getsockname()[1]
+    with reserved, contextlib.ExitStack() as crowd, cluster.alone(
+            "few-files", "--staff-address", f"127.0.0.1:{staff}", files=256) as node:
+        assert "fewer connections are taken" in node.log and "files.limit=256" in node.log, node.log
+        eventually(lambda: listens(staff), 10, "the staff's port")
+        for port, count in ((node.http_port, 200), (staff, 100), (node.rpc_port, 200)):
+            for _ in range(count):
+                last = crowd.enter_context(socket.create_connection(("127.0.0.1", port), timeout=5))
+        eventually(lambda: ended(last) is not None, 5, "the last is turned away")
+        assert len(os.listdir(f"/proc/{node.process.pid}/fd")) < 256 - 8
+        stocked(node, 1)
+
+
+@check
+def a_node_that_runs_out_of_files_starts_again_with_all_that_it_had(cluster):
+    with killed_later(cluster, ("no-files",)) as own:
+        (node,) = own.nodes
+        stocked(node, 1)
+        resource.prlimit(node.process.pid, resource.RLIMIT_NOFILE, (3, 3))
+        # Its next checkpoint opens a file.
+        stocked(node, 1)
+        before = node.status().applied_position
+        assert node.process.wait(30) == 1 and "open files" in node.log, node.log
+        node.channel.close()
+        own.start()
+        assert node.status().applied_position >= before
