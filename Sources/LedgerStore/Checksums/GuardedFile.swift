@@ -92,7 +92,11 @@ struct GuardedFile {
             try sums.writing(bytes, at: offset, write: pass)
             return code
         } catch {
-            return error.code == .full ? SQLITE_FULL : SQLITE_IOERR
+            return switch error.code {
+            case .full: SQLITE_FULL
+            case .tooManyFiles: SQLITE_CANTOPEN
+            default: SQLITE_IOERR
+            }
         }
     }
 

@@ -32,8 +32,12 @@ struct ConnectionShares {
         let wanted = filesWanted
         let files = FileLimit.raise(to: max(wanted, FileLimit.usual))
         guard files < wanted else { return }
+        let before = rpc.connectionsMax
         fit(files: files)
-        logger.warning(
+        // Agents and followers of changes keep their connections; other visitors can take turns.
+        let isFelt = rpc.connectionsMax < before || http.connectionsMax < http.feed.watchersMax
+        logger.log(
+            level: isFelt ? .warning : .info,
             "few files may be open, so fewer connections are taken: raise `ulimit -n` or LimitNOFILE",
             metadata: [
                 "files.limit": "\(files)", "files.wanted": "\(wanted)",
