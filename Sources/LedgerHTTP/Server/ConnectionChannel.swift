@@ -1,7 +1,6 @@
 import HummingbirdCore
 import Logging
 import NIOCore
-import NIOHTTP1
 
 extension HTTPServerBuilder {
     /// HTTP/1.1 with a ``ConnectionHandler`` in front of Hummingbird's own handlers.
@@ -41,7 +40,7 @@ extension HTTPServerBuilder {
     }
 }
 
-/// Sets up a connection as Hummingbird does, and puts a ``ConnectionHandler`` behind the parser.
+/// Hummingbird's connection, with a ``ConnectionHandler`` behind the parser.
 struct ConnectionChannel: ServerChildChannel {
     typealias Value = HTTP1Channel.Value
 
@@ -62,20 +61,14 @@ struct ConnectionChannel: ServerChildChannel {
     }
 
     func addHandlers(to channel: any Channel, logger: Logger) -> EventLoopFuture<Value> {
-        base.setup(channel: channel, logger: logger).flatMapThrowing { value in
-            let pipeline = channel.pipeline.syncOperations
-            let decoder = try pipeline.handler(type: ByteToMessageHandler<HTTPRequestDecoder>.self)
-            try pipeline.addHandler(
-                ConnectionHandler(
-                    eventLoop: channel.eventLoop,
-                    service: service,
-                    metrics: metrics,
-                    limits: limits,
-                    feed: feed
-                ),
-                position: .after(decoder)
+        base.setup(channel: channel, logger: logger) {
+            ConnectionHandler(
+                eventLoop: channel.eventLoop,
+                service: service,
+                metrics: metrics,
+                limits: limits,
+                feed: feed
             )
-            return value
         }
     }
 

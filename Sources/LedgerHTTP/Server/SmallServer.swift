@@ -3,7 +3,6 @@ import HummingbirdCore
 import LedgerAPI
 import Logging
 import NIOCore
-import NIOHTTP1
 
 /// An HTTP/1.1 server for the few people of one place, with bounds on what they may send.
 struct SmallServer<Responder: HTTPResponder>: Sendable
@@ -63,12 +62,7 @@ private struct PreparedChannel: ServerChildChannel {
         } catch {
             return channel.eventLoop.makeFailedFuture(error)
         }
-        return base.setup(channel: channel, logger: logger).flatMapThrowing { value in
-            let pipeline = channel.pipeline.syncOperations
-            let decoder = try pipeline.handler(type: ByteToMessageHandler<HTTPRequestDecoder>.self)
-            try pipeline.addHandler(HTTPManners(), position: .after(decoder))
-            return value
-        }
+        return base.setup(channel: channel, logger: logger) { HTTPManners() }
     }
 
     func handle(value: HTTP1Channel.Value, logger: Logger) async {
