@@ -23,10 +23,28 @@ extension ReplicaHalt {
 
     /// For the admin.
     package var explanation: String {
-        guard case .damage(let reason) = self else { return "\(self)" }
-        return
+        switch self {
+        case .damage(let reason):
             "the database is damaged: \(reason). Where a sound node is left, start it, and then this one after "
-            + "`estoque node clear-halt`; otherwise go back to a backup with `estoque restore`"
+                + "`estoque node clear-halt`; otherwise go back to a backup with `estoque restore`"
+        case .state(let reason), .wentBackInTime(let reason): reason
+        case .shortage(let reason): "\(reason); its files are sound, and it may start again"
+        case .unreadableEntry(let index, let what): Self.unknown(index, what)
+        case .consensus(.unreadableConfiguration(let index)):
+            Self.unknown(index, "a list of members")
+        case .missingEntry(let index):
+            "entry \(index) is committed, and neither in the log nor in the database"
+        case .consensus(.storageFailed): "the log's disk failed"
+        case .consensus(.truncationBelowCommit(let index, let commit)):
+            "the leader's log differs from this one at entry \(index), though all up to \(commit) were committed"
+        case .consensus(.twoLeaders(let term, let one, let other)):
+            "both \(one) and \(other) lead in term \(term)"
+        case .consensus(.driverContract(let fault)): "a mistake in this program: \(fault)"
+        }
+    }
+
+    private static func unknown(_ index: LogIndex, _ what: String) -> String {
+        "this version can't read entry \(index) of the log (\(what)): start the version that the other nodes run"
     }
 
     /// Why the ledger's state, or the log, could not be read or written.
@@ -34,7 +52,8 @@ extension ReplicaHalt {
         if let error = error as? StoreError, error.isDamage {
             self = .damage(error.message)
         } else {
-            self = Self.isShortage(error) ? .shortage("\(error)") : .state("\(error)")
+            let reason = error is StoreError ? "the database failed: \(error)" : "\(error)"
+            self = Self.isShortage(error) ? .shortage(reason) : .state(reason)
         }
     }
 

@@ -22,9 +22,7 @@ extension ReplicaLoop {
     func logFailed(_ ticket: Ticket, _ error: LogError) {
         guard !isStopped else { return }
         logger.critical("log failed", metadata: ["log.error": "\(error)"])
-        let halt = ReplicaHalt(error)
-        // The disk has not failed then: a start finds the log as a crash would have left it.
-        if case .shortage = halt { return stopAfter(halt) }
+        logFailure = error
         step(.storageFailed(ticket))
     }
 
@@ -172,7 +170,10 @@ extension ReplicaLoop {
     /// Stops because going on could break a promise; the owner ends the process.
     func stopAfter(_ halt: ReplicaHalt) {
         guard !isStopped else { return }
-        logger.critical("node halts", metadata: ["halt": "\(halt)"])
+        var halt = halt
+        // The core knows only that a write has failed; the cause decides whether a person must look.
+        if case .consensus(.storageFailed) = halt, let logFailure { halt = ReplicaHalt(logFailure) }
+        logger.critical("node halts", metadata: ["halt": "\(halt.explanation)"])
         failEverything()
         onHalt(halt)
     }

@@ -67,6 +67,7 @@ final class ReplicaLoop {
     var isApplyPaused = false
     /// The log's disk is full: no more is written for now; what is in flight waits, reads go on.
     var isLogFull = false
+    var logFailure: LogError?
     /// From when damage was found until a copy takes the database's place.
     var isDamaged = false
     var storeWatch: StoreWatch

@@ -24,4 +24,14 @@ import Testing
     func `follows from its reason`(halt: ReplicaHalt, remedy: ReplicaHalt.Remedy) {
         #expect(halt.remedy == remedy)
     }
+
+    @Test(arguments: [
+        (ReplicaHalt.unreadableEntry(9, "kind 200"), "this version can't read entry 9"),
+        (.consensus(.truncationBelowCommit(4, commit: 5)), "the leader's log differs"),
+        (.wentBackInTime("an older copy"), "an older copy"),
+        (ReplicaHalt(StoreError(.io, "read-only")), "the database failed: io: read-only"),
+    ])
+    func `is told in words`(halt: ReplicaHalt, beginning: String) {
+        #expect(halt.explanation.hasPrefix(beginning))
+    }
 }

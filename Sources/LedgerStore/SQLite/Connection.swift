@@ -210,7 +210,9 @@ extension StoreError {
             case SQLITE_NOTADB: .notAStore
             default: .sqlite
             }
-        self.init(kind, sqliteCode: code, "\(text) (\(what))")
+        // One line, for logs and for the note of a halt.
+        let doing = what.split(whereSeparator: \.isNewline).joined(separator: " ")
+        self.init(kind, sqliteCode: code, "\(text) (\(doing))")
     }
 
     /// Whether the file is not what was written, so that a sound copy would help.
