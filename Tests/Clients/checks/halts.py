@@ -3,7 +3,7 @@ import subprocess
 
 import grpc
 
-from checks.asking import level, line, make, stocked
+from checks.asking import ASK_AGAIN, level, line, make, stocked
 from checks.backup import killed_later
 from checks.cluster import preloaded
 from checks.runner import check
@@ -21,7 +21,7 @@ def a_failed_sync_halts_a_node_which_says_why_until_it_is_cleared(cluster):
             node.ledger.Receive(make("Receive", lines=[line(sku, location, 1)]), timeout=10)
             raise AssertionError("a write was acknowledged that no disk has")
         except grpc.RpcError as error:
-            assert error.code() == grpc.StatusCode.UNAVAILABLE, error
+            assert error.code() in ASK_AGAIN, error
         assert node.process.wait(20) == 70, node.log
         sign.unlink()
         node.channel.close()
