@@ -109,7 +109,7 @@ extension PeerNetwork {
             metadata["peer.id"] = "\(inbound.peer)"
             logger.info("peer disconnected", metadata: metadata)
         } else if let held = strangers.admit(at: now) {
-            metadata["remote.address"] = "\(String(describing: connection.channel.remoteAddress))"
+            metadata["remote.address"] = connection.channel.remoteAddress?.ipAddress.map { "\($0)" }
             metadata["held.back"] = "\(held)"
             logger.warning("connection refused", metadata: metadata)
         }

@@ -6,6 +6,8 @@ struct Credentials: Sendable {
     let files: CertificateFiles
     /// The first moment when a certificate of its own, or every authority, isn't valid any more.
     let validUntil: Date
+    /// The first moment when its certificates, and an authority, are valid.
+    let validFrom: Date
     /// Nil without a certificate of its own.
     let servers: Servers?
     let toNodes: NIOSSLContext
@@ -35,6 +37,9 @@ struct Credentials: Sendable {
         let latest = authorities.map(\.notValidAfter).max() ?? 0
         let first = (chain.map(\.notValidAfter) + [latest]).min() ?? latest
         validUntil = Date(timeIntervalSince1970: TimeInterval(first))
+        let earliest = authorities.map(\.notValidBefore).min() ?? 0
+        let last = (chain.map(\.notValidBefore) + [earliest]).max() ?? earliest
+        validFrom = Date(timeIntervalSince1970: TimeInterval(last))
 
         var client = TLSConfiguration.makeClientConfiguration()
         client.minimumTLSVersion = .tlsv12
@@ -75,6 +80,12 @@ struct Credentials: Sendable {
                     + "\(CertificateFolder.certificate), or neither can be used (\(error))"
             )
         }
+    }
+
+    /// Why nobody whose clock shows that time accepts them; nil when they are valid.
+    func lapse(at now: Date) -> String? {
+        if now > validUntil { return "expired on \(validUntil.formatted(.iso8601))" }
+        return now < validFrom ? "are not valid before \(validFrom.formatted(.iso8601))" : nil
     }
 
     private static func certificates(

@@ -62,7 +62,8 @@ final class HandshakeWords: ChannelInboundHandler {
             let start = Date(timeIntervalSince1970: TimeInterval(certificate.notValidBefore))
             return "the other side's certificate is not valid before \(start.formatted(.iso8601))"
         }
-        return "the other side's certificate is of no authority in \(CertificateFolder.authority)"
+        return "the other side's certificate is of no authority in \(CertificateFolder.authority), "
+            + "or that has expired"
     }
 
     private static let known: [(mark: String, words: String)] = [

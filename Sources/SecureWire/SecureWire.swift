@@ -37,18 +37,25 @@ package final class SecureWire: Sendable {
     /// When it has no valid certificate any more.
     package var validUntil: Date { credentials.withLock { $0.validUntil } }
 
+    /// What is wrong with the dates of its certificates; nil while they are valid.
+    package func lapse(at now: Date) -> String? { credentials.withLock { $0.lapse(at: now) } }
+
     /// Whether it has a certificate of its own, which a server needs.
     package var canServe: Bool { credentials.withLock { $0.servers != nil } }
 
     /// Takes what is in the folder now, if that is something else and makes sense; otherwise all stays as it is.
     ///
     /// - Returns: Whether it was something else.
-    package func refresh() throws(CertificateProblem) -> Bool {
+    package func refresh(at now: Date = .now) throws(CertificateProblem) -> Bool {
         let files = try folder.read()
         guard files != credentials.withLock({ $0.files }) else { return false }
         let next = try Credentials(files, in: folder)
         guard next.servers != nil || !canServe else {
             throw CertificateProblem("\(folder.path) has lost its \(CertificateFolder.certificate)")
+        }
+        // Those that are delivered early are taken when their time has come.
+        if let lapse = next.lapse(at: now), self.lapse(at: now) == nil {
+            throw CertificateProblem("the certificates in \(folder.path) \(lapse)")
         }
         credentials.withLock { $0 = next }
         return true

@@ -107,6 +107,22 @@ import Testing
         await echo.stop()
     }
 
+    @Test func certificatesThatAreNotValidReplaceNoneThatAre() throws {
+        let folders = try Folders()
+        let server = try folders.wire("n1", .node("n1", hosts: Self.here))
+        let end = server.validUntil
+        try folders.issue("old", .node("n1", hosts: Self.here), days: -1)
+        try folders.move("old", to: "n1")
+        let problem = #expect(throws: CertificateProblem.self) { try server.refresh() }
+        #expect(problem?.description.contains("expired on 2") == true)
+        #expect(server.validUntil == end && server.lapse(at: .now) == nil)
+
+        // By a clock that is far behind none is valid, and the newer files are the better guess.
+        let behind = Date(timeIntervalSince1970: 0)
+        #expect(server.lapse(at: behind)?.hasPrefix("are not valid before 2") == true)
+        #expect(try server.refresh(at: behind))
+    }
+
     @Test func filesThatMakeNoSenseChangeNothing() async throws {
         let folders = try Folders()
         let server = try folders.wire("n1", .node("n1", hosts: Self.here))

@@ -7,17 +7,23 @@ import Replica
 import SecureWire
 import ServiceLifecycle
 
-/// Takes new certificates from their folder while the process runs.
+/// Takes new certificates from their folder while the process runs, and says when they are needed.
 struct CertificateWatch: Service {
     private static let interval = Duration.seconds(10)
+    /// From so many days before their end; the alert for the metric begins then, too.
+    static let daysToAct = 14
 
     let wire: SecureWire
     let logger: Logger
 
     func run() async throws {
         // The same complaint is told once.
-        var complaint = ""
+        var (complaint, warned) = ("", "")
         while !Task.isShuttingDownGracefully {
+            if let warning = Self.warning(of: wire, at: .now), warning != warned {
+                logger.warning("\(warning)", metadata: ["folder": "\(wire.folder.path)"])
+                warned = warning
+            }
             do {
                 try await cancelWhenGracefulShutdown { try await Task.sleep(for: Self.interval) }
             } catch {
@@ -40,6 +46,21 @@ struct CertificateWatch: Service {
                 )
             }
         }
+    }
+
+    /// It changes once a day. An agent has no metrics that would tell of this.
+    static func warning(of wire: SecureWire, at now: Date) -> String? {
+        if let lapse = wire.lapse(at: now) {
+            return "the certificates \(lapse): put new ones into their folder, or correct the clock"
+        }
+        let days = Int(wire.validUntil.timeIntervalSince(now) / 86_400)
+        guard days < daysToAct else { return nil }
+        return "the certificates end \(end(inDays: days)): put new ones into their folder"
+    }
+
+    /// After so many whole days.
+    static func end(inDays days: Int) -> String {
+        days == 0 ? "within a day" : days == 1 ? "in a day" : "in \(days) days"
     }
 }
 

@@ -179,11 +179,11 @@ final class PeerLink {
 
     private func fail(_ failure: LinkFailure) {
         noteSecurity(failure)
+        log(failure)
         current = nil
         open = nil
         status.version = nil
         status.lastFailure = failure
-        log(failure)
         enter(.waiting(failure))
         let pause = backoff.pause(using: &network.random)
         redial = network.eventLoop.assumeIsolated().scheduleTask(in: pause) { [self] in dial() }
@@ -212,6 +212,9 @@ final class PeerLink {
         ]
         switch failure {
         case .refused, .mistrusted, .damaged, .outOfPlace:
+            logger.warning("no connection to peer", metadata: metadata)
+        // Before the welcome that is the handshake's: a certificate that somebody must mend.
+        case .socket where open == nil && network.security?.allowsPlaintext == false:
             logger.warning("no connection to peer", metadata: metadata)
         default:
             logger.info("no connection to peer", metadata: metadata)

@@ -14,9 +14,6 @@ extension NodeReport {
 }
 
 extension NodeReport.Ports {
-    /// The alert for the metric begins then, too.
-    private static let daysToAct = 14
-
     init(_ proto: ProtoPorts) {
         certificatesEnd =
             proto.hasCertificatesEndSeconds ? proto.certificatesEndSeconds : nil
@@ -34,8 +31,8 @@ extension NodeReport.Ports {
     /// What an admin should do about a node's certificates and open doors.
     func warnings(of node: String, at now: Date) -> [String] {
         var warnings: [String] = []
-        if let days = days(at: now), days < Self.daysToAct {
-            let end = days < 0 ? "have expired" : "end in \(days) days"
+        if let days = days(at: now), days < CertificateWatch.daysToAct {
+            let end = days < 0 ? "have expired" : "end \(CertificateWatch.end(inDays: days))"
             warnings.append(
                 "The certificates of \(node) \(end): put new ones into its folder; it takes them "
                     + "without a restart."
