@@ -11,6 +11,7 @@ actor TestCentre: StoreCentre {
     static let location = LocationID(unchecked: "shop")
     static let tea = SKU(unchecked: "TEA")
 
+    nonisolated let lastFailure: String? = nil
     private var centre = Centre()
     private var isReachable = true
     private var bells: [Int: AsyncStream<Void>.Continuation] = [:]

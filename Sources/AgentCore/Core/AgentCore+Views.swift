@@ -116,6 +116,8 @@ package struct AgentStatus: Equatable, Sendable {
     package var trouble: AgentTrouble?
     /// Why the ledger didn't register it: another agent has the store, say; nil: it did.
     package var registrationRefusal: Refusal?
+    /// Why the last call to the cluster failed, which only the driver knows; nil: it didn't.
+    package var callFailure: String?
     /// What it has done since it was started.
     package var counts: AgentCounts
     /// With the store's name and bound; nil: the cluster hasn't told of it yet.

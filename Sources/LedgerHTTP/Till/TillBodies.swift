@@ -88,12 +88,13 @@ extension ByteBuffer {
         }
         writeText(",\"state\":", status.word)
         writeText(",\"reason\":", status.trouble?.reason)
-        writeText(",\"detail\":", status.trouble?.problem.detail)
+        writeText(",\"detail\":", status.detail)
         writeText(",\"policy\":", policy == .block ? "BLOCK" : "OVERDRAW")
         writeText(",\"instance\":", head.instance.text)
         writeNumber("epoch", Int64(head.epoch))
         writeText(",\"time\":", now.rfc3339)
         writeText(",\"cutOffSince\":", status.cutOffSince?.rfc3339)
+        writeText(",\"cutOffBy\":", status.cutOffBy)
         writeNumber("outboxDepth", Int64(clamping: head.outboxDepth))
         writeNumber("outboxBytes", Int64(clamping: status.outboxBytes))
         writeText(",\"oldestUnacknowledged\":", status.oldestUnacknowledged?.rfc3339)
@@ -123,19 +124,6 @@ extension ByteBuffer {
         writeNumber("priceEditsRefused", Int64(clamping: counts.editsRefused))
         writeNumber("grants", Int64(clamping: counts.grants))
         writeStaticString("}")
-    }
-}
-
-extension AgentStatus {
-    /// One word for people and programs.
-    var word: String {
-        switch trouble {
-        case .frozen: "FROZEN"
-        case .notReady: "NOT_READY"
-        case .outboxFull: "OUTBOX_FULL"
-        case .diskFull: "DISK_FULL"
-        case .tooManyWaiting, .tooManyEdits, nil: isCutOff ? "CUT_OFF" : "CONNECTED"
-        }
     }
 }
 

@@ -101,7 +101,7 @@ struct StoreProcess {
         // Stopped in reverse order: no new work, then the calls in flight, then the agent.
         var running: [any Service] = [
             agent, till, TillRPCService(server: rpc, health: health), http,
-            ShopWatch(centre: centre, agent: agent),
+            ShopWatch(centre: centre, agent: agent), StateLog(agent: agent, logger: logger),
         ]
         if let access { running.append(access) }
         if let wire = configuration.wire {

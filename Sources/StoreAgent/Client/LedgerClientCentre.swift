@@ -10,6 +10,7 @@ package final class LedgerClientCentre: StoreCentre {
     private let makeClient: @Sendable () -> EstoqueClient
     private let current: Mutex<EstoqueClient>
     private let known = Mutex(KnownCluster())
+    private let failure = Mutex<String?>(nil)
     private let pages: CallSize
     private let edits: CallSize
     private let location: LocationID
@@ -36,6 +37,8 @@ package final class LedgerClientCentre: StoreCentre {
 
     private var client: EstoqueClient { current.withLock { $0 } }
 
+    package var lastFailure: String? { failure.withLock { $0 } }
+
     /// Closes the connections.
     package func close() async { await client.close() }
 
@@ -61,7 +64,13 @@ package final class LedgerClientCentre: StoreCentre {
     package func find() async throws -> Reference? {
         let (id, doubts) = known.withLock { ($0.id, $0.doubts) }
         if let id { return id }
-        let found = Reference(try await client.leaderStatus(timeout: timeout).clusterID)
+        let found: Reference?
+        do throws(EstoqueError) {
+            found = Reference(try await client.leaderStatus(timeout: timeout).clusterID)
+        } catch {
+            note(error)
+            throw error
+        }
         known.withLock { $0.learn(found, askedAt: doubts) }
         return found
     }
@@ -69,17 +78,25 @@ package final class LedgerClientCentre: StoreCentre {
     /// Carries a call to the cluster.
     package func answer(_ call: CentreCall) async -> CentreAnswer {
         do throws(EstoqueError) {
-            switch call.question {
-            case .command(let request):
-                return .applied(try await client.send(request, timeout: timeout))
-            case .submit(let submission): return try await submit(submission)
-            case .page(let book, let token, atLeast: let position):
-                return .page(try await page(book, token, position))
-            case .items(let skus, atLeast: let position): return try await items(skus, position)
-            }
+            let answer = try await ask(call.question)
+            note(nil)
+            return answer
         } catch {
             known.withLock { $0.doubt() }
+            note(error.refused == nil ? error : nil)
             return error.refused.map { .applied($0) } ?? .failed
+        }
+    }
+
+    private func note(_ error: EstoqueError?) { failure.withLock { $0 = error?.description } }
+
+    private func ask(_ question: CentreCall.Question) async throws(EstoqueError) -> CentreAnswer {
+        switch question {
+        case .command(let request): .applied(try await client.send(request, timeout: timeout))
+        case .submit(let submission): try await submit(submission)
+        case .page(let book, let token, atLeast: let position):
+            .page(try await page(book, token, position))
+        case .items(let skus, atLeast: let position): try await items(skus, position)
         }
     }
 

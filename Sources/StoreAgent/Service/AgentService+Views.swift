@@ -59,6 +59,8 @@ extension AgentService {
 
     /// How it stands with the agent.
     package func status() async throws(AgentEnd) -> AgentStatus {
-        try await look { core throws(StoreError) in try core.status() }
+        var status = try await look { core throws(StoreError) in try core.status() }
+        status.callFailure = centre.lastFailure
+        return status
     }
 }

@@ -12,7 +12,7 @@ package final class AgentService<Codec: FactCodec>: Sendable {
 
     package let location: LocationID
     private let loop: AgentLoop<Codec>
-    private let centre: any StoreCentre
+    let centre: any StoreCentre
     private let tills: TillDesk
     private let effects: AsyncStream<AgentEffect>
     private let feed = Mutex<UInt64>(0)

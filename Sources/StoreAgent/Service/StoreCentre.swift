@@ -3,6 +3,9 @@ package import Ledger
 
 /// The cluster, as the driver of an agent reaches it.
 package protocol StoreCentre: Sendable {
+    /// Why the last call failed, for people; nil once one is answered.
+    var lastFailure: String? { get }
+
     /// Finds the cluster: its identity, if it says; a ledger that was restored is another cluster.
     ///
     /// - Throws: When nobody answers.

@@ -11,9 +11,9 @@ from checks.runner import eventually
 
 
 @contextlib.contextmanager
-def agent(cluster, location, data):
-    """One that runs until the block ends."""
-    nodes = ",".join(f"127.0.0.1:{node.rpc_port}" for node in cluster.nodes)
+def agent(cluster, location, data, ports=None):
+    """One that runs until the block ends; `ports` are where it is told that nodes are."""
+    nodes = ",".join(f"127.0.0.1:{port}" for port in ports or [node.rpc_port for node in cluster.nodes])
     with reserve_ports(1)[0] as reserved, open(data.with_suffix(".log"), "ab") as log:
         port = reserved.getsockname()[1]
         process = subprocess.Popen(

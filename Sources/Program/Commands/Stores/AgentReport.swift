@@ -18,6 +18,7 @@ package struct AgentReport: Decodable {
     let epoch: UInt32
     package let time: String
     package let cutOffSince: String?
+    let cutOffBy: String?
     package let outboxDepth: UInt64
     /// The last fact that it wrote down.
     package let sequence: UInt64
@@ -35,6 +36,7 @@ package struct AgentReport: Decodable {
             ("policy", .init(policy)),
             ("epoch", .init("\(epoch)")),
             ("cut off since", .init(moment(cutOffSince))),
+            ("cut off by", .init(cutOffBy ?? "-")),
             ("outbox", .init("\(outboxDepth)", outboxDepth == 0 ? .plain : .warning)),
             ("oldest", .init(moment(oldestUnacknowledged))),
             ("units allotted", .init("\(unitsAllotted)")),

@@ -1,0 +1,53 @@
+import AgentCore
+import LedgerHTTP
+import Logging
+import ServiceLifecycle
+import StoreAgent
+
+/// Writes into an agent's log when its state changes, and why: nobody watches a store's machine while that happens.
+struct StateLog: Service {
+    /// Decides which lines there are.
+    struct Told {
+        private var word: String?
+        /// Since the state began. Attempts go round the nodes, each with a failure of its own.
+        private var causes: Set<String> = []
+        private static let causesMax = 8
+
+        /// Whether that is something new.
+        mutating func note(_ word: String, cause: String?) -> Bool {
+            let hasChanged = word != self.word
+            if hasChanged { (self.word, causes) = (word, []) }
+            guard let cause, causes.count < Self.causesMax else { return hasChanged }
+            return causes.insert(cause).inserted
+        }
+    }
+
+    let agent: AgentService<ProtobufFactCodec>
+    let logger: Logger
+
+    func run() async throws {
+        // Only the process's end ends it: the agent's own is for its service to tell.
+        try? await cancelWhenGracefulShutdown {
+            var told = Told()
+            while true {
+                try await Task.sleep(for: .seconds(1))
+                guard let status = try? await agent.status() else { continue }
+                if told.note(status.word, cause: status.cutOffBy) { log(status) }
+            }
+        }
+    }
+
+    private func log(_ status: AgentStatus) {
+        var metadata: Logger.Metadata = [
+            "state": "\(status.word)", "outbox": "\(status.head.outboxDepth)",
+        ]
+        metadata["detail"] = status.detail.map { "\($0)" }
+        metadata["cut.off.by"] = status.cutOffBy.map { "\($0)" }
+        let level: Logger.Level =
+            switch status.trouble {
+            case .frozen, .outboxFull, .diskFull: .error
+            default: status.cutOffBy == nil ? .notice : .warning
+            }
+        logger.log(level: level, "store agent's state", metadata: metadata)
+    }
+}
