@@ -57,6 +57,28 @@ import Testing
         try await b.shutdown()
     }
 
+    @Test(arguments: [(TimeAmount.zero, 1), (.hours(1), 0)])
+    func `a peer that stays away is warned of once`(
+        after time: TimeAmount,
+        warnings: Int
+    )
+        async throws
+    {
+        let lines = LogLines()
+        let a = try await TestNode.start("a", logger: lines.logger) {
+            $0.limits.absenceToTell = time
+        }
+        let gone = try await TestNode.start("b")
+        try await gone.shutdown()
+        try await a.run { [address = gone.address] in $0.setPeers(["b": address]) }
+        try await eventually {
+            try await a.record { $0.states["b", default: []].count { $0 == .dialling } > 3 }
+        }
+        let warning = "peer is out of reach: does it run, and is that its peer address?"
+        #expect(lines.count(of: warning) == warnings)
+        try await a.shutdown()
+    }
+
     @Test func `a node that dials itself under another name is refused`() async throws {
         let a = try await TestNode.start("a")
         try await a.run { [address = a.address] in $0.setPeers(["b": address]) }

@@ -27,6 +27,8 @@ package struct PeerNetworkLimits: Sendable {
     package var backoffFirst = TimeAmount.milliseconds(50)
     /// The longest pause between two dials.
     package var backoffMax = TimeAmount.seconds(1)
+    /// A peer that can't be reached for so long is worth a warning.
+    package var absenceToTell = TimeAmount.seconds(10)
     /// At most one log line about strangers and garbage in this time.
     package var logInterval = TimeAmount.seconds(10)
 

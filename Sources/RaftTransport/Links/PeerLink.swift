@@ -25,9 +25,16 @@ final class PeerLink {
     private var open: DialledConnection?
     private var redial: Scheduled<Void>?
     private var loggedFailure: String?
+    private var absence: Absence?
     private var hasToldOverflow = false
     /// The next attempt is in plain text, since the last one by TLS came to nothing.
     private var isPlaintextNext = false
+
+    /// Attempts have failed, and none has succeeded since.
+    private enum Absence {
+        case since(NIODeadline)
+        case told
+    }
 
     init(peer: NodeID, address: PeerAddress, network: PeerNetwork) {
         self.peer = peer
@@ -169,7 +176,13 @@ final class PeerLink {
         status.incarnation = welcome.incarnation
         status.version = welcome.version
         enter(.connected)
-        logger.info("connected to peer", metadata: ["peer.address": "\(status.address)"])
+        let level: Logger.Level = if case .told = absence { .notice } else { .info }
+        absence = nil
+        logger.log(
+            level: level,
+            "connected to peer",
+            metadata: ["peer.address": "\(status.address)"]
+        )
     }
 
     func ended(_ connection: DialledConnection, _ failure: LinkFailure) {
@@ -180,6 +193,7 @@ final class PeerLink {
     private func fail(_ failure: LinkFailure) {
         noteSecurity(failure)
         log(failure)
+        noteAbsence(failure)
         current = nil
         open = nil
         status.version = nil
@@ -206,10 +220,7 @@ final class PeerLink {
     private func log(_ failure: LinkFailure) {
         guard failure.code != loggedFailure else { return }
         loggedFailure = failure.code
-        let metadata: Logger.Metadata = [
-            "peer.address": "\(status.address)", "failure": "\(failure.code)",
-            "failure.details": "\(failure)",
-        ]
+        let metadata = metadata(of: failure)
         switch failure {
         case .refused, .mistrusted, .damaged, .outOfPlace:
             logger.warning("no connection to peer", metadata: metadata)
@@ -219,6 +230,25 @@ final class PeerLink {
         default:
             logger.info("no connection to peer", metadata: metadata)
         }
+    }
+
+    /// A restart is nobody's concern; a wrong address or a firewall lasts, and is told once.
+    private func noteAbsence(_ failure: LinkFailure) {
+        absence = absence ?? .since(network.now)
+        guard case .since(let start) = absence, network.now - start >= network.limits.absenceToTell
+        else { return }
+        absence = .told
+        logger.warning(
+            "peer is out of reach: does it run, and is that its peer address?",
+            metadata: metadata(of: failure)
+        )
+    }
+
+    private func metadata(of failure: LinkFailure) -> Logger.Metadata {
+        [
+            "peer.address": "\(status.address)", "failure": "\(failure.code)",
+            "failure.details": "\(failure)",
+        ]
     }
 
     // MARK: the owner's orders

@@ -50,6 +50,12 @@ struct StoreStatus: AsyncParsableCommand {
                     + "operator's token, the store's, or admin.token in its own directory"
             )
         }
+        guard ![400, 404].contains(answer.status) else {
+            throw CommandFailure(
+                "unavailable: what answers at \(address) is no agent's --http-address",
+                isUnavailable: true
+            )
+        }
         guard answer.status == 200 else {
             throw CommandFailure(
                 "unavailable: the agent at \(address) answered \(answer.status)",
