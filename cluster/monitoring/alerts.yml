@@ -67,6 +67,16 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses writes: a disk is full"
           action: "Make room; `/readyz/write` names the disk. Reads go on."
+      # All nodes keep the same, so their disks are full on the same day. A copy of the state takes room for a while only.
+      - alert: EstoqueDiskFills
+        expr: >-
+          estoque_disk_free_bytes < estoque_disk_size_bytes / 10
+          or estoque_disk_free_bytes < estoque_disk_size_bytes / 2 and predict_linear(estoque_disk_free_bytes[1d], 7 * 86400) < 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "the disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left: less than a tenth, or than a week takes"
+          action: "Give it more room, or keep fewer days: `estoque retention keep`."
       - alert: EstoqueLogSyncSlow
         expr: rate(estoque_log_sync_seconds_total[5m]) / rate(estoque_log_syncs_total[5m]) > 0.05
         for: 5m

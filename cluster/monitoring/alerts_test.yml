@@ -275,6 +275,30 @@ tests:
               summary: "n1 refuses writes: a disk is full"
               action: "Make room; `/readyz/write` names the disk. Reads go on."
 
+  - name: EstoqueDiskFills fires for a disk that is nearly full or will be, and for none with room or time
+    interval: 5m
+    input_series:
+      - {series: 'estoque_disk_size_bytes{job="estoque",instance="low"}', values: '1000x24'}
+      - {series: 'estoque_disk_free_bytes{job="estoque",instance="low"}', values: '90x24'}
+      - {series: 'estoque_disk_size_bytes{job="estoque",instance="filling"}', values: '1000x24'}
+      - {series: 'estoque_disk_free_bytes{job="estoque",instance="filling"}', values: '424-1x24'}
+      - {series: 'estoque_disk_size_bytes{job="estoque",instance="steady"}', values: '1000x24'}
+      - {series: 'estoque_disk_free_bytes{job="estoque",instance="steady"}', values: '200x24'}
+      - {series: 'estoque_disk_size_bytes{job="estoque",instance="importing"}', values: '1000x24'}
+      - {series: 'estoque_disk_free_bytes{job="estoque",instance="importing"}', values: '900-5x24'}
+    alert_rule_test:
+      - alertname: EstoqueDiskFills
+        eval_time: 2h
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: low}
+            exp_annotations:
+              summary: "the disk of low has 90B left: less than a tenth, or than a week takes"
+              action: "Give it more room, or keep fewer days: `estoque retention keep`."
+          - exp_labels: {job: estoque, severity: warning, instance: filling}
+            exp_annotations:
+              summary: "the disk of filling has 400B left: less than a tenth, or than a week takes"
+              action: "Give it more room, or keep fewer days: `estoque retention keep`."
+
   - name: EstoqueLogSyncSlow fires
     interval: 15s
     input_series:
