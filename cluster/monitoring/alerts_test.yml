@@ -287,6 +287,7 @@ tests:
       - {series: 'estoque_disk_size_bytes{job="estoque",instance="importing"}', values: '1000x24'}
       - {series: 'estoque_disk_free_bytes{job="estoque",instance="importing"}', values: '900-5x24'}
     alert_rule_test:
+      - {alertname: EstoqueDiskFills, eval_time: 55m}
       - alertname: EstoqueDiskFills
         eval_time: 2h
         exp_alerts:
