@@ -9,7 +9,6 @@ import Raft
 import RaftTransport
 import Replica
 import SecureWire
-import Threads
 
 /// The settings of one node, checked.
 struct NodeConfiguration {
@@ -25,6 +24,8 @@ struct NodeConfiguration {
     /// Callers may do what they were granted, and nothing else.
     var hasRoles: Bool
     var archive: ArchiveSettings?
+    /// Nil: they are in the data directory.
+    var volumes: VolumesDirectory?
     var logLevel: Logger.Level
     var logsJSON: Bool
     var httpLimits = HTTPLimits()
@@ -134,17 +135,11 @@ struct NodeConfiguration {
         archive = try Self.archive(settings)
         node.isArchived = archive != nil
         if let directory = settings.text("volumes") {
-            // A share that doesn't answer keeps no node from starting.
-            let isWritable = Courier(
-                name: "shelf-check",
+            volumes = try VolumesDirectory(
+                directory,
+                of: DataDirectory(path: node.dataDirectory),
                 patience: node.limits.store.shelfReadPatience
             )
-            .call { FileManager.default.isWritableFile(atPath: directory + "/.") }
-            guard isWritable != false else {
-                throw ValidationError(
-                    "--volumes \(directory): there is no such directory, or this user may not write into it"
-                )
-            }
             node.shelf = VolumeShelf(directory: directory)
         }
         node.shelf.days = try settings.number("volumesDays", in: 0...36_500, flag: "--volumes-days")

@@ -151,6 +151,7 @@ struct NodeProcess {
             running.append(CertificateWatch(wire: wire, logger: logger))
         }
         warn(of: configuration.ports(), logger)
+        configuration.volumes?.noteStart(logger)
         if let staff = configuration.staff {
             running.append(
                 StaffService(

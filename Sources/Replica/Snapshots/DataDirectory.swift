@@ -4,6 +4,7 @@
 /// DATA/log/…                segments, hard state, the directory's identity
 /// DATA/ledger.sqlite        the ledger, with the position it holds
 /// DATA/volumes/…            rows that have left it, unless they are kept elsewhere
+/// DATA/shelf                where else they were kept at the last start
 /// DATA/peers                the incarnation of each member's directory, as first met
 /// DATA/marks                how far this disk and the neighbours' have come
 /// DATA/archived             the position up to which entries are in the archive
@@ -20,6 +21,7 @@ package struct DataDirectory: Sendable {
 
     package var log: String { path + "/log" }
     package var database: String { path + "/ledger.sqlite" }
+    package var shelf: String { path + "/shelf" }
     package var peers: String { path + "/peers" }
     package var marks: String { path + "/marks" }
     package var archived: String { path + "/archived" }

@@ -117,6 +117,22 @@ def a_node_starts_and_sells_while_its_share_does_not_answer_and_says_so(cluster)
 
 
 @check
+def a_node_starts_without_a_share_that_it_has_used_and_not_with_a_wrong_path(cluster):
+    share = new_folder(cluster, "unmounted")
+    with killed_later(cluster, ("unmounted1",), lambda node: ("--volumes", share)) as own:
+        (node,) = own.nodes
+        sku, location = stocked(node, 100)
+        kill(node)
+        node.start(own.binary, own.members, settings=("--volumes", f"{share}-mistyped"))
+        assert node.process.wait(30) == 2 and "there is no such directory" in node.log, node.log
+        node.channel.close()
+        share.rmdir()
+        own.start(lambda node: ("--volumes", share))
+        ask(node, "Sell", lines=[line(sku, location, 1)])
+        assert "the directory of volumes is out of reach" in node.log and not share.exists(), node.log
+
+
+@check
 def stores_tell_a_restored_ledger_what_it_lacks(cluster):
     folder = new_folder(cluster, "before-the-fire")
     with killed_later(cluster, ("f1", "f2", "f3")) as own, contextlib.ExitStack() as stack:
