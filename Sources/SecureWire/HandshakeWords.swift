@@ -63,7 +63,7 @@ final class HandshakeWords: ChannelInboundHandler {
             return "the other side's certificate is not valid before \(start.formatted(.iso8601))"
         }
         return "the other side's certificate is of no authority in \(CertificateFolder.authority), "
-            + "or that has expired"
+            + "or of one that has expired"
     }
 
     private static let known: [(mark: String, words: String)] = [

@@ -10,7 +10,9 @@ import Testing
     private let loop = MultiThreadedEventLoopGroup.singleton.next()
 
     @Test(arguments: [false, true])
-    func `survives a connection that it has accepted and not begun to serve`(isTill: Bool)
+    func `survives a connection that it has accepted and not begun to serve`(
+        isTill: Bool
+    )
         async throws
     {
         let (accepted, accepting) = AsyncStream.makeStream(of: (any Channel).self)
@@ -19,6 +21,7 @@ import Testing
             accepting.yield($0)
         } beforeServing: {
             listening.yield($0)
+            // Holds the server back until it is cancelled.
             try? await Task.sleep(for: .seconds(180))
         }
         let running = Task { try await server.run() }

@@ -48,7 +48,7 @@ struct CertificateWatch: Service {
         }
     }
 
-    /// It changes once a day. An agent has no metrics that would tell of this.
+    /// Changes once a day; an agent has no metrics that would tell of this.
     static func warning(of wire: SecureWire, at now: Date) -> String? {
         if let lapse = wire.lapse(at: now) {
             return "the certificates \(lapse): put new ones into their folder, or correct the clock"

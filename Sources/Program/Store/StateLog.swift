@@ -9,7 +9,7 @@ struct StateLog: Service {
     /// Decides which lines there are.
     struct Told {
         private var word: String?
-        /// Since the state began. Attempts go round the nodes, each with a failure of its own.
+        /// Since the state began: attempts go round the nodes, each with a failure of its own.
         private var causes: Set<String> = []
         private static let causesMax = 8
 
@@ -26,7 +26,7 @@ struct StateLog: Service {
     let logger: Logger
 
     func run() async throws {
-        // Only the process's end ends it: the agent's own is for its service to tell.
+        // Only cancellation ends it; that the agent has ended is for its own service to tell.
         try? await cancelWhenGracefulShutdown {
             var told = Told()
             while true {

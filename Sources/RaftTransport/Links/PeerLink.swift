@@ -224,7 +224,7 @@ final class PeerLink {
         switch failure {
         case .refused, .mistrusted, .damaged, .outOfPlace:
             logger.warning("no connection to peer", metadata: metadata)
-        // Before the welcome that is the handshake's: a certificate that somebody must mend.
+        // Before the welcome it is TLS that fails, mostly over a certificate that somebody must mend.
         case .socket where open == nil && network.security?.allowsPlaintext == false:
             logger.warning("no connection to peer", metadata: metadata)
         default:

@@ -4,7 +4,9 @@ import os
 import resource
 import socket
 
-from checks.asking import stocked
+import grpc
+
+from checks.asking import level, line, make, stocked
 from checks.backup import kill, killed_later, run
 from checks.cluster import ended, listens, reserve_ports
 from checks.runner import check, eventually
@@ -49,12 +51,22 @@ def a_crowd_at_every_port_leaves_a_node_files_of_its_own(cluster):
 def a_node_that_runs_out_of_files_starts_again_with_all_that_it_had(cluster):
     with killed_later(cluster, ("no-files",)) as own:
         (node,) = own.nodes
-        stocked(node, 1)
+        sku, location = stocked(node, 100_000)
         resource.prlimit(node.process.pid, resource.RLIMIT_NOFILE, (3, 3))
-        # Its next checkpoint opens a file.
-        stocked(node, 1)
-        before = node.status().applied_position
+        sold = 0
+
+        def fails_to_sell():
+            nonlocal sold
+            try:
+                node.ledger.Sell(make("Sell", lines=[line(sku, location, 1)]), timeout=10)
+            except grpc.RpcError:
+                return True
+            sold += 1
+            return False
+
+        eventually(fails_to_sell, 30, "a checkpoint, which opens a file")
         assert node.process.wait(30) == 1 and "open files" in node.log, node.log
         node.channel.close()
         own.start()
-        assert node.status().applied_position >= before
+        # The sale that got no answer may be there.
+        assert 100_000 - level(node, sku, location).on_hand in (sold, sold + 1)
