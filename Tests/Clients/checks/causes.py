@@ -15,7 +15,8 @@ def cause(till):
 def logs(data, *words):
     def has_line():
         return any(all(word in line for word in words) for line in data.with_suffix(".log").read_text().splitlines())
-    eventually(has_line, 20, f"a line with {words}")
+    # An agent pauses for up to 30 s between attempts.
+    eventually(has_line, 45, f"a line with {words}")
 
 
 @check
