@@ -79,7 +79,9 @@ public protocol LedgerRows {
     ) throws(Failure) -> [Reservation]
 
     /// Appends to the journal; a row caused by a request also remembers its answer.
-    mutating func append(_ row: JournalRow)
+    ///
+    /// It may read what the row names.
+    mutating func append(_ row: JournalRow) throws(Failure)
 }
 
 /// What follows from the rows; a state that knows it without reading them says so itself.

@@ -95,6 +95,20 @@ struct StoreRecordTests {
         #expect(kinds == expected)
     }
 
+    @Test func `a row is not left out of its store's history for a read that fails`() throws {
+        let directory = try TemporaryDirectory()
+        let file = directory.store()
+        var twin = try Twin(file)
+        var history = RandomHistory(seed: 4)
+        for entry in history.opening() { try twin.apply(entry) }
+        try twin.settle()
+        var cold = try file.openState()
+        try twin.apply(.store(.register(history.locations[1])))
+        let row = try #require(twin.memory.journal.last)
+        try file.openForWriting().execute("ALTER TABLE location RENAME TO elsewhere")
+        #expect(throws: StoreError.self) { try cold.append(row) }
+    }
+
     @Test func `records that go together leave all between and beside them`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.store()

@@ -103,7 +103,7 @@ extension LedgerRules {
             try sheet.write(to: &state, &changes)
             let released = held.releasedWhole()
             state.setReservation(released, previous: held)
-            append(
+            try append(
                 kind: .release,
                 cause: .cure(released, mark),
                 movements: sheet.changedMovements,

@@ -41,7 +41,7 @@ extension LedgerRules {
         expired.state = .expired
         expired.version += 1
         state.setReservation(expired, previous: held)
-        append(
+        try append(
             kind: .expire,
             cause: .expiry(expired),
             movements: sheet.changedMovements,

@@ -202,7 +202,7 @@ extension LedgerRules {
                 guard previous == closed.lastHash else {
                     return .refused(.forked(command.location, sequence: sequence))
                 }
-                setAside(fact, mark, [.quarantined], origin, key, &state)
+                try setAside(fact, mark, [.quarantined], origin, key, &state)
                 state.setStoreRecord(
                     .fact(hash: fact.hash, fate: [.quarantined]),
                     key: .fact(key, command.epoch, sequence)
@@ -236,7 +236,7 @@ extension LedgerRules {
         _ origin: CommandOrigin,
         _ key: LocationKey,
         _ state: inout State
-    ) {
+    ) throws(State.Failure) {
         if fate.contains(.quarantined) {
             let aside = QuarantinedFact(mark: mark, fact: fact, since: state.header.logTime)
             state.setStoreRecord(
@@ -244,7 +244,7 @@ extension LedgerRules {
                 key: .quarantined(key, mark.epoch, mark.sequence)
             )
         }
-        append(
+        try append(
             kind: .setAsideFact,
             cause: .fact(
                 FactTrace(

@@ -7,12 +7,12 @@ extension LedgerRules {
         _ outcome: Outcome,
         movements: consuming [Movement],
         _ state: inout State
-    ) {
+    ) throws(State.Failure) {
         var document = command.document
         if case .confirm = command, case .reservation(let order) = outcome {
             document = order.orderReference
         }
-        append(
+        try append(
             kind: command.kind,
             cause: origin.cause(outcome),
             movements: movements,
@@ -32,11 +32,11 @@ extension LedgerRules {
         document: consuming Reference? = nil,
         sale: consuming SaleID? = nil,
         _ state: inout State
-    ) {
+    ) throws(State.Failure) {
         var header = state.header
         header.journalSequence += 1
         state.header = header
-        state.append(
+        try state.append(
             JournalRow(
                 sequence: header.journalSequence,
                 position: header.position,

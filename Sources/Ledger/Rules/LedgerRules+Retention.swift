@@ -47,7 +47,7 @@ extension LedgerRules {
                 outcome = .sale(sale)
             case .transfer: continue
             }
-            append(
+            try append(
                 kind: .reopen,
                 cause: .part(of: request.id, index: index, actor: request.actor, outcome: outcome),
                 movements: [],

@@ -28,7 +28,7 @@ extension LedgerRules {
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> FactFate {
         guard case .known(let fact) = submitted.content else {
-            setAside(submitted, mark, [.quarantined], origin, key, &state)
+            try setAside(submitted, mark, [.quarantined], origin, key, &state)
             return [.quarantined]
         }
         var fate: FactFate = []
@@ -43,7 +43,7 @@ extension LedgerRules {
             booked = try book(command, mark, key, &fate, origin, &state, &sheet, &changes)
             if booked == nil {
                 // Beyond what a level can count: kept until somebody has looked at it.
-                setAside(submitted, mark, [.quarantined], origin, key, &state)
+                try setAside(submitted, mark, [.quarantined], origin, key, &state)
                 return [.quarantined]
             }
         }
@@ -52,7 +52,7 @@ extension LedgerRules {
             suspend(lines[index], index, mark, key, &state)
         }
         guard let booked else {
-            setAside(submitted, mark, fate, origin, key, &state)
+            try setAside(submitted, mark, fate, origin, key, &state)
             return fate
         }
         for line in known { try use(line, of: fact, &agent, &fate, &state, &sheet) }
@@ -67,7 +67,7 @@ extension LedgerRules {
             cures = try holdsToRelease(oversold, &state)
             if !cures.isEmpty { fate.insert(.curedHolds) }
         }
-        append(
+        try append(
             kind: booked.kind,
             cause: .fact(
                 FactTrace(

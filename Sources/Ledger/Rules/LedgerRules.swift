@@ -92,11 +92,11 @@ public enum LedgerRules {
         let origin = CommandOrigin(request, .alone(digest: digest))
         if let violation = request.firstViolation() {
             outcome = .refused(.malformed(violation))
-            append(request.command, origin, outcome, movements: [], &state)
+            try append(request.command, origin, outcome, movements: [], &state)
             changes.tally.count(request.command.kind, outcome)
         } else if case .batch(let batch) = request.command {
             outcome = try answer(batch, origin, &state, &changes)
-            append(request.command, origin, outcome, movements: [], &state)
+            try append(request.command, origin, outcome, movements: [], &state)
             changes.tally.count(request.command.kind, outcome)
         } else {
             outcome = try perform(request.command, origin, &state, &changes)
@@ -155,7 +155,7 @@ public enum LedgerRules {
         if !refused { try sheet.write(to: &state, &changes) }
         changes.tally.count(command.kind, outcome)
         let movements = refused ? [] : sheet.changedMovements
-        append(command, origin, outcome, movements: movements, &state)
+        try append(command, origin, outcome, movements: movements, &state)
         return outcome
     }
 

@@ -57,7 +57,7 @@ struct StagedState<Base: LedgerState>: LedgerRows {
         case .storeRecord(let record, let key):
             _ = try base.storeRecord(key)
             base.setStoreRecord(record, key: key)
-        case .row(let row): base.append(row)
+        case .row(let row): try base.append(row)
         }
     }
 }

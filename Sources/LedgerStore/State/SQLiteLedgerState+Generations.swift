@@ -19,7 +19,7 @@ extension SQLiteLedgerState {
     /// the caller reports each with `committed(through:)`.
     package mutating func seal(term: UInt64, membership: [UInt8]) -> Generation {
         settleCreated()
-        // A disk that fails here fails at the next read that matters, too.
+        // What a failed read leaves undone, the next generation does.
         try? advanceForgottenRows()
         let size = open.size
         let firstLevelNumber = lastLevelNumber + 1

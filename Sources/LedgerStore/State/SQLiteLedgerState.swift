@@ -150,9 +150,9 @@ package struct SQLiteLedgerState: LedgerState {
 
     // MARK: Journal
 
-    package mutating func append(_ row: JournalRow) {
+    package mutating func append(_ row: JournalRow) throws(StoreError) {
         open.journal.append(row)
-        trace(row)
+        try trace(row)
         forgetSearches(outdatedBy: row)
         if case .request(let id, _, _, _) = row.cause {
             note(hasher.hash(id), row.sequence)

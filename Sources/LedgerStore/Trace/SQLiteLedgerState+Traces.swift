@@ -4,7 +4,7 @@ import Ledger
 /// only its levels are noted, 16 bytes each. Identities are noted anyway.
 extension SQLiteLedgerState {
     @inline(__always)
-    mutating func trace(_ row: borrowing JournalRow) {
+    mutating func trace(_ row: borrowing JournalRow) throws(StoreError) {
         let sequence = row.sequence
         for movement in row.movements {
             open.traces.append(TraceEntry(term: TraceTerm(movement.key), sequence: sequence))
@@ -22,14 +22,14 @@ extension SQLiteLedgerState {
         case .part(of: let id, _, _, _): note(TraceTerm(hash: hasher.hash(id)), sequence)
         case .request, .expiry, .fact, .cure: break
         }
-        traceStore(of: row)
+        try traceStore(of: row)
         switch row.kind {
         case .returnGoods:
             if let sale = row.changedSale { note(TraceTerm(hash: hasher.hash(sale.id)), sequence) }
         case .shipTransfer, .receiveTransfer, .cancelTransfer:
             guard let transfer = row.transfer else { break }
             note(TraceTerm(hash: hasher.hash(transfer.id)), sequence)
-        case .setOffer, .resolveConflict: traceOffer(row.offer, sequence)
+        case .setOffer, .resolveConflict: try traceOffer(row.offer, sequence)
         default: break
         }
         if let document = row.document { trace(document, row.kind, isRefused, sequence) }
@@ -62,29 +62,16 @@ extension SQLiteLedgerState {
     }
 
     /// What a store's agent told or was told belongs to its location, also when nothing moved there.
-    private mutating func traceStore(of row: borrowing JournalRow) {
+    private mutating func traceStore(of row: borrowing JournalRow) throws(StoreError) {
         if let key = row.conflictedStore { note(TraceTerm(key), row.sequence) }
-        guard let id = row.store, let key = tracedKey(id) else { return }
+        guard let id = row.store, let key = try locationKey(id) else { return }
         note(TraceTerm(key), row.sequence)
     }
 
-    /// The key of what the row's command has read or written.
-    ///
-    /// What a batch has driven out of memory since is in SQLite. A disk that fails here fails at the next read that matters, too.
-    private mutating func tracedKey(_ id: LocationID) -> LocationKey? {
-        let known = locationKeys.find(id)
-        return known ?? (try? reader.locationKey(id)) ?? nil
-    }
-
-    private mutating func tracedKey(_ sku: SKU) -> ItemKey? {
-        let known = itemKeys.find(sku)
-        return known ?? (try? reader.itemKey(sku)) ?? nil
-    }
-
     /// An offer is of a level, though it doesn't move it.
-    private mutating func traceOffer(_ offer: Offer?, _ sequence: UInt64) {
-        guard let offer, let item = tracedKey(offer.sku),
-            let location = tracedKey(offer.location)
+    private mutating func traceOffer(_ offer: Offer?, _ sequence: UInt64) throws(StoreError) {
+        guard let offer, let item = try itemKey(offer.sku),
+            let location = try locationKey(offer.location)
         else { return }
         note(TraceTerm(LevelKey(location: location, item: item)), sequence)
     }
