@@ -50,6 +50,7 @@ extension Estoque {
 
     /// Runs the command; exit codes are those of the help text, whatever went wrong.
     package static func start(_ root: any AsyncParsableCommand.Type = Estoque.self) async {
+        SharedThreads.limit()
         do {
             let arguments = Array(startArguments.dropFirst())
             if root == Estoque.self { try Sibling.handOverToLaboratory(arguments) }

@@ -3,12 +3,13 @@ import contextlib
 import os
 import resource
 import socket
+import subprocess
 
 import grpc
 
 from checks.asking import level, line, make, stocked
 from checks.backup import kill, killed_later, run
-from checks.cluster import ended, listens, reserve_ports
+from checks.cluster import ended, limited, listens, reserve_ports
 from checks.runner import check, eventually
 from estoque.v1 import cluster_pb2, cluster_pb2_grpc
 
@@ -70,3 +71,12 @@ def a_node_that_runs_out_of_files_starts_again_with_all_that_it_had(cluster):
         own.start()
         # The sale that got no answer may be there.
         assert 100_000 - level(node, sku, location).on_hand in (sold, sold + 1)
+
+
+@check
+def a_command_needs_few_files_however_many_processors_there_are(cluster):
+    # NIO takes this for the number of processors.
+    large = {**os.environ, "NIO_SINGLETON_GROUP_LOOP_COUNT": "384"}
+    done = subprocess.run([*limited(256), cluster.binary, "cluster", "status", "--node", f"127.0.0.1:{cluster.nodes[0].rpc_port}"],
+                          env=large, capture_output=True, text=True, timeout=60)
+    assert done.returncode == 0, done
