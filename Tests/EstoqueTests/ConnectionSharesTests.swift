@@ -18,7 +18,7 @@ import Testing
 
     private func limits(_ shares: ConnectionShares) -> [Int] {
         [
-            shares.http.heldConnectionsMax, 2 * shares.small.connectionsMax,
+            shares.http.heldConnectionsMax, 2 * shares.people.connectionsMax,
             shares.rpc.connectionsMax, shares.rpc.turnedAwayMax,
         ]
     }

@@ -70,7 +70,9 @@ private struct PreparedChannel: ServerChildChannel {
     }
 }
 
-/// Names of this very machine.
+/// The usual names of this very machine.
+///
+/// Other addresses of loopback are left out: they go by names of their own, as Debian's 127.0.1.1 does.
 enum LocalHost {
     private static let local: Set<String> = ["127.0.0.1", "::1", "localhost"]
 

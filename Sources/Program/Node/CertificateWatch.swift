@@ -64,13 +64,6 @@ struct CertificateWatch: Service {
     }
 }
 
-/// Addresses of this machine alone.
-enum LoopbackHost {
-    static func isOne(_ host: String) -> Bool {
-        host == "localhost" || host == "::1" || host.hasPrefix("127.")
-    }
-}
-
 extension SecureWire {
     /// What a server's connections need below their protocol.
     func preparation(for callers: Callers) -> @Sendable (any Channel) throws -> Void {

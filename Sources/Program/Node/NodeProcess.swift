@@ -156,7 +156,7 @@ struct NodeProcess {
             running.append(
                 StaffService(
                     at: staff,
-                    limits: shares.small,
+                    limits: shares.people,
                     security: configuration.wire,
                     directory: configuration.node.dataDirectory,
                     node: node,

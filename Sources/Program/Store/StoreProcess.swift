@@ -82,7 +82,7 @@ struct StoreProcess {
             desk: desk,
             host: configuration.http.host,
             port: configuration.http.port,
-            limits: shares.small,
+            limits: shares.people,
             doorkeeper: doorkeeper,
             prepareChannel: try preparation(of: configuration.http, for: .http),
             forward: forward,

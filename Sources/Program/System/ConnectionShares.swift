@@ -9,7 +9,7 @@ struct ConnectionShares {
     /// A node's HTTP port.
     private(set) var http: HTTPLimits
     /// The staff's port of a node, or the tills' of an agent.
-    private(set) var small = TillLimits()
+    private(set) var people = TillLimits()
     private(set) var rpc: GRPCLimits
 
     /// For segments of the log, databases, peers and event loops.
@@ -18,7 +18,7 @@ struct ConnectionShares {
     /// Of a node.
     init(http: HTTPLimits, rpc: GRPCLimits, hasStaff: Bool) {
         (self.http, self.rpc) = (http, rpc)
-        if !hasStaff { small.connectionsMax = 0 }
+        if !hasStaff { people.connectionsMax = 0 }
     }
 
     /// Of a store's agent.
@@ -41,7 +41,7 @@ struct ConnectionShares {
             "few files may be open, so fewer connections are taken: raise `ulimit -n` or LimitNOFILE",
             metadata: [
                 "files.limit": "\(files)", "files.wanted": "\(wanted)",
-                "http.connections": "\(http.connectionsMax + small.connectionsMax)",
+                "http.connections": "\(http.connectionsMax + people.connectionsMax)",
                 "rpc.connections": "\(rpc.connectionsMax)",
             ]
         )
@@ -50,21 +50,21 @@ struct ConnectionShares {
     /// With so many nothing is cut down.
     var filesWanted: Int {
         let held = http.heldConnectionsMax
-        return held + max(held, Self.ownFiles + smallFiles + rpcFiles)
+        return held + max(held, Self.ownFiles + peopleFiles + rpcFiles)
     }
 
-    /// A node's HTTP port gets half at most, the small one a third of the rest, and gRPC what is left.
+    /// A node's HTTP port gets half at most, that for people a third of the rest, and gRPC what is left.
     mutating func fit(files: Int) {
         http.fit(files: files)
         var left = files - http.heldConnectionsMax - min(Self.ownFiles, files / 4)
-        small.connectionsMax = min(small.connectionsMax, left / 6)
-        left -= smallFiles
+        people.connectionsMax = min(people.connectionsMax, left / 6)
+        left -= peopleFiles
         guard left < rpcFiles else { return }
         rpc.turnedAwayMax = min(rpc.turnedAwayMax, left / 8)
         rpc.connectionsMax = min(rpc.connectionsMax, left - rpc.turnedAwayMax)
     }
 
     /// Each connection may bring a file, or make the process call a node.
-    private var smallFiles: Int { 2 * small.connectionsMax }
+    private var peopleFiles: Int { 2 * people.connectionsMax }
     private var rpcFiles: Int { rpc.connectionsMax + rpc.turnedAwayMax }
 }
