@@ -30,7 +30,7 @@ extension ReplicaLoop {
     private func tellSlice() {
         let now = SystemClock.monotonic()
         var calls = 0
-        defer { advanceBulkLane() }
+        defer { admit() }
         while let verdicts = untold.first {
             for place in verdicts.indices {
                 guard calls < Self.callsPerSlice else {

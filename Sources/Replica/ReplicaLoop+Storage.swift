@@ -35,7 +35,7 @@ extension ReplicaLoop {
     func stored(_ generation: UInt64, through position: Position, epoch: UInt64) {
         guard !isStopped, !isDamaged, epoch == storeEpoch else { return }
         storeWatch.committed(at: SystemClock.monotonic())
-        bulkLane.stored()
+        admission.stored()
         storedPosition = max(storedPosition, position)
         core.state.committed(through: generation)
         noteStored()
@@ -225,7 +225,7 @@ extension ReplicaLoop {
         for submission in submissions.removeAll() {
             submission.done(submission.index, .result(.unknown))
         }
-        advanceBulkLane()
+        admit()
         failReaders()
         let admins = self.admins
         self.admins = [:]

@@ -32,7 +32,7 @@ final class ReplicaLoop {
     var effects = ReplicaEffects()
     var pace = SendPace()
     var submissions = Submissions()
-    let bulkLane: BulkLane
+    let admission: Admission
     /// What is left of each turn's verdicts, the oldest first; while there is any, a slice is due.
     var untold = Deque<ArraySlice<(token: SubmitToken, verdict: SubmitVerdict)>>()
     var readers: [ReadTicket: (ReadFailure?) -> Void] = [:]
@@ -126,7 +126,10 @@ final class ReplicaLoop {
         storedPosition = Position(core.appliedIndex.rawValue)
         storeWatch = StoreWatch(patienceMilliseconds: limits.storePatienceMilliseconds)
         rest = LoopRest(on: eventLoop)
-        bulkLane = BulkLane(bytesMax: core.settings.queuedBytesMax)
+        admission = Admission(
+            bytesMax: core.settings.admissionBytesMax,
+            laneBytesMax: core.settings.queuedBytesMax
+        )
         hearings = Gathering(on: eventLoop)
         leaderQuestions = Gathering(on: eventLoop)
         self.onHalt = onHalt
@@ -163,7 +166,7 @@ final class ReplicaLoop {
     private func tick() {
         guard !isStopped else { return }
         watchStore()
-        advanceBulkLane()
+        admit()
         core.step(.tick, now: SystemClock.monotonic())
         turn()
         tidySnapshots()
@@ -246,23 +249,16 @@ final class ReplicaLoop {
 
     // MARK: - Requests
 
-    /// Takes the encoded entries of one actor, or several, in; `done` is called once for each, with its index.
-    func submit(
-        _ entries: [[UInt8]],
-        _ label: BulkLane.Label,
-        deadline: NIODeadline,
-        done: @escaping (Int, SubmitVerdict) -> Void
-    ) {
-        if bulkLane.takes(entries, label, deadline: deadline, done: done) {
-            advanceBulkLane()
+    func submit(_ submitted: Submitted) {
+        if admission.takes(submitted) {
+            admit()
         } else {
-            handIn(entries, deadline: deadline, done: done)
+            handIn(submitted.entries, deadline: submitted.deadline, done: submitted.done)
         }
     }
 
-    func advanceBulkLane() {
-        guard bulkLane.isDue(isStoreBehind: storeWatch.isBehind && !isStopped) else { return }
-        bulkLane.advance(handIn: handIn)
+    func admit() {
+        admission.advance(isStoreBehind: storeWatch.isBehind && !isStopped, handIn: handIn)
     }
 
     private func handIn(

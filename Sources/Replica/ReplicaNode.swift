@@ -77,15 +77,16 @@ package final class ReplicaNode: LedgerNode {
             LedgerEntry.encode(request, into: &entry)
             return entry
         }
-        let label = BulkLane.Label(requests)
+        let label = Submitted.Label(requests)
         // A session's next message must not overtake a long one.
         onLoop(inOrder: true) { loop in
-            loop.submit(entries, label, deadline: deadline) { index, verdict in
+            let submitted = Submitted(entries, label, deadline: deadline) { index, verdict in
                 switch verdict {
                 case .result(let result): completion(index, result)
                 case .boundary: completion(index, .unknown)
                 }
             }
+            loop.submit(submitted)
         }
     }
 

@@ -9,6 +9,8 @@ package struct ReplicaSettings: Sendable {
     package var queuedRequestsMax = 16_384
     /// Bytes of the requests that wait.
     package var queuedBytesMax = 32 << 20
+    /// Bytes of those that wait before that, for their ``Admission``.
+    package var admissionBytesMax = 128 << 20
     /// Proposed and not yet applied; more wait in the queue.
     package var unappliedMax = 16_384
     /// Forwarded and not yet answered.

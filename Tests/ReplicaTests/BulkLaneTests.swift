@@ -5,67 +5,9 @@ import Testing
 @testable import Replica
 
 struct BulkLaneTests {
-    /// A lane before a log that answers when it is told to; an entry has a kibibyte, and begins with its name.
-    private final class Node {
-        static let narrow = BulkWindow.narrowBytes / 1_024
-        static let wide = BulkWindow.wideBytes / 1_024
-        lazy var lane = BulkLane(bytesMax: 1_000 * 1_024) { [unowned self] in now }
-        var now = NIODeadline.uptimeNanoseconds(0)
-        var isStoreBehind = false
-        private(set) var log: [String] = []
-        private(set) var unanswered: [(SubmitVerdict) -> Void] = []
-        /// What each submission was told, in the order of its entries.
-        private(set) var told: [String: [SubmitResult?]] = [:]
-
-        func submit(_ name: String, count: Int, by actor: String?, surcharge: Int = 0) {
-            let entries = (0..<count).map { index in
-                let text = Array("\(name)\(index)".utf8)
-                return text + repeatElement(0, count: 1_024 - text.count)
-            }
-            told[name] = Array(repeating: nil, count: count)
-            let done: BulkLane.Completion = { [self] index, verdict in
-                #expect(told[name]?[index] == .some(nil))
-                if case .result(let result) = verdict { told[name]?[index] = result }
-            }
-            let (actor, deadline) = (actor.map { Actor(unchecked: $0) }, now + .seconds(1))
-            let label = BulkLane.Label(actor: actor, surcharge: surcharge)
-            if lane.takes(entries, label, deadline: deadline, done: done) {
-                advance()
-            } else {
-                handIn(entries, deadline, done)
-            }
-        }
-
-        func answer(_ count: Int, _ result: SubmitResult = Node.done) {
-            for _ in 0..<count where !unanswered.isEmpty {
-                unanswered.removeFirst()(.result(result))
-                advance()
-            }
-        }
-
-        static let done = SubmitResult.answered(
-            Answer(position: Position(1), logTime: LogTime(microseconds: 1), outcome: .done)
-        )
-
-        func advance() {
-            if lane.isDue(isStoreBehind: isStoreBehind) { lane.advance(handIn: handIn) }
-        }
-
-        private func handIn(
-            _ entries: [[UInt8]],
-            _: NIODeadline,
-            _ done: @escaping BulkLane.Completion
-        ) {
-            log += entries.map { String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self) }
-            for index in entries.indices { unanswered.append { done(index, $0) } }
-        }
-    }
+    private typealias Node = AdmittingNode
 
     private let node = Node()
-
-    private func names(_ name: String, _ count: Int) -> [String] {
-        (0..<count).map { "\(name)\($0)" }
-    }
 
     @Test func `a sale waits for a window of a long submission, and for all of a shorter one`() {
         node.submit("short", count: 2 * Node.wide - 1, by: "erp")
@@ -79,7 +21,7 @@ struct BulkLaneTests {
             node.answer(100)
         }
         node.answer(1_000)
-        #expect(node.log.filter { $0.hasPrefix("long") } == names("long", 900))
+        #expect(node.log.filter { $0.hasPrefix("long") } == Node.names("long", 900))
         #expect(node.told["long"] == Array(repeating: Node.done, count: 900))
     }
 
@@ -112,7 +54,7 @@ struct BulkLaneTests {
             node.answer(1_000)
             #expect(node.log.last == "sale\(round)-0")
             #expect(node.log.count == round * (Node.narrow + 1))
-            node.lane.stored()
+            node.admission.stored()
             node.advance()
         }
         node.isStoreBehind = false
@@ -127,7 +69,7 @@ struct BulkLaneTests {
         let commands = [
             extend, .item("tea"), .batch(Batch(commands: [extend, extend, extend])), .item("rice"),
         ]
-        let label = BulkLane.Label(
+        let label = Submitted.Label(
             commands.map {
                 Request(id: RequestID(unchecked: "a"), actor: Actor(unchecked: "erp"), command: $0)
             }
@@ -146,7 +88,7 @@ struct BulkLaneTests {
         node.submit("long", count: 500, by: first)
         node.submit("short", count: 1, by: second)
         node.answer(1_000)
-        #expect(node.log == names("long", 500) + ["short0"])
+        #expect(node.log == Node.names("long", 500) + ["short0"])
         // Nobody is remembered once the lane has nothing of theirs.
         node.submit("other", count: 500, by: "another")
         node.submit("later", count: 1, by: second ?? first)
@@ -162,7 +104,7 @@ struct BulkLaneTests {
         node.submit("next", count: 300, by: "erp")
         node.answer(Node.narrow, result)
         node.answer(1_000)
-        #expect(node.log == names("lost", Node.narrow) + names("next", 300))
+        #expect(node.log == Node.names("lost", Node.narrow) + Node.names("next", 300))
         #expect(node.told["lost"] == (0..<300).map { $0 < Node.narrow ? result : rest })
         #expect(node.told["next"] == Array(repeating: Node.done, count: 300))
     }
@@ -174,7 +116,7 @@ struct BulkLaneTests {
         node.now = node.now + .seconds(1)
         node.answer(1_000)
         #expect(node.told["late"] == (0..<900).map { $0 < Node.narrow ? Node.done : .overloaded })
-        #expect(node.log == names("late", Node.narrow))
+        #expect(node.log == Node.names("late", Node.narrow))
         node.submit("again", count: 1_000, by: "other")
         node.answer(1_000)
         #expect(node.told["again"] == Array(repeating: Node.done, count: 1_000))

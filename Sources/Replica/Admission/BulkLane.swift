@@ -1,41 +1,26 @@
 import DequeModule
-import Ledger
 import NIOCore
 
 /// Lets long submissions into the log piece by piece, so that other callers' requests get between.
 ///
 /// Entries are applied in their order, and a sale behind megabytes of them would wait for seconds. What the same
-/// actor submits later stays behind; a submission of several actors (nil) may be anybody's.
+/// actor submits later stays behind.
 final class BulkLane {
-    typealias Completion = (Int, SubmitVerdict) -> Void
-
-    /// Whose a submission is, and what its bytes don't show.
-    struct Label {
-        var actor: Actor?
-        /// Each entry counts as so many bytes longer.
-        var surcharge = 0
-    }
-
     private final class Bulk {
-        let label: Label
+        let label: Submitted.Label
         let deadline: NIODeadline
-        let done: Completion
+        let done: Submitted.Completion
         var entries: Deque<[UInt8]>
         /// The place of the first of them in the submission.
         var next = 0
         /// What the rest is told once an entry went unanswered, since it may count on that one.
         var refusal: SubmitResult?
 
-        init(
-            _ entries: [[UInt8]],
-            _ label: Label,
-            _ deadline: NIODeadline,
-            _ done: @escaping Completion
-        ) {
-            self.entries = Deque(entries)
-            self.label = label
-            self.deadline = deadline
-            self.done = done
+        init(_ submitted: Submitted) {
+            entries = Deque(submitted.entries)
+            label = submitted.label
+            deadline = submitted.deadline
+            done = submitted.done
         }
     }
 
@@ -45,13 +30,12 @@ final class BulkLane {
     private let now: () -> NIODeadline
     private var window = BulkWindow()
     private var bulks = Deque<Bulk>()
-    /// How many of them each actor has.
-    private var actors: [Actor?: Int] = [:]
+    private var actors = WaitingActors()
     private var waitingBytes = 0
     private var unansweredBytes = 0
     private var isStoredSincePiece = false
 
-    init(bytesMax: Int, now: @escaping () -> NIODeadline = NIODeadline.now) {
+    init(bytesMax: Int, now: @escaping () -> NIODeadline) {
         self.bytesMax = bytesMax
         self.now = now
     }
@@ -69,36 +53,26 @@ final class BulkLane {
     func stored() { isStoredSincePiece = true }
 
     /// False for a submission that need not wait.
-    func takes(
-        _ entries: [[UInt8]],
-        _ label: Label,
-        deadline: NIODeadline,
-        done: @escaping Completion
-    ) -> Bool {
-        guard entries.count > (bulks.isEmpty ? 1 : 0) else { return false }
-        let bytes = entries.reduce(0) { $0 + $1.count }
-        let isLong = entries.count > 1 && bytes + entries.count * label.surcharge >= Self.longBytes
-        guard isLong || hasWaiting(of: label.actor) else {
+    func takes(_ submitted: Submitted) -> Bool {
+        guard submitted.entries.count > (bulks.isEmpty ? 1 : 0) else { return false }
+        let isLong = submitted.entries.count > 1 && submitted.weight >= Self.longBytes
+        guard isLong || actors.mayInclude(submitted.label.actor) else {
             if !bulks.isEmpty { window.share() }
             return false
         }
-        guard waitingBytes + bytes <= bytesMax else {
-            for index in entries.indices { done(index, .result(.overloaded)) }
+        guard waitingBytes + submitted.bytes <= bytesMax else {
+            submitted.refuse(.overloaded)
             return true
         }
         if bulks.isEmpty { window = BulkWindow() }
-        waitingBytes += bytes
-        actors[label.actor, default: 0] += 1
-        bulks.append(Bulk(entries, label, deadline, done))
+        waitingBytes += submitted.bytes
+        actors.insert(submitted.label.actor)
+        bulks.append(Bulk(submitted))
         return true
     }
 
-    private func hasWaiting(of actor: Actor?) -> Bool {
-        !bulks.isEmpty && (actor == nil || actors[actor] != nil || actors[nil] != nil)
-    }
-
     /// Fills the window, the oldest submission first.
-    func advance(handIn: ([[UInt8]], NIODeadline, @escaping Completion) -> Void) {
+    func advance(handIn: Admission.HandIn) {
         let begun = now()
         isStoredSincePiece = false
         while unansweredBytes < window.bytes, let bulk = bulks.first {
@@ -139,32 +113,8 @@ final class BulkLane {
         bulk.next += piece.count
         if bulk.entries.isEmpty {
             bulks.removeFirst()
-            actors[bulk.label.actor] = actors[bulk.label.actor].flatMap { $0 > 1 ? $0 - 1 : nil }
+            actors.remove(bulk.label.actor)
         }
         return piece
-    }
-}
-
-extension BulkLane.Label {
-    /// A command that names a document works on all its lines, which are not known here: some eighty are assumed.
-    private static let documentBytes = 1 << 10
-
-    init(_ requests: [Request]) {
-        let first = requests.first?.actor
-        actor = requests.dropFirst().allSatisfy { $0.actor == first } ? first : nil
-        let documents = requests.reduce(0) { $0 + $1.command.namedDocuments }
-        surcharge = documents * Self.documentBytes / max(requests.count, 1)
-    }
-}
-
-extension Command {
-    fileprivate var namedDocuments: Int {
-        switch self {
-        case .extend, .confirm, .fulfill, .release, .returnGoods, .shipTransfer, .receiveTransfer,
-            .cancelTransfer:
-            1
-        case .batch(let batch): batch.commands.reduce(0) { $0 + $1.namedDocuments }
-        default: 0
-        }
     }
 }

@@ -1,0 +1,90 @@
+import DequeModule
+import NIOCore
+
+/// Decides when a submission goes into the log, so that a sale never finds much work of others before it.
+///
+/// A short one goes at once. The others go in the order of their arrival, while the log has less than a window of them to
+/// answer: each may be harmless, but a thousand shops that book their deliveries at the same hour are not. A long one
+/// then goes piece by piece, through the ``BulkLane``. What the same actor submits later stays behind.
+final class Admission {
+    typealias HandIn = ([[UInt8]], NIODeadline, @escaping Submitted.Completion) -> Void
+
+    static let shortBytes = 4 << 10
+    static let windowBytes = BulkLane.longBytes
+
+    private let lane: BulkLane
+    private let bytesMax: Int
+    private let now: () -> NIODeadline
+    private var waiting = Deque<Submitted>()
+    private var actors = WaitingActors()
+    private var waitingBytes = 0
+    private var unansweredBytes = 0
+    /// Since those who wait began to: whether a short one has gone past them, and whether one has found no leader.
+    private var (isShared, isLeaderless) = (false, false)
+    private var isStoredSinceAdmission = false
+
+    init(bytesMax: Int, laneBytesMax: Int, now: @escaping () -> NIODeadline = NIODeadline.now) {
+        lane = BulkLane(bytesMax: laneBytesMax, now: now)
+        self.bytesMax = bytesMax
+        self.now = now
+    }
+
+    /// False for a submission that the caller hands in by itself, now; the others wait for ``advance(isStoreBehind:handIn:)``.
+    func takes(_ submitted: Submitted) -> Bool {
+        guard submitted.weight >= Self.shortBytes || actors.mayInclude(submitted.label.actor)
+        else {
+            isShared = true
+            return lane.takes(submitted)
+        }
+        guard waitingBytes + submitted.bytes <= bytesMax else {
+            submitted.refuse(.overloaded)
+            return true
+        }
+        if waiting.isEmpty { (isShared, isLeaderless) = (false, false) }
+        waitingBytes += submitted.bytes
+        actors.insert(submitted.label.actor)
+        waiting.append(submitted)
+        return true
+    }
+
+    /// The database has committed.
+    func stored() {
+        isStoredSinceAdmission = true
+        lane.stored()
+    }
+
+    /// Hands in what there is room for.
+    ///
+    /// A database that is behind gets one window for each of its commits, so that those who go past aren't braked.
+    /// Where nobody does, the brake is the better: it slows callers evenly.
+    func advance(isStoreBehind: Bool, handIn: HandIn) {
+        let isPaused = isShared && isStoreBehind && !isStoredSinceAdmission
+        while let first = waiting.first {
+            // Or each window would wait for a leader in its turn.
+            let refusal: SubmitResult? =
+                isLeaderless ? .noLeader : first.deadline <= now() ? .overloaded : nil
+            guard refusal != nil || (!isPaused && unansweredBytes < Self.windowBytes) else { break }
+            waiting.removeFirst()
+            waitingBytes -= first.bytes
+            actors.remove(first.label.actor)
+            if let refusal {
+                first.refuse(refusal)
+            } else if !lane.takes(first) {
+                isStoredSinceAdmission = false
+                handIn(first.entries, first.deadline, counted(first))
+            }
+        }
+        if lane.isDue(isStoreBehind: isStoreBehind) { lane.advance(handIn: handIn) }
+    }
+
+    /// Its completion; until that is called, each entry counts with an equal share of the weight.
+    private func counted(_ submitted: Submitted) -> Submitted.Completion {
+        let (share, done) = (submitted.weight / max(submitted.entries.count, 1), submitted.done)
+        unansweredBytes += share * submitted.entries.count
+        return { [self] place, verdict in
+            unansweredBytes -= share
+            if case .result(.noLeader) = verdict { isLeaderless = true }
+            done(place, verdict)
+        }
+    }
+}
