@@ -257,7 +257,13 @@ final class ReplicaLoop {
         }
     }
 
+    /// What every write is told at once, while this node can take none.
+    private var refusalOfWrites: SubmitResult? {
+        isStopped || isOutside ? .noLeader : mustRefuseWrites ? .overloaded : nil
+    }
+
     func admit() {
+        if let result = refusalOfWrites { admission.refuseWaiting(result) }
         admission.advance(isStoreBehind: storeWatch.isBehind && !isStopped, handIn: handIn)
     }
 
@@ -266,8 +272,7 @@ final class ReplicaLoop {
         deadline: NIODeadline,
         done: @escaping (Int, SubmitVerdict) -> Void
     ) {
-        guard !isStopped, !isOutside, !mustRefuseWrites else {
-            let result = isStopped || isOutside ? SubmitResult.noLeader : .overloaded
+        if let result = refusalOfWrites {
             for index in entries.indices { done(index, .result(result)) }
             return
         }

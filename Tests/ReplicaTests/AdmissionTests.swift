@@ -64,6 +64,16 @@ struct AdmissionTests {
         #expect(node.log == deliveries(0..<4) + deliveries(10..<20))
     }
 
+    @Test func `a node that takes no writes leaves nobody waiting behind its window`() {
+        deliver(0..<6)
+        node.admission.refuseWaiting(.overloaded)
+        for shop in 4..<6 {
+            #expect(node.told["\(shop)-"] == Array(repeating: .overloaded, count: Self.length))
+        }
+        node.submit("sale", count: 1, by: "shop5")
+        #expect(node.log == deliveries(0..<4) + ["sale0"])
+    }
+
     @Test func `what finds no room, or waits past its deadline, is refused undone`() {
         let refused = [SubmitResult?](repeating: .overloaded, count: Self.length)
         deliver(0..<36)

@@ -47,6 +47,11 @@ final class Admission {
         return true
     }
 
+    /// For a node that takes no writes: what it has in its window may stay unanswered for as long.
+    func refuseWaiting(_ result: SubmitResult) {
+        while !waiting.isEmpty { takeFirst().refuse(result) }
+    }
+
     /// The database has committed.
     func stored() {
         isStoredSinceAdmission = true
@@ -58,23 +63,28 @@ final class Admission {
     /// A database that is behind gets one window for each of its commits, so that those who go past aren't braked.
     /// Where nobody does, the brake is the better: it slows callers evenly.
     func advance(isStoreBehind: Bool, handIn: HandIn) {
+        // Or each window would wait for a leader in its turn.
+        if isLeaderless { refuseWaiting(.noLeader) }
         let isPaused = isShared && isStoreBehind && !isStoredSinceAdmission
-        while let first = waiting.first {
-            // Or each window would wait for a leader in its turn.
-            let refusal: SubmitResult? =
-                isLeaderless ? .noLeader : first.deadline <= now() ? .overloaded : nil
-            guard refusal != nil || (!isPaused && unansweredBytes < Self.windowBytes) else { break }
-            waiting.removeFirst()
-            waitingBytes -= first.bytes
-            actors.remove(first.label.actor)
-            if let refusal {
-                first.refuse(refusal)
-            } else if !lane.takes(first) {
-                isStoredSinceAdmission = false
-                handIn(first.entries, first.deadline, counted(first))
+        while let deadline = waiting.first?.deadline {
+            guard deadline > now() else {
+                takeFirst().refuse(.overloaded)
+                continue
             }
+            guard !isPaused, unansweredBytes < Self.windowBytes else { break }
+            let first = takeFirst()
+            guard !lane.takes(first) else { continue }
+            isStoredSinceAdmission = false
+            handIn(first.entries, deadline, counted(first))
         }
         if lane.isDue(isStoreBehind: isStoreBehind) { lane.advance(handIn: handIn) }
+    }
+
+    private func takeFirst() -> Submitted {
+        let first = waiting.removeFirst()
+        waitingBytes -= first.bytes
+        actors.remove(first.label.actor)
+        return first
     }
 
     /// Its completion; until that is called, each entry counts with an equal share of the weight.
