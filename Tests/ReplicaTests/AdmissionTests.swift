@@ -52,6 +52,13 @@ struct AdmissionTests {
         #expect(node.log.count == 2 + 30 * Self.length)
     }
 
+    @Test func `commands that name documents fill no more of the window than their bytes`() {
+        for shop in 0..<6 {
+            node.submit("\(shop)-", count: Self.length, by: "shop\(shop)", surcharge: 1_024)
+        }
+        #expect(node.log == deliveries(0..<4))
+    }
+
     @Test func `those who wait are told with the first that no leader is there`() {
         deliver(0..<10)
         node.answer(1, .noLeader)

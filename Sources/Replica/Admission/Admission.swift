@@ -31,7 +31,7 @@ final class Admission {
 
     /// False for a submission that the caller hands in by itself, now; the others wait for ``advance(isStoreBehind:handIn:)``.
     func takes(_ submitted: Submitted) -> Bool {
-        guard submitted.weight >= Self.shortBytes || actors.mayInclude(submitted.label.actor)
+        guard submitted.bytes >= Self.shortBytes || actors.mayInclude(submitted.label.actor)
         else {
             isShared = true
             return lane.takes(submitted)
@@ -87,9 +87,11 @@ final class Admission {
         return first
     }
 
-    /// Its completion; until that is called, each entry counts with an equal share of the weight.
+    /// Its completion; until that is called, each entry counts with an equal share of the bytes.
+    ///
+    /// Surcharges are left out: with them distant nodes would confirm only some 200 carts in a round trip.
     private func counted(_ submitted: Submitted) -> Submitted.Completion {
-        let (share, done) = (submitted.weight / max(submitted.entries.count, 1), submitted.done)
+        let (share, done) = (submitted.bytes / max(submitted.entries.count, 1), submitted.done)
         unansweredBytes += share * submitted.entries.count
         return { [self] place, verdict in
             unansweredBytes -= share

@@ -55,7 +55,8 @@ final class BulkLane {
     /// False for a submission that need not wait.
     func takes(_ submitted: Submitted) -> Bool {
         guard submitted.entries.count > (bulks.isEmpty ? 1 : 0) else { return false }
-        let isLong = submitted.entries.count > 1 && submitted.weight >= Self.longBytes
+        let weight = submitted.bytes + submitted.entries.count * submitted.label.surcharge
+        let isLong = submitted.entries.count > 1 && weight >= Self.longBytes
         guard isLong || actors.mayInclude(submitted.label.actor) else {
             if !bulks.isEmpty { window.share() }
             return false

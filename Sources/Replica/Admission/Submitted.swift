@@ -28,9 +28,6 @@ struct Submitted {
         bytes = entries.reduce(0) { $0 + $1.count }
     }
 
-    /// How much work they are, in bytes.
-    var weight: Int { bytes + entries.count * label.surcharge }
-
     func refuse(_ result: SubmitResult) {
         for index in entries.indices { done(index, .result(result)) }
     }
