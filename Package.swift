@@ -60,6 +60,14 @@ let package = Package(
                 .product(name: "NIOPosix", package: "swift-nio"),
             ]
         ),
+        // How long work on an event loop lets it look at its sockets.
+        .target(
+            name: "LoopRest",
+            dependencies: [
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ]
+        ),
 
         // floor 1
         .target(name: "Raft", dependencies: ["Bytes"]),
@@ -69,7 +77,7 @@ let package = Package(
         .target(
             name: "GRPCWire",
             dependencies: [
-                "GRPCCodes", "HostNames",
+                "GRPCCodes", "HostNames", "LoopRest",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHTTP2", package: "swift-nio-http2"),
@@ -119,7 +127,7 @@ let package = Package(
             name: "Replica",
             dependencies: [
                 "Bytes", "Raft", "Ledger", "RaftLog", "RaftTransport", "LedgerStore", "CChecksum",
-                "Threads",
+                "LoopRest", "Threads",
                 .product(name: "DequeModule", package: "swift-collections"),
                 .product(name: "HeapModule", package: "swift-collections"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -161,6 +169,7 @@ let package = Package(
             name: "LedgerHTTP",
             dependencies: [
                 "AgentCore", "Replica", "Ledger", "LedgerAPI", "LedgerStore", "Raft", "CZlib",
+                "LoopRest",
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -304,8 +313,7 @@ let package = Package(
             name: "NodeTests",
             dependencies: [
                 "Doubles", "TestSupport", "Replica", "Raft", "Ledger", "RaftLog", "LedgerStore",
-                "LedgerHTTP",
-                "RaftTransport",
+                "LedgerHTTP", "LoopRest", "RaftTransport",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "Logging", package: "swift-log"),
@@ -340,8 +348,9 @@ let package = Package(
         .testTarget(
             name: "GRPCWireTests",
             dependencies: [
-                "GRPCWire", "HostNames", "TestSupport", "Threads",
+                "GRPCWire", "HostNames", "LoopRest", "TestSupport", "Threads",
                 .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOEmbedded", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHPACK", package: "swift-nio-http2"),
             ]
@@ -402,8 +411,7 @@ let package = Package(
             name: "LedgerHTTPTests",
             dependencies: [
                 "Doubles", "TestSupport", "LedgerHTTP", "AgentCore", "Replica", "Raft", "Ledger",
-                "LedgerAPI",
-                "LedgerStore", "CZlib",
+                "LedgerAPI", "LedgerStore", "LoopRest", "CZlib",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),

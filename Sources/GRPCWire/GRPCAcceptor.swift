@@ -27,8 +27,7 @@ package struct GRPCAcceptor: Sendable {
         let options = channel.syncOptions
         try options?.setOption(.tcpOption(.tcp_nodelay), value: 1)
         try options?.setOption(.allowRemoteHalfClosure, value: false)
-        // A turn of the loop takes so little of each connection that however many calls come at
-        // once, the others on the loop (a leader's heartbeats among them) get their turn in time.
+        // What has to wait for its turn does so in the socket, for the most part.
         try options?.setOption(.maxMessagesPerRead, value: 1)
         try options?.setOption(
             .recvAllocator,
@@ -45,5 +44,6 @@ package struct GRPCAcceptor: Sendable {
     package func shutdown(within grace: TimeAmount) async {
         connections.drain(cutOffAfter: grace)
         await connections.waitUntilEmpty()
+        connections.closeTurns()
     }
 }

@@ -18,6 +18,8 @@ final class ServerConnections: Sendable {
         var strangers = CircularBuffer<(key: ObjectIdentifier, number: UInt64)>()
         /// Beyond the places: they are told so, and closed.
         var turnedAway: Set<ObjectIdentifier> = []
+        /// Of each loop that has had a connection.
+        var turns: [ObjectIdentifier: NIOLoopBound<InputTurns>] = [:]
         var nextNumber: UInt64 = 0
         var isDraining = false
         var waiters: [CheckedContinuation<Void, Never>] = []
@@ -61,12 +63,24 @@ final class ServerConnections: Sendable {
         }
         do {
             try prepare?(channel)
-            try channel.pipeline.syncOperations.addHandlers(WirePipeline.handlers(for: wire))
+            let door: [any ChannelHandler] = [
+                VisitorHandler(holding: wire.coalescer),
+                WaitingInput(taking: turns(on: channel.eventLoop, slice: limits.inputSlice)),
+            ]
+            try channel.pipeline.syncOperations.addHandlers(door + WirePipeline.handlers(for: wire))
             wire.owner = connection
         } catch {
             forget(key)
             throw error
         }
+    }
+
+    private func turns(on eventLoop: any EventLoop, slice: TimeAmount) -> InputTurns {
+        let key = ObjectIdentifier(eventLoop)
+        if let known = state.withLock({ $0.turns[key] }) { return known.value }
+        let new = NIOLoopBound(InputTurns(on: eventLoop, slice: slice), eventLoop: eventLoop)
+        state.withLock { $0.turns[key] = new }
+        return new.value
     }
 
     private func takePlace(
@@ -118,6 +132,15 @@ final class ServerConnections: Sendable {
             }
             if isEmpty { continuation.resume() }
         }
+    }
+
+    /// Once no connection is left.
+    func closeTurns() {
+        let all = state.withLock { state in
+            defer { state.turns = [:] }
+            return Array(state.turns.values)
+        }
+        for turns in all { turns.eventLoop.execute { turns.value.close() } }
     }
 }
 

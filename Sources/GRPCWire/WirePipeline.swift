@@ -33,7 +33,6 @@ enum WirePipeline {
             connectionConfiguration: connection,
             streamConfiguration: stream
         )
-        let visitors = wire.role == .server ? [VisitorHandler(holding: wire.coalescer)] : []
-        return visitors + [wire.coalescer, http2, wire]
+        return [wire.coalescer, http2, wire]
     }
 }

@@ -123,24 +123,22 @@ extension LedgerServices {
         )
     }
 
-    /// After an edit all agents ask at once.
     private func readItems(
         _ request: ProtoBatchGetItemsRequest,
         for call: GRPCServerCall
     ) throws(InvalidRequest) {
-        let lookup = Lookup.items(try skus(request.skus))
-        let consistency = try Consistency(request.consistency)
-        let deadline = deadline(of: call)
-        let finish = reply(to: call) {
-            (read: Stamped<[Item]?>) -> Result<ProtoBatchGetItemsResponse, Problem> in
-            var response = ProtoBatchGetItemsResponse()
-            response.items = (read.value ?? []).map(ProtoItem.init)
-            response.stamp = ProtoReadStamp(read.stamp)
-            return .success(response)
-        }
-        node.runChore { [node] in
-            node.find(lookup, consistency: consistency, deadline: deadline, completion: finish)
-        }
+        node.find(
+            .items(try skus(request.skus)),
+            consistency: try Consistency(request.consistency),
+            deadline: deadline(of: call),
+            completion: reply(to: call) {
+                (read: Stamped<[Item]?>) -> Result<ProtoBatchGetItemsResponse, Problem> in
+                var response = ProtoBatchGetItemsResponse()
+                response.items = (read.value ?? []).map(ProtoItem.init)
+                response.stamp = ProtoReadStamp(read.stamp)
+                return .success(response)
+            }
+        )
     }
 
     private func readLevel(

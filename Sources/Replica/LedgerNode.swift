@@ -12,6 +12,19 @@ package enum Consistency: Equatable, Sendable {
     case session(minPosition: Position)
     /// Includes everything acknowledged before the read began.
     case linearizable
+
+    /// Why a state of that age won't do.
+    func failure(atAge age: TimeAmount?) -> ReadFailure? {
+        guard case .bounded(let bound) = self else { return nil }
+        return age.map { $0 <= bound } == true ? nil : .tooStale(age: age)
+    }
+
+    /// A read that was young enough when it began may have waited since.
+    func check<Value>(
+        _ read: Result<Stamped<Value>, ReadFailure>
+    ) -> Result<Stamped<Value>, ReadFailure> {
+        read.flatMap { failure(atAge: $0.stamp.staleness).map { .failure($0) } ?? read }
+    }
 }
 
 /// Why a read could not be had at the level asked for.

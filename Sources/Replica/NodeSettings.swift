@@ -87,6 +87,8 @@ package struct NodeLimits: Sendable {
     package var applySliceMicroseconds = 4_000 * slowness
     /// The same for ``SlicedReads``, and an item or a request.
     package var readSliceMicroseconds = 500 * slowness
+    /// The same for callers' lookups.
+    package var lookupSliceMicroseconds = 2_000 * slowness
     /// So many readers may wait for items that the view lacks; more are turned away.
     package var itemFetchesMax = 4_096
     /// `session` reads wait so long at most for apply.

@@ -2,6 +2,7 @@ import Foundation
 import Ledger
 import LedgerStore
 package import Logging
+import LoopRest
 package import NIOCore
 import NIOPosix
 import Raft

@@ -8,7 +8,7 @@ extension ReplicaLoop {
     func answer() {
         if !effects.verdicts.isEmpty {
             untold.append(effects.verdicts[...])
-            if untold.count == 1 { tellSlice() }
+            if untold.count == 1 { tell() }
         }
         // Who is told that a change has begun finds it in the status.
         if !effects.admin.isEmpty { publishStatus() }
@@ -26,8 +26,11 @@ extension ReplicaLoop {
     /// A batch, or a message of a session, is one call.
     static let callsPerSlice = 16
 
+    /// Goes through the verdicts, for as long as a turn may apply: an answer can cost more than its entry.
+    func tell() { tellSlice(until: .now() + .microseconds(limits.applySliceMicroseconds)) }
+
     /// Connections flush between the slices, so the first callers go on while the last are answered.
-    private func tellSlice() {
+    private func tellSlice(until end: NIODeadline) {
         let now = SystemClock.monotonic()
         var calls = 0
         defer { admit() }
@@ -35,7 +38,9 @@ extension ReplicaLoop {
             for place in verdicts.indices {
                 guard calls < Self.callsPerSlice else {
                     untold[0] = verdicts[place...]
-                    return eventLoop.assumeIsolated().execute { [self] in tellSlice() }
+                    isTellingResting = .now() >= end
+                    guard !isTellingResting else { return goOnAfterRest() }
+                    return eventLoop.assumeIsolated().execute { [self] in tellSlice(until: end) }
                 }
                 let (token, verdict) = verdicts[place]
                 counters.count(verdict)

@@ -222,8 +222,8 @@ extension ReplicaLoop {
             Sample(
                 "estoque_view_fetches_waiting",
                 .gauge,
-                Double(slicedReads.fetches.count + slicedReads.trials.count),
-                help: "Reads that wait for items which the readers' memory lacks, or for a dry run."
+                Double(slicedReads.count - slicedReads.chores.count),
+                help: "Reads that wait for their turn, for items from the state, or for a dry run."
             ),
             Sample(
                 "estoque_peer_malformed_frames_total",

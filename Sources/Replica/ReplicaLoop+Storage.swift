@@ -1,6 +1,7 @@
 import Ledger
 import LedgerStore
 import Logging
+import LoopRest
 import NIOCore
 import Raft
 import RaftLog

@@ -2,6 +2,7 @@ import DequeModule
 import Ledger
 import LedgerStore
 import Logging
+import LoopRest
 import NIOCore
 import Raft
 import RaftLog
@@ -61,6 +62,8 @@ final class ReplicaLoop {
     let rest: LoopRest
     /// A turn has left some of its applying for after the rest.
     private var isApplyResting = false
+    /// The same for `untold`.
+    var isTellingResting = false
     var isFlushScheduled = false
     var isStopped = false
     var isApplyBraked = false
@@ -223,9 +226,13 @@ final class ReplicaLoop {
 
     /// Long work goes on after a look at the sockets.
     func goOnAfterRest() {
-        guard !isStopped, isApplyResting || !slicedReads.isEmpty else { return }
+        guard !isStopped, isApplyResting || isTellingResting || !slicedReads.isEmpty else { return }
         rest.take { [self] in
-            slicedReads.spent = .zero
+            if isTellingResting {
+                isTellingResting = false
+                tell()
+            }
+            slicedReads.spent = SlicedReads.Spent()
             readSlice()
             if isApplyResting {
                 isApplyResting = false
@@ -332,9 +339,8 @@ final class ReplicaLoop {
         switch consistency {
         case .stale:
             ready(hasState ? nil : .notReady)
-        case .bounded(let maxStaleness):
-            let age = shared.status().staleness
-            ready(age.map { $0 <= maxStaleness } == true ? nil : .tooStale(age: age))
+        case .bounded:
+            ready(consistency.failure(atAge: shared.status().staleness))
         case .session(let position):
             let index = LogIndex(position.rawValue)
             guard index > core.appliedIndex else {

@@ -129,9 +129,9 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Result<Stamped<[ItemView?]>, ReadFailure>) -> Void
     ) {
         onLoop { loop in
-            loop.whenReadable(consistency, deadline: deadline) { failure in
+            loop.whenItsTurn(toRead: consistency, deadline: deadline) { failure in
                 if let failure { return completion(.failure(failure)) }
-                loop.readItems(skus, deadline: deadline, completion)
+                loop.readItems(skus, deadline: deadline) { completion(consistency.check($0)) }
             }
         }
     }
@@ -153,8 +153,8 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
     ) {
         onLoop { loop in
-            loop.whenReadable(consistency, deadline: deadline) { failure in
-                let found = failure.map { .failure($0) } ?? loop.find(lookup)
+            loop.whenItsTurn(toRead: consistency, deadline: deadline) { failure in
+                let found = failure.map { .failure($0) } ?? consistency.check(loop.find(lookup))
                 guard case .success(let read) = found, read.value == nil, let name = lookup.retired,
                     loop.horizon.microseconds > 0
                 else { return completion(found) }

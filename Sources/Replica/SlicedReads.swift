@@ -3,8 +3,8 @@ import Ledger
 import LedgerStore
 import NIOCore
 
-/// Reads of the state that may take long: of items which the view lacks, of requests that only ask, and what
-/// all agents of a chain want at the same moment.
+/// Reads of the state that may take long, alone or together: callers' lookups, items which the view lacks, requests
+/// that only ask, and the news that all agents of a chain want at the same moment.
 ///
 /// The loop does them slice by slice, so that they never hold up the cluster's own traffic.
 struct SlicedReads {
@@ -17,18 +17,47 @@ struct SlicedReads {
 
     typealias Queue = WritableKeyPath<SlicedReads, Deque<Read>>
 
+    struct Spent {
+        var onLookups = TimeAmount.zero
+        var onOthers = TimeAmount.zero
+    }
+
+    /// They have a slice of their own: most take microseconds, and would get one turn for each long read of the others.
+    var lookups = Deque<Read>()
     /// The three take turns, so that a file's dry run doesn't keep customers' pages waiting.
     var fetches = Deque<Read>()
     var trials = Deque<Read>()
     var chores = Deque<Read>()
     /// Since the loop last rested.
-    var spent = TimeAmount.zero
+    var spent = Spent()
+    /// What a read adds is left to the slice that is under way.
+    var isInSlice = false
 
-    var count: Int { fetches.count + trials.count + chores.count }
+    var count: Int { lookups.count + fetches.count + trials.count + chores.count }
     var isEmpty: Bool { count == 0 }
 }
 
 extension ReplicaLoop {
+    /// Calls back once the state may be read at that level, and the readers who came before have been served.
+    ///
+    /// The wait for the level comes first, since all who wait for one quorum round or position end it together.
+    func whenItsTurn(
+        toRead consistency: Consistency,
+        deadline: NIODeadline,
+        _ ready: @escaping (ReadFailure?) -> Void
+    ) {
+        whenReadable(consistency, deadline: deadline) { [unowned self] failure in
+            if let failure { return ready(failure) }
+            let read = SlicedReads.Read(deadline: deadline) {
+                ready(nil)
+                return true
+            } fail: {
+                ready($0)
+            }
+            add(read, to: \.lookups, unlessWaiting: core.settings.readsWaitingMax)
+        }
+    }
+
     /// The items as of one position: from the view, or fetched into it first.
     ///
     /// Each is fetched once however many wait for it, since whoever comes later finds it in the view.
@@ -84,31 +113,44 @@ extension ReplicaLoop {
 
     /// Those who wait are told that there is nothing to be read here now.
     func failSlicedReads() {
-        let waiting = slicedReads.fetches + slicedReads.trials + slicedReads.chores
+        let waiting =
+            slicedReads.lookups + slicedReads.fetches + slicedReads.trials + slicedReads.chores
         slicedReads = SlicedReads()
         for read in waiting { read.fail(.notReady) }
     }
 
     func readSlice() {
-        while slicedReads.spent <= .microseconds(limits.readSliceMicroseconds), !slicedReads.isEmpty
-        {
-            advanceFirst(of: \.fetches)
-            advanceFirst(of: \.trials)
-            advanceFirst(of: \.chores)
+        slicedReads.isInSlice = true
+        defer { slicedReads.isInSlice = false }
+        while true {
+            let (spent, begun) = (slicedReads.spent, NIODeadline.now())
+            if !slicedReads.lookups.isEmpty,
+                spent.onLookups <= .microseconds(limits.lookupSliceMicroseconds)
+            {
+                advanceFirst(of: \.lookups, at: begun)
+                slicedReads.spent.onLookups += .now() - begun
+            } else if slicedReads.count > slicedReads.lookups.count,
+                spent.onOthers <= .microseconds(limits.readSliceMicroseconds)
+            {
+                advanceFirst(of: \.fetches, at: begun)
+                advanceFirst(of: \.trials, at: begun)
+                advanceFirst(of: \.chores, at: begun)
+                slicedReads.spent.onOthers += .now() - begun
+            } else {
+                return
+            }
         }
     }
 
-    private func advanceFirst(of queue: SlicedReads.Queue) {
+    private func advanceFirst(of queue: SlicedReads.Queue, at now: NIODeadline) {
         guard let read = slicedReads[keyPath: queue].popFirst() else { return }
-        let begun = NIODeadline.now()
         if isStopped || isStateAway {
             read.fail(.notReady)
-        } else if read.deadline <= begun {
+        } else if read.deadline <= now {
             read.fail(.overloaded)
         } else if !read.advance() {
             slicedReads[keyPath: queue].prepend(read)
         }
-        slicedReads.spent += .now() - begun
     }
 
     private func add(_ read: SlicedReads.Read, to queue: SlicedReads.Queue, unlessWaiting most: Int)
@@ -116,7 +158,8 @@ extension ReplicaLoop {
         guard !isStopped else { return read.fail(.notReady) }
         guard slicedReads[keyPath: queue].count < most else { return read.fail(.overloaded) }
         slicedReads[keyPath: queue].append(read)
-        if slicedReads.count == 1 { readSlice() }
+        guard !slicedReads.isInSlice else { return }
+        readSlice()
         goOnAfterRest()
     }
 

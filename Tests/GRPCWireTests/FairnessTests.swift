@@ -1,5 +1,6 @@
 import Dispatch
 import GRPCWire
+import LoopRest
 import NIOCore
 import NIOPosix
 import Testing
@@ -56,12 +57,57 @@ struct FairnessTests {
                 call.respond(request)
             }
         }
+        try await withBursts(to: paths, router) {
+            let order = try await handled.wait { $0.count == 2 * Self.calls }
+            var longest = 0
+            var run = 0
+            for (index, path) in order.enumerated() {
+                run = index > 0 && order[index - 1] == path ? run + 1 : 1
+                longest = max(longest, run)
+            }
+            // A call has some 250 bytes here; a quarter of a burst is more than a turn may take.
+            #expect(longest < Self.calls / 4, "\(longest) calls of one connection in a row")
+        }
+    }
+
+    @Test func `the loop looks at its sockets again before it has served all that it found`()
+        async throws
+    {
+        let (handled, atLook) = (Probe<Void>(), Probe<Int>())
+        var router = GRPCRouter()
+        router.unary(EchoServer.unary) { request, call in
+            handled.note(())
+            call.respond(request)
+            guard handled.elements.count == 1 else { return }
+            let probe = LoopRest(on: call.eventLoop)
+            probe.take {
+                probe.close()
+                atLook.note(handled.elements.count)
+            }
+        }
+        var limits = GRPCLimits()
+        limits.inputSlice = .zero
+        try await withBursts(to: Array(repeating: EchoServer.unary, count: 30), router, limits) {
+            let counts = try await atLook.wait { !$0.isEmpty }
+            // A connection's first piece has 4 to 16 calls.
+            #expect(counts[0] < 100)
+        }
+    }
+
+    /// Has a connection send a burst to each path; the server looks up only when all lie before it.
+    private func withBursts(
+        to paths: [String],
+        _ router: GRPCRouter,
+        _ limits: GRPCLimits = GRPCLimits(),
+        _ check: () async throws -> Void
+    ) async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let server = try await GRPCServer.start(
             on: group,
             host: "127.0.0.1",
             port: 0,
-            router: router
+            router: router,
+            limits: limits
         )
         var peers: [RawPeer] = []
         for _ in paths {
@@ -78,21 +124,12 @@ struct FairnessTests {
             peers.append(peer)
         }
 
-        // The server looks up only when both bursts lie before it.
         let isHeld = DispatchSemaphore(value: 0)
         group.next().execute { isHeld.wait() }
         for (peer, path) in zip(peers, paths) { try await peer.sendWhole(burst(path)) }
         isHeld.signal()
 
-        let order = try await handled.wait { $0.count == 2 * Self.calls }
-        var longest = 0
-        var run = 0
-        for (index, path) in order.enumerated() {
-            run = index > 0 && order[index - 1] == path ? run + 1 : 1
-            longest = max(longest, run)
-        }
-        // A call has some 250 bytes here; a quarter of a burst is more than a turn may take.
-        #expect(longest < Self.calls / 4, "\(longest) calls of one connection in a row")
+        try await check()
 
         for peer in peers { try await peer.close() }
         await server.shutdown(within: .zero)

@@ -152,14 +152,13 @@ import Testing
         }
     }
 
-    @Test func `news and the items that they name are chores, and an age is told at once`()
+    @Test func `news are a chore, and the items that they name come in one answer`()
         async throws
     {
         try await withShop { client, node in
             _ = try await changes(client, of: Shop.store)
             #expect(node.chores == 1)
             let items = try await client.items([Shop.mug, SKU(unchecked: "none"), Shop.tea]).value
-            #expect(node.chores == 2)
             #expect(items.map(\.sku) == [Shop.mug, Shop.tea])
             let tea = node.reading { ledger in ledger.itemKey(Shop.tea).flatMap { ledger.item($0) }
             }

@@ -1,4 +1,5 @@
 import Ledger
+import LoopRest
 import NIOCore
 import Synchronization
 import TestSupport
@@ -43,21 +44,34 @@ import Testing
             let answered = Mutex<[Int]>([])
             node.onLoop { loop in
                 for calls in [0..<40, 40..<41, 41..<90] {
-                    loop.effects.removeAll()
-                    for call in calls {
-                        let done = { (_: Int, _: SubmitVerdict) in
-                            answered.withLock { $0.append(call) }
-                        }
-                        let token = loop.submissions.add(
-                            Submission(index: 0, begunAt: SystemClock.monotonic(), done: done)
-                        )
-                        loop.effects.verdicts.append((token, .result(.noLeader)))
-                    }
-                    loop.answer()
+                    loop.refuse(calls) { call in answered.withLock { $0.append(call) } }
                 }
             }
             try await eventually("all are answered") { answered.withLock { $0.count >= 90 } }
             #expect(answered.withLock { $0 } == Array(0..<90))
+        }
+    }
+
+    @Test func `the loop looks at its sockets while it has many answers to tell`() async throws {
+        try await NodeCluster.run(1) { settings in
+            settings.limits.applySliceMicroseconds = 0
+        } _: { cluster in
+            let node = try await cluster.node(cluster.leader())
+            let (answered, all) = (Tally(), 1_000)
+            let atLook: Int = await withCheckedContinuation { continuation in
+                node.onLoop { loop in
+                    let probe = LoopRest(on: loop.eventLoop)
+                    probe.open().assumeIsolated().whenComplete { _ in
+                        probe.take {
+                            probe.close()
+                            continuation.resume(returning: answered.count)
+                        }
+                        loop.refuse(0..<all) { _ in answered.add() }
+                    }
+                }
+            }
+            #expect(atLook <= 2 * ReplicaLoop.callsPerSlice)
+            try await eventually("all are answered") { answered.count == all }
         }
     }
 
@@ -98,5 +112,19 @@ import Testing
             #expect(seenBetween.withLock { $0 } == Set(1...10))
             #expect(outcomes.withLock { $0 } == Array(repeating: .version(1), count: 10))
         }
+    }
+}
+
+extension ReplicaLoop {
+    /// Answers calls as a turn does that has a verdict for each.
+    fileprivate func refuse(_ calls: Range<Int>, _ told: @escaping (Int) -> Void) {
+        effects.removeAll()
+        for call in calls {
+            let submission = Submission(index: 0, begunAt: SystemClock.monotonic()) { _, _ in
+                told(call)
+            }
+            effects.verdicts.append((submissions.add(submission), .result(.noLeader)))
+        }
+        answer()
     }
 }

@@ -1,7 +1,6 @@
 import Ledger
 import NIOCore
 import Raft
-import Synchronization
 import TestSupport
 import Testing
 
@@ -9,12 +8,6 @@ import Testing
 
 /// Items of real nodes as readers see them: out of memory, and fetched when they aren't there.
 @Suite(.serialized) struct ItemReadTests {
-    private final class Tally: Sendable {
-        private let value = Atomic(0)
-        var count: Int { value.load(ordering: .relaxed) }
-        func add() { value.add(1, ordering: .relaxed) }
-    }
-
     private func receive(_ skus: [String]) -> Command {
         .receive(
             Receive(
@@ -228,25 +221,5 @@ import Testing
             node.shared.view.removeAll(at: Position(0))
             #expect(try await node.read(["tea"]).value == [tea])
         }
-    }
-}
-
-extension ReplicaNode {
-    fileprivate func tryToRead(
-        _ skus: [SKU]
-    ) async -> Result<Stamped<[ItemView?]>, Replica.ReadFailure> {
-        await withCheckedContinuation { continuation in
-            items(skus, consistency: .stale, deadline: .now() + .seconds(30)) {
-                continuation.resume(returning: $0)
-            }
-        }
-    }
-
-    fileprivate func read(_ skus: [SKU]) async throws -> Stamped<[ItemView?]> {
-        try await tryToRead(skus).get()
-    }
-
-    fileprivate func read(_ names: [String]) async throws -> Stamped<[ItemView?]> {
-        try await read(names.map { SKU(unchecked: $0) })
     }
 }

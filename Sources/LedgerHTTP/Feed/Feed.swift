@@ -1,5 +1,6 @@
 import Ledger
 import Logging
+import LoopRest
 import NIOCore
 import Replica
 import Synchronization

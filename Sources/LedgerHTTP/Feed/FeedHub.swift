@@ -1,4 +1,5 @@
 import Ledger
+import LoopRest
 import NIOCore
 import Replica
 

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerStore
+import LoopRest
 import NIOCore
 import Replica
 

@@ -68,12 +68,7 @@ extension ReplicaNode {
                 .mapError { BookFailure(.store($0)).ofRead }
                 eventLoop.execute {
                     let stamp = stamp.aged(since: begun)
-                    if case .bounded(let bound) = consistency, let age = stamp.staleness,
-                        age > bound
-                    {
-                        return completion(.failure(.tooStale(age: age)))
-                    }
-                    completion(result.map { Stamped(value: $0, stamp: stamp) })
+                    completion(consistency.check(result.map { Stamped(value: $0, stamp: stamp) }))
                 }
             },
             orFail: { [eventLoop] failure in

@@ -1,6 +1,11 @@
-import Glibc
 package import NIOCore
 import NIOPosix
+
+#if canImport(Glibc)
+import Glibc
+#else
+import Darwin
+#endif
 
 /// Puts work off until its event loop has looked at its sockets.
 ///
@@ -18,7 +23,7 @@ package final class LoopRest {
 
     /// Makes the pipe; the first rest does so too, but has to do without where the process is out of descriptors.
     @discardableResult
-    func open() -> EventLoopFuture<Void> {
+    package func open() -> EventLoopFuture<Void> {
         guard channel == nil, !isOpening else { return eventLoop.makeSucceededVoidFuture() }
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else {

@@ -1,9 +1,8 @@
 import Glibc
+import LoopRest
 import NIOCore
 import NIOPosix
 import Testing
-
-@testable import Replica
 
 @Suite(.timeLimit(.minutes(5))) struct LoopRestTests {
     private final class Listener: ChannelInboundHandler {

@@ -1,0 +1,146 @@
+import LoopRest
+import NIOCore
+import NIOEmbedded
+import NIOPosix
+import Testing
+
+@testable import GRPCWire
+
+@Suite(.timeLimit(.minutes(5))) struct InputTurnsTests {
+    private static let piece = 4 << 10
+
+    /// Connections without sockets, on a real loop that takes one piece after each look.
+    private final class Connections {
+        let turns: InputTurns
+        var channels: [String: EmbeddedChannel] = [:]
+        var pieces: [(name: String, bytes: ByteBuffer)] = []
+        var onPiece: () -> Void = {}
+        /// How often a socket was asked for more.
+        var reads = 0
+
+        init(on loop: any EventLoop) { turns = InputTurns(on: loop, slice: .zero) }
+
+        var order: [String] { pieces.map(\.name) }
+
+        func receive(_ bytes: [UInt8], at name: String) {
+            let channel =
+                channels[name]
+                ?? EmbeddedChannel(handlers: [
+                    Socket(all: self), WaitingInput(taking: turns), Taker(name: name, all: self),
+                ])
+            channels[name] = channel
+            // As a socket's channel does.
+            channel.pipeline.syncOperations.fireChannelRead(NIOAny(ByteBuffer(bytes: bytes)))
+            channel.pipeline.syncOperations.fireChannelReadComplete()
+            channel.read()
+        }
+
+        func receive(_ count: Int, at name: String) {
+            receive(Array(repeating: 0, count: count), at: name)
+        }
+    }
+
+    private final class Socket: ChannelOutboundHandler {
+        typealias OutboundIn = NIOAny
+        unowned let all: Connections
+
+        init(all: Connections) { self.all = all }
+
+        func read(context: ChannelHandlerContext) { all.reads += 1 }
+    }
+
+    private final class Taker: ChannelInboundHandler {
+        typealias InboundIn = ByteBuffer
+        let name: String
+        unowned let all: Connections
+
+        init(name: String, all: Connections) {
+            self.name = name
+            self.all = all
+        }
+
+        func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+            all.pieces.append((name, unwrapInboundIn(data)))
+        }
+
+        func channelReadComplete(context: ChannelHandlerContext) { all.onPiece() }
+    }
+
+    /// Begins something, and looks at what has come of it once `isOver`.
+    private func play<Result: Sendable>(
+        _ begin: @escaping @Sendable (Connections) -> Void,
+        until isOver: @escaping @Sendable (Connections) -> Bool,
+        then look: @escaping @Sendable (Connections) -> Result
+    ) async throws -> Result {
+        let loop = MultiThreadedEventLoopGroup.singleton.next()
+        let result = loop.makePromise(of: Result.self)
+        loop.execute {
+            let (all, rest) = (Connections(on: loop), LoopRest(on: loop))
+            func wait() {
+                guard isOver(all) else { return rest.take(then: wait) }
+                result.succeed(look(all))
+                for channel in all.channels.values { _ = try? channel.finish() }
+                all.turns.close()
+                rest.close()
+            }
+            begin(all)
+            wait()
+        }
+        return try await result.futureResult.get()
+    }
+
+    @Test func `one short call doesn't wait for a round of busy connections`() async throws {
+        let order = try await play { all in
+            for number in 0..<20 { all.receive(4 * Self.piece, at: "busy-\(number)") }
+            all.onPiece = { [unowned all] in
+                if all.pieces.count == 45 { all.receive(100, at: "till") }
+            }
+        } until: {
+            $0.pieces.count == 81
+        } then: {
+            $0.order
+        }
+        #expect(order.firstIndex(of: "till") == 45)
+    }
+
+    @Test func `a busy connection doesn't wait for a round of short calls`() async throws {
+        let order = try await play { all in
+            all.receive(2 * Self.piece, at: "shop")
+            for number in 0..<200 { all.receive(100, at: "till-\(number)") }
+        } until: {
+            $0.pieces.count == 202
+        } then: {
+            $0.order
+        }
+        #expect(order.lastIndex(of: "shop") == 1)
+    }
+
+    @Test func `bytes keep their order, and a socket is left alone while many wait`() async throws {
+        let bytes = (0..<40_000).map { UInt8($0 % 251) }
+        let (taken, reads) = try await play { all in
+            for start in stride(from: 0, to: bytes.count, by: 8_000) {
+                all.receive(Array(bytes[start..<start + 8_000]), at: "shop")
+            }
+            #expect(all.reads == 2)
+        } until: {
+            $0.pieces.count == 10
+        } then: {
+            ($0.pieces.flatMap(\.bytes.readableBytesView), $0.reads)
+        }
+        #expect(taken == bytes)
+        #expect(reads == 3)
+    }
+
+    @Test func `what a connection that has ended left behind is not worked on`() async throws {
+        let order = try await play { all in
+            all.receive(3 * Self.piece, at: "gone")
+            all.receive(3 * Self.piece, at: "stays")
+            all.channels["gone"]?.pipeline.fireChannelInactive()
+        } until: {
+            $0.order.count { $0 == "stays" } == 3
+        } then: {
+            $0.order
+        }
+        #expect(order == ["gone", "stays", "stays", "stays"])
+    }
+}

@@ -1,0 +1,111 @@
+import Ledger
+import NIOCore
+import Raft
+import TestSupport
+import Testing
+
+@testable import Replica
+
+/// Readers who come in thousands wait for each other, and nobody else waits for them.
+@Suite(.timeLimit(.minutes(5))) struct LookupTurnTests {
+    private static let tea = SKU(unchecked: "tea")
+
+    @Test(arguments: [Consistency.stale, .linearizable], [false, true])
+    func `a write goes between the reads of a crowd, and each of those is answered`(
+        consistency: Consistency,
+        ofItems: Bool
+    ) async throws {
+        try await NodeCluster.run(3) { settings in
+            settings.limits.lookupSliceMicroseconds = 0
+        } _: { cluster in
+            let id = try await cluster.leader()
+            let node = try await cluster.node(id)
+            _ = try await node.read([Self.tea])
+            let (done, all) = (Tally(), 20_000)
+            node.onLoop { _ in
+                let deadline = NIODeadline.now() + .minutes(4)
+                for _ in 0..<all {
+                    if ofItems {
+                        node.items([Self.tea], consistency: consistency, deadline: deadline) { _ in
+                            done.add()
+                        }
+                    } else {
+                        node.find(.items([Self.tea]), consistency: consistency, deadline: deadline)
+                        {
+                            _ in done.add()
+                        }
+                    }
+                }
+            }
+            try await eventually("the first is answered") { done.count > 0 }
+            try await cluster.commit(.item("tea"), at: id)
+            #expect(done.count < all)
+            await cluster.stop(id)
+            #expect(done.count == all)
+        }
+    }
+
+    @Test func `lookups don't take turns with the requests of a dry run`() async throws {
+        try await NodeCluster.run(1) { settings in
+            settings.limits.readSliceMicroseconds = 0
+            settings.limits.lookupSliceMicroseconds = 60_000_000
+        } _: { cluster in
+            let node = try await cluster.node(try await cluster.leader())
+            let (tried, found) = (Tally(), Tally())
+            let counts = try await node.eventLoop.submit {
+                let deadline = NIODeadline.now() + .minutes(1)
+                for row in 0..<100 {
+                    let request = Request("row-\(row)", .item("item-\(row)"))
+                    node.loop.value.validate(request, deadline: deadline) { _ in tried.add() }
+                    node.find(.items([Self.tea]), consistency: .stale, deadline: deadline) {
+                        if case .success = $0 { found.add() }
+                    }
+                }
+                return [tried.count, found.count]
+            }.get()
+            #expect(counts == [1, 100])
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `a bounded read that has grown too old while it waited is refused`(
+        forFetch: Bool
+    ) async throws {
+        try await NodeCluster.run(3) { cluster in
+            let id = try await cluster.leader()
+            let node = try await cluster.node(id)
+            try await eventually("it knows its age") { node.status.staleness != nil }
+            for other: NodeID in ["n1", "n2", "n3"] where other != id { await cluster.stop(other) }
+            let failure: Replica.ReadFailure? = await withCheckedContinuation { continuation in
+                node.onLoop { loop in
+                    let bound = (node.status.staleness ?? .zero) + .milliseconds(300)
+                    let level = Consistency.bounded(maxStaleness: bound)
+                    let deadline = NIODeadline.now() + .minutes(1)
+                    // A used slice has the read wait for the next look at the sockets.
+                    if forFetch {
+                        loop.slicedReads.spent.onOthers = .hours(1)
+                        node.items([Self.tea], consistency: level, deadline: deadline) {
+                            continuation.resume(returning: $0.failure)
+                        }
+                    } else {
+                        loop.slicedReads.spent.onLookups = .hours(1)
+                        node.find(.items([Self.tea]), consistency: level, deadline: deadline) {
+                            continuation.resume(returning: $0.failure)
+                        }
+                    }
+                    while let age = node.status.staleness, age <= bound {}
+                }
+            }
+            guard case .tooStale(age: .some) = failure else {
+                Issue.record("it came to \(String(describing: failure))")
+                return
+            }
+        }
+    }
+}
+
+extension Result {
+    fileprivate var failure: Failure? {
+        if case .failure(let failure) = self { failure } else { nil }
+    }
+}
