@@ -15,7 +15,8 @@ def frame(kind, flags, stream, payload=b""):
 
 
 def header_block(path):
-    fields = {":method": "POST", ":scheme": "http", ":path": f"/estoque.v1.{path}", "content-type": "application/grpc"}
+    fields = {":method": "POST", ":scheme": "http", ":path": f"/estoque.v1.{path}", ":authority": "node",
+              "content-type": "application/grpc", "te": "trailers"}
     return b"".join(bytes([0, len(name)]) + name.encode() + bytes([len(value)]) + value.encode() for name, value in fields.items())
 
 
@@ -29,7 +30,9 @@ class Connection:
                             + frame(WINDOW_UPDATE, 0, 0, struct.pack(">I", 1 << 30)))
         self.socket.recv(1, socket.MSG_PEEK)
         self.socket.sendall(frame(SETTINGS, ACK, 0))
-        self.unread, self.next_stream, self.open, self.answering = b"", 1, 0, set()
+        self.unread, self.next_stream = b"", 1
+        # By stream, what a call has come to so far.
+        self.open = {}
 
     def ask(self, block, messages):
         frames = []
@@ -37,8 +40,8 @@ class Connection:
             body = struct.pack(">BI", 0, len(message)) + message
             assert len(body) <= FRAME_BYTES
             frames += frame(HEADERS, END_HEADERS, self.next_stream, block), frame(DATA, END_STREAM, self.next_stream, body)
+            self.open[self.next_stream] = "refused"
             self.next_stream += 2
-            self.open += 1
         self.socket.sendall(b"".join(frames))
 
     def ended(self):
@@ -49,15 +52,13 @@ class Connection:
         while len(unread) - at >= 9 and (end := at + 9 + int.from_bytes(unread[at:at + 3], "big")) <= len(unread):
             kind, flags, stream = struct.unpack_from(">BBI", unread, at + 3)
             if kind == DATA:
-                self.answering.add(stream)
-            elif kind == RESET or kind == HEADERS and flags & END_STREAM:
-                ended.append("answered" if stream in self.answering else "refused")
-                self.answering.discard(stream)
+                self.open[stream] = "answered"
+            elif stream in self.open and (kind == RESET or kind == HEADERS and flags & END_STREAM):
+                ended.append(self.open.pop(stream))
             elif kind == PING and not flags & ACK:
                 self.socket.sendall(frame(PING, ACK, 0, unread[at + 9:end]))
             at = end
         self.unread = unread[at:]
-        self.open -= len(ended)
         return ended
 
 
