@@ -256,7 +256,7 @@ final class ReplicaLoop {
 
     // MARK: - Requests
 
-    func submit(_ submitted: Submitted) {
+    func submit(_ submitted: SubmittedCall) {
         if admission.takes(submitted) {
             admit()
         } else {

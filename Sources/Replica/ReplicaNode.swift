@@ -77,10 +77,10 @@ package final class ReplicaNode: LedgerNode {
             LedgerEntry.encode(request, into: &entry)
             return entry
         }
-        let label = Submitted.Label(requests)
+        let label = SubmittedCall.Label(requests)
         // A session's next message must not overtake a long one.
         onLoop(inOrder: true) { loop in
-            let submitted = Submitted(entries, label, deadline: deadline) { index, verdict in
+            let submitted = SubmittedCall(entries, label, deadline: deadline) { index, verdict in
                 switch verdict {
                 case .result(let result): completion(index, result)
                 case .boundary: completion(index, .unknown)

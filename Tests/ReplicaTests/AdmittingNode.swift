@@ -29,13 +29,13 @@ final class AdmittingNode {
             return text + repeatElement(0, count: 1_024 - text.count)
         }
         told[name] = Array(repeating: nil, count: count)
-        let done: Submitted.Completion = { [self] index, verdict in
+        let done: SubmittedCall.Completion = { [self] index, verdict in
             #expect(told[name]?[index] == .some(nil))
             if case .result(let result) = verdict { told[name]?[index] = result }
         }
         let (actor, deadline) = (actor.map { Actor(unchecked: $0) }, now + .seconds(1))
-        let label = Submitted.Label(actor: actor, surcharge: surcharge)
-        if admission.takes(Submitted(entries, label, deadline: deadline, done: done)) {
+        let label = SubmittedCall.Label(actor: actor, surcharge: surcharge)
+        if admission.takes(SubmittedCall(entries, label, deadline: deadline, done: done)) {
             advance()
         } else {
             handIn(entries, deadline, done)
@@ -60,7 +60,7 @@ final class AdmittingNode {
     private func handIn(
         _ entries: [[UInt8]],
         _: NIODeadline,
-        _ done: @escaping Submitted.Completion
+        _ done: @escaping SubmittedCall.Completion
     ) {
         log += entries.map { String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self) }
         for index in entries.indices { unanswered.append { done(index, $0) } }

@@ -69,7 +69,7 @@ struct BulkLaneTests {
         let commands = [
             extend, .item("tea"), .batch(Batch(commands: [extend, extend, extend])), .item("rice"),
         ]
-        let label = Submitted.Label(
+        let label = SubmittedCall.Label(
             commands.map {
                 Request(id: RequestID(unchecked: "a"), actor: Actor(unchecked: "erp"), command: $0)
             }

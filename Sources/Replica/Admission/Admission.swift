@@ -7,7 +7,7 @@ import NIOCore
 /// answer: each may be harmless, but a thousand shops that book their deliveries at the same hour are not. A long one
 /// then goes piece by piece, through the ``BulkLane``. What the same actor submits later stays behind.
 final class Admission {
-    typealias HandIn = ([[UInt8]], NIODeadline, @escaping Submitted.Completion) -> Void
+    typealias HandIn = ([[UInt8]], NIODeadline, @escaping SubmittedCall.Completion) -> Void
 
     static let shortBytes = 4 << 10
     static let windowBytes = BulkLane.longBytes
@@ -15,7 +15,7 @@ final class Admission {
     private let lane: BulkLane
     private let bytesMax: Int
     private let now: () -> NIODeadline
-    private var waiting = Deque<Submitted>()
+    private var waiting = Deque<SubmittedCall>()
     private var actors = WaitingActors()
     private var waitingBytes = 0
     private var unansweredBytes = 0
@@ -30,7 +30,7 @@ final class Admission {
     }
 
     /// False for a submission that the caller hands in by itself, now; the others wait for ``advance(isStoreBehind:handIn:)``.
-    func takes(_ submitted: Submitted) -> Bool {
+    func takes(_ submitted: SubmittedCall) -> Bool {
         guard submitted.bytes >= Self.shortBytes || actors.mayInclude(submitted.label.actor)
         else {
             isShared = true
@@ -80,7 +80,7 @@ final class Admission {
         if lane.isDue(isStoreBehind: isStoreBehind) { lane.advance(handIn: handIn) }
     }
 
-    private func takeFirst() -> Submitted {
+    private func takeFirst() -> SubmittedCall {
         let first = waiting.removeFirst()
         waitingBytes -= first.bytes
         actors.remove(first.label.actor)
@@ -90,7 +90,7 @@ final class Admission {
     /// Its completion; until that is called, each entry counts with an equal share of the bytes.
     ///
     /// Surcharges are left out: with them distant nodes would confirm only some 200 carts in a round trip.
-    private func counted(_ submitted: Submitted) -> Submitted.Completion {
+    private func counted(_ submitted: SubmittedCall) -> SubmittedCall.Completion {
         let (share, done) = (submitted.bytes / max(submitted.entries.count, 1), submitted.done)
         unansweredBytes += share * submitted.entries.count
         return { [self] place, verdict in

@@ -7,16 +7,16 @@ import NIOCore
 /// actor submits later stays behind.
 final class BulkLane {
     private final class Bulk {
-        let label: Submitted.Label
+        let label: SubmittedCall.Label
         let deadline: NIODeadline
-        let done: Submitted.Completion
+        let done: SubmittedCall.Completion
         var entries: Deque<[UInt8]>
         /// The place of the first of them in the submission.
         var next = 0
         /// What the rest is told once an entry went unanswered, since it may count on that one.
         var refusal: SubmitResult?
 
-        init(_ submitted: Submitted) {
+        init(_ submitted: SubmittedCall) {
             entries = Deque(submitted.entries)
             label = submitted.label
             deadline = submitted.deadline
@@ -53,7 +53,7 @@ final class BulkLane {
     func stored() { isStoredSincePiece = true }
 
     /// False for a submission that need not wait.
-    func takes(_ submitted: Submitted) -> Bool {
+    func takes(_ submitted: SubmittedCall) -> Bool {
         guard submitted.entries.count > (bulks.isEmpty ? 1 : 0) else { return false }
         let weight = submitted.bytes + submitted.entries.count * submitted.label.surcharge
         let isLong = submitted.entries.count > 1 && weight >= Self.longBytes

@@ -2,7 +2,7 @@ import Ledger
 import NIOCore
 
 /// The encoded requests of one call, on their way into the log.
-struct Submitted {
+struct SubmittedCall {
     /// Is called once for each entry, with its index.
     typealias Completion = (Int, SubmitVerdict) -> Void
 
@@ -33,22 +33,7 @@ struct Submitted {
     }
 }
 
-/// Whose submissions wait somewhere; one of several actors (nil) may be anybody's.
-struct WaitingActors {
-    private var counts: [Actor?: Int] = [:]
-
-    func mayInclude(_ actor: Actor?) -> Bool {
-        !counts.isEmpty && (actor == nil || counts[actor] != nil || counts[nil] != nil)
-    }
-
-    mutating func insert(_ actor: Actor?) { counts[actor, default: 0] += 1 }
-
-    mutating func remove(_ actor: Actor?) {
-        counts[actor] = counts[actor].flatMap { $0 > 1 ? $0 - 1 : nil }
-    }
-}
-
-extension Submitted.Label {
+extension SubmittedCall.Label {
     /// A command that names a document works on all its lines, which are not known here: some eighty are assumed.
     private static let documentBytes = 1 << 10
 
