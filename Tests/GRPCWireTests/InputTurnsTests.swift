@@ -93,14 +93,20 @@ import Testing
         let order = try await play { all in
             for number in 0..<20 { all.receive(4 * Self.piece, at: "busy-\(number)") }
             all.onPiece = { [unowned all] in
-                if all.pieces.count == 45 { all.receive(100, at: "till") }
+                // Each has had a turn before this one, so none is fresh.
+                guard Set(all.order.dropLast()).count == 20, all.channels["till"] == nil
+                else { return }
+                all.receive(100, at: "till")
             }
         } until: {
             $0.pieces.count == 81
         } then: {
             $0.order
         }
-        #expect(order.firstIndex(of: "till") == 45)
+        let lastBegun = try #require(
+            (0..<20).compactMap { order.firstIndex(of: "busy-\($0)") }.max()
+        )
+        #expect(order.firstIndex(of: "till") == lastBegun + 2)
     }
 
     @Test func `a busy connection doesn't wait for a round of short calls`() async throws {
