@@ -9,6 +9,9 @@ import NIOCore
 /// Connections that have just begun to speak have half of the time, and those that have more than a piece the other half:
 /// a till doesn't wait for a hundred busy programs, nor a web shop's one connection for two thousand tills.
 final class InputTurns {
+    /// A piece that took longer has waited for a processor, which the others aren't to make up for.
+    private static let chargeMax = TimeAmount.milliseconds(2)
+
     private let slice: TimeAmount
     private let rest: LoopRest
     private var fresh = CircularBuffer<WaitingInput>()
@@ -40,7 +43,7 @@ final class InputTurns {
             if input.passPiece() { busy.append(input) }
             let time = NIODeadline.now() - begun
             spent += time
-            lead = isFresh ? lead + time : lead - time
+            lead += (isFresh ? 1 : -1) * min(time, Self.chargeMax)
         }
         rest.take { [self] in
             spent = .zero
