@@ -33,6 +33,18 @@ struct RefusalTests {
         #expect(code(directory.store(cluster: "north"), verifying: true) == nil)
     }
 
+    @Test func `a file that can't be opened is refused in the system's words`() throws {
+        let directory = try TemporaryDirectory()
+        try FileManager.default.createDirectory(
+            atPath: directory.path("folder"),
+            withIntermediateDirectories: false
+        )
+        let error = #expect(throws: StoreError.self) {
+            try Connection(path: directory.path("folder"), mode: .write, busyMilliseconds: 0)
+        }
+        #expect(error?.message.contains("Is a directory") == true)
+    }
+
     @Test func `what is no store is refused`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.store()

@@ -194,8 +194,12 @@ extension StoreError {
     /// The error behind a result code of SQLite.
     init(sqlite code: Int32, on handle: OpaquePointer?, doing what: String) {
         // What the system said last in this thread: SQLite doesn't keep it for a COMMIT that fails.
-        let said = Code(errno: errno)
-        let text = handle.map { String(cString: sqlite3_errmsg($0)) } ?? "out of memory"
+        let number = errno
+        let said = Code(errno: number)
+        var text = handle.map { String(cString: sqlite3_errmsg($0)) } ?? "out of memory"
+        if number != 0, [SQLITE_IOERR, SQLITE_CANTOPEN].contains(code & 0xFF) {
+            text += "; the system last said: \(String(cString: strerror(number)))"
+        }
         let kind: Code =
             switch code & 0xFF {
             case SQLITE_FULL: .full
