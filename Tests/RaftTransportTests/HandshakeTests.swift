@@ -187,6 +187,19 @@ import Testing
         try await listener.close()
     }
 
+    @Test func `an address at which something else answers is named as the likely cause`()
+        async throws
+    {
+        let listener = try await RawListener.start(answer: Self.answers[0].0)
+        let a = try await TestNode.start("a")
+        try await a.run { $0.setPeers(["b": listener.address]) }
+        try await eventually {
+            try await a.lastFailure(to: "b")?.description.contains("is it a peer port") == true
+        }
+        try await a.shutdown()
+        try await listener.close()
+    }
+
     @Test func `a listener that says nothing is given up`() async throws {
         let listener = try await RawListener.start(answer: ByteBuffer())
         let a = try await TestNode.start("a") { $0.limits.handshakeTimeout = .milliseconds(50) }

@@ -60,7 +60,9 @@ extension LinkFailure: CustomStringConvertible {
         case .unreachable(let text), .socket(let text), .dismissed(let text): "\(code): \(text)"
         case .refused(let refusal): "refused: \(refusal.text)"
         case .mistrusted(let refusal): "mistrusted: \(refusal.text)"
-        case .damaged(let fault): "damaged: \(fault)"
+        case .damaged(.checksum): "damaged: a frame was changed on its way"
+        case .damaged(let fault):
+            "damaged: no node speaks like this; is it a peer port, with TLS at both ends or at neither? (\(fault))"
         case .outOfPlace(let kind): "out of place: a frame of kind \(kind)"
         default: code
         }
