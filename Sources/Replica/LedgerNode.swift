@@ -14,8 +14,9 @@ package enum Consistency: Equatable, Sendable {
     case linearizable
 
     /// Why a state of that age won't do.
-    func failure(atAge age: TimeAmount?) -> ReadFailure? {
+    package func failure(atAge age: @autoclosure () -> TimeAmount?) -> ReadFailure? {
         guard case .bounded(let bound) = self else { return nil }
+        let age = age()
         return age.map { $0 <= bound } == true ? nil : .tooStale(age: age)
     }
 

@@ -23,7 +23,7 @@ struct FeedSnapshot: Sendable {
         let asked = NIODeadline.now()
         let withItems = { @Sendable (found: Stamped<[ItemView?]>) in
             let snapshot = FeedSnapshot(found, filter, asked: asked)
-            LocationReading(snapshot, node, eventLoop, deadline, completion).add(filter.places[...])
+            LocationReading(snapshot, node, deadline, completion).add(filter.places[...])
         }
         if let found = node.itemsInView(filter.skus) { return withItems(found) }
         node.items(filter.skus, consistency: .stale, deadline: deadline) { result in
@@ -55,26 +55,21 @@ struct FeedSnapshot: Sendable {
 /// Adds locations to a snapshot, one after the other.
 ///
 /// They may be a little newer than the items; changes behind the items' position come again.
+/// The stack doesn't grow with them: a node queues the lookup that the answer to another one asks for.
 private final class LocationReading: Sendable {
-    /// On its own loop a node answers within the call, so each of these is deeper in the stack, and writes wait for all.
-    private static let inOneGo = 32
-
     private let snapshot: Mutex<FeedSnapshot>
     private let node: any LedgerNode
-    private let eventLoop: any EventLoop
     private let deadline: NIODeadline
     private let completion: FeedSnapshot.Completion
 
     init(
         _ snapshot: FeedSnapshot,
         _ node: any LedgerNode,
-        _ eventLoop: any EventLoop,
         _ deadline: NIODeadline,
         _ completion: @escaping FeedSnapshot.Completion
     ) {
         self.snapshot = Mutex(snapshot)
         self.node = node
-        self.eventLoop = eventLoop
         self.deadline = deadline
         self.completion = completion
     }
@@ -90,9 +85,7 @@ private final class LocationReading: Sendable {
                 if let location = found.value {
                     snapshot.withLock { $0.add(.location(location), .whole) }
                 }
-                let rest = places.dropFirst()
-                guard rest.startIndex.isMultiple(of: Self.inOneGo) else { return add(rest) }
-                eventLoop.execute { self.add(rest) }
+                add(places.dropFirst())
             }
         }
     }

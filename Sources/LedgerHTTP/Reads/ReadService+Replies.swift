@@ -29,10 +29,7 @@ extension ReadService {
 
     /// A bound is checked once more against the age that will be stated.
     func refusal(of consistency: Consistency, _ freshness: Freshness) -> Reply? {
-        guard case .bounded(let maxStaleness) = consistency else { return nil }
-        let age = freshness.age(at: .now())
-        if let age, age <= maxStaleness { return nil }
-        return reply(to: .tooStale(age: age))
+        consistency.failure(atAge: freshness.age(at: .now())).map { reply(to: $0) }
     }
 
     private func success(
