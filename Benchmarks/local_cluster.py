@@ -147,6 +147,12 @@ class Cluster:
         self.bring("items", "sku,title,price,currency", (f"item-{n},Thing {n},2.50,EUR" for n in range(count)))
         self.bring("stock", "sku,location,receive", (f"item-{n},online,100000000" for n in range(count)))
 
+    def stock_shops(self, shops, goods):
+        """1,000 of each of the goods g0, g1, … at each of the shops s0, s1, …"""
+        self.bring("locations", "id,name", (f"s{n},Shop {n}" for n in range(shops)))
+        self.bring("items", "sku,title", (f"g{n},Good {n}" for n in range(goods)))
+        self.bring("stock", "sku,location,receive", (f"g{n},s{shop},1000" for shop in range(shops) for n in range(goods)), "--hurry")
+
     def sales(self, *words, first=None):
         """Starts SaleBench, at the leader unless another is named; gives what ends its input and waits for its figures."""
         first = first or self.leader()
@@ -162,6 +168,11 @@ class Cluster:
         time.sleep(0.2)
         work()
         return end()
+
+    def harm_of(self, work, items):
+        """What the work costs the leader and those sales."""
+        term, found = self.term(), self.sales_during(work, items)
+        return {"elections": self.term() - term} | {key: round(found[key][0], 1) for key in ("p99", "longest", "failures")}
 
     @contextlib.contextmanager
     def agents(self, count, *before):
