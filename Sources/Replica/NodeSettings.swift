@@ -91,6 +91,8 @@ package struct NodeLimits: Sendable {
     package var lookupSliceMicroseconds = 2_000 * slowness
     /// So many readers may wait for items that the view lacks; more are turned away.
     package var itemFetchesMax = 4_096
+    /// So many bytes of requests that only ask may wait; decoded they take some four times as many.
+    package var trialBytesMax = 64 << 20
     /// `session` reads wait so long at most for apply.
     package var sessionWaitMilliseconds: Int64 = 250
     /// Digests of boundaries that are kept for comparison.

@@ -101,6 +101,7 @@ extension ReplicaCore {
         applied = entry.index
         appliedTerm = entry.term
         if effect.isBoundary { seal(isBoundary: true) }
+        if let answer = effect.answer { longDocuments.note(answer.outcome) }
         answerPending(at: entry, effect.answer, isCrowded: isCrowded)
     }
 

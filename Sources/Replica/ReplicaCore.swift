@@ -49,6 +49,7 @@ package struct ReplicaCore<State: ReplicaState> {
     package var state: State
     /// What changed since the driver last emptied it.
     package var changes = LedgerChanges()
+    var longDocuments = LongDocuments()
 
     var queue = Deque<QueuedRequest>()
     var queuedBytes = 0

@@ -43,6 +43,8 @@ final class ReplicaLoop {
     var digests = BoundaryDigests()
     var marks = StoredMarks()
     var slicedReads = SlicedReads()
+    /// Of unanswered requests that only ask, as entries.
+    var trialBytes = 0
     var statusQueries = StatusQueries()
     var volumes = VolumeWatch()
     let hearings: Gathering<ReadFailure?>

@@ -71,16 +71,14 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        let entries = requests.map { request in
-            var entry: [UInt8] = []
-            entry.reserveCapacity(192)
-            LedgerEntry.encode(request, into: &entry)
-            return entry
-        }
+        let entries = requests.map(Self.entry)
         let label = SubmittedCall.Label(requests)
         // A session's next message must not overtake a long one.
         onLoop(inOrder: true) { loop in
-            let submitted = SubmittedCall(entries, label, deadline: deadline) { index, verdict in
+            let lines = loop.withCore { $0.longDocuments.lines(of: label.documents) }
+            let submitted = SubmittedCall(entries, label, knownLines: lines, deadline: deadline) {
+                index,
+                verdict in
                 switch verdict {
                 case .result(let result): completion(index, result)
                 case .boundary: completion(index, .unknown)
@@ -90,7 +88,32 @@ package final class ReplicaNode: LedgerNode {
         }
     }
 
+    private static func entry(of request: Request) -> [UInt8] {
+        var entry: [UInt8] = []
+        entry.reserveCapacity(192)
+        LedgerEntry.encode(request, into: &entry)
+        return entry
+    }
+
     package func validate(
+        _ request: Request,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
+    ) {
+        let bytes = Self.entry(of: request).count
+        onLoop { [self] loop in
+            guard loop.trialBytes + bytes <= loop.limits.trialBytesMax else {
+                return completion(.failure(.overloaded))
+            }
+            loop.trialBytes += bytes
+            tryOut(request, deadline: deadline) { [self] result in
+                self.loop.value.trialBytes -= bytes
+                completion(result)
+            }
+        }
+    }
+
+    private func tryOut(
         _ request: Request,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void

@@ -52,11 +52,30 @@ struct AdmissionTests {
         #expect(node.log.count == 2 + 30 * Self.length)
     }
 
-    @Test func `commands that name documents fill no more of the window than their bytes`() {
+    @Test func `commands that name short documents fill no more of the window than their bytes`() {
         for shop in 0..<6 {
-            node.submit("\(shop)-", count: Self.length, by: "shop\(shop)", surcharge: 1_024)
+            node.submit("\(shop)-", count: Self.length, by: "shop\(shop)", documents: Self.length)
         }
         #expect(node.log == deliveries(0..<4))
+    }
+
+    @Test func `a short command about a long document waits as if it carried the lines`() {
+        let lines = (Self.length - 1) * 1_024 / SubmittedCall.lineBytes
+        for shop in 0..<6 {
+            node.submit("\(shop)-", count: 1, by: "shop\(shop)", documents: 1, knownLines: lines)
+        }
+        node.submit("sale", count: 1, by: "till")
+        node.submit("later", count: 1, by: "shop5")
+        node.answer(100)
+        #expect(node.log == ["0-0", "1-0", "2-0", "3-0", "sale0", "4-0", "5-0", "later0"])
+    }
+
+    @Test func `the shortest calls that wait are bounded in number`() {
+        deliver(0..<5)
+        let room = (2_000 - Self.length) * 1_024 / Admission.shortBytes
+        for call in 0...room { node.submit("sale\(call)-", count: 1, by: "shop4") }
+        #expect(node.told["sale\(room - 1)-"] == [nil])
+        #expect(node.told["sale\(room)-"] == [.overloaded])
     }
 
     @Test func `those who wait are told with the first that no leader is there`() {

@@ -23,7 +23,13 @@ final class AdmittingNode {
         (0..<count).map { "\(name)\($0)" }
     }
 
-    func submit(_ name: String, count: Int, by actor: String?, surcharge: Int = 0) {
+    func submit(
+        _ name: String,
+        count: Int,
+        by actor: String?,
+        documents: Int = 0,
+        knownLines: Int = 0
+    ) {
         let entries = (0..<count).map { index in
             let text = Array("\(name)\(index)".utf8)
             return text + repeatElement(0, count: 1_024 - text.count)
@@ -34,8 +40,16 @@ final class AdmittingNode {
             if case .result(let result) = verdict { told[name]?[index] = result }
         }
         let (actor, deadline) = (actor.map { Actor(unchecked: $0) }, now + .seconds(1))
-        let label = SubmittedCall.Label(actor: actor, surcharge: surcharge)
-        if admission.takes(SubmittedCall(entries, label, deadline: deadline, done: done)) {
+        let names = (0..<documents).map { Document.Name.sale(SaleID(unchecked: "s\($0)")) }
+        let label = SubmittedCall.Label(actor: actor, documents: names)
+        let submitted = SubmittedCall(
+            entries,
+            label,
+            knownLines: knownLines,
+            deadline: deadline,
+            done: done
+        )
+        if admission.takes(submitted) {
             advance()
         } else {
             handIn(entries, deadline, done)

@@ -74,13 +74,24 @@ struct BulkLaneTests {
                 Request(id: RequestID(unchecked: "a"), actor: Actor(unchecked: "erp"), command: $0)
             }
         )
-        #expect(label.surcharge == 1_024)
+        #expect(
+            label.documents
+                == Array(repeating: .reservation(ReservationID(unchecked: "r")), count: 4)
+        )
         for _ in 0..<10 {
-            node.submit("orders", count: Node.wide, by: "erp", surcharge: label.surcharge)
+            node.submit("orders", count: Node.wide, by: "erp", documents: Node.wide)
             #expect(node.unanswered.count == Node.narrow / 2)
             node.answer(1_000)
             #expect(node.told["orders"] == Array(repeating: Node.done, count: Node.wide))
         }
+    }
+
+    @Test func `commands that name long documents count with the lines of those`() {
+        let lines = 7 * 1_024 / SubmittedCall.lineBytes
+        node.submit("orders", count: 40, by: "erp", documents: 40, knownLines: 40 * lines)
+        #expect(node.unanswered.count == Node.narrow / 8)
+        node.answer(1_000)
+        #expect(node.told["orders"] == Array(repeating: Node.done, count: 40))
     }
 
     @Test(arguments: [("erp", "erp"), ("erp", nil), (nil, "till")] as [(String?, String?)])

@@ -31,18 +31,17 @@ final class Admission {
 
     /// False for a submission that the caller hands in by itself, now; the others wait for ``advance(isStoreBehind:handIn:)``.
     func takes(_ submitted: SubmittedCall) -> Bool {
-        guard submitted.bytes >= Self.shortBytes || actors.mayInclude(submitted.label.actor)
-        else {
+        guard submitted.weight >= Self.shortBytes || actors.mayInclude(submitted.actor) else {
             isShared = true
             return lane.takes(submitted)
         }
-        guard waitingBytes + submitted.bytes <= bytesMax else {
+        guard waitingBytes + Self.room(for: submitted) <= bytesMax else {
             submitted.refuse(.overloaded)
             return true
         }
         if waiting.isEmpty { (isShared, isLeaderless) = (false, false) }
-        waitingBytes += submitted.bytes
-        actors.insert(submitted.label.actor)
+        waitingBytes += Self.room(for: submitted)
+        actors.insert(submitted.actor)
         waiting.append(submitted)
         return true
     }
@@ -80,18 +79,23 @@ final class Admission {
         if lane.isDue(isStoreBehind: isStoreBehind) { lane.advance(handIn: handIn) }
     }
 
+    /// A call that waits takes memory beside its bytes, however few these are.
+    private static func room(for submitted: SubmittedCall) -> Int {
+        max(submitted.bytes, shortBytes)
+    }
+
     private func takeFirst() -> SubmittedCall {
         let first = waiting.removeFirst()
-        waitingBytes -= first.bytes
-        actors.remove(first.label.actor)
+        waitingBytes -= Self.room(for: first)
+        actors.remove(first.actor)
         return first
     }
 
-    /// Its completion; until that is called, each entry counts with an equal share of the bytes.
+    /// Its completion; until that is called, each entry counts with an equal share of the weight.
     ///
     /// Surcharges are left out: with them distant nodes would confirm only some 200 carts in a round trip.
     private func counted(_ submitted: SubmittedCall) -> SubmittedCall.Completion {
-        let (share, done) = (submitted.bytes / max(submitted.entries.count, 1), submitted.done)
+        let (share, done) = (submitted.weight / max(submitted.entries.count, 1), submitted.done)
         unansweredBytes += share * submitted.entries.count
         return { [self] place, verdict in
             unansweredBytes -= share

@@ -1,4 +1,5 @@
 import DequeModule
+import Ledger
 import NIOCore
 
 /// Lets long submissions into the log piece by piece, so that other callers' requests get between.
@@ -7,7 +8,8 @@ import NIOCore
 /// actor submits later stays behind.
 final class BulkLane {
     private final class Bulk {
-        let label: SubmittedCall.Label
+        let actor: Actor?
+        let surcharge: Int
         let deadline: NIODeadline
         let done: SubmittedCall.Completion
         var entries: Deque<[UInt8]>
@@ -18,7 +20,7 @@ final class BulkLane {
 
         init(_ submitted: SubmittedCall) {
             entries = Deque(submitted.entries)
-            label = submitted.label
+            (actor, surcharge) = (submitted.actor, submitted.surcharge)
             deadline = submitted.deadline
             done = submitted.done
         }
@@ -55,9 +57,9 @@ final class BulkLane {
     /// False for a submission that need not wait.
     func takes(_ submitted: SubmittedCall) -> Bool {
         guard submitted.entries.count > (bulks.isEmpty ? 1 : 0) else { return false }
-        let weight = submitted.bytes + submitted.entries.count * submitted.label.surcharge
+        let weight = submitted.bytes + submitted.entries.count * submitted.surcharge
         let isLong = submitted.entries.count > 1 && weight >= Self.longBytes
-        guard isLong || actors.mayInclude(submitted.label.actor) else {
+        guard isLong || actors.mayInclude(submitted.actor) else {
             if !bulks.isEmpty { window.share() }
             return false
         }
@@ -67,7 +69,7 @@ final class BulkLane {
         }
         if bulks.isEmpty { window = BulkWindow() }
         waitingBytes += submitted.bytes
-        actors.insert(submitted.label.actor)
+        actors.insert(submitted.actor)
         bulks.append(Bulk(submitted))
         return true
     }
@@ -87,7 +89,7 @@ final class BulkLane {
                 for place in piece.indices { bulk.done(first + place, .result(refusal)) }
                 continue
             }
-            let lengths = piece.map { $0.count + bulk.label.surcharge }
+            let lengths = piece.map { $0.count + bulk.surcharge }
             unansweredBytes += lengths.reduce(0, +)
             handIn(piece, bulk.deadline) { [self] place, verdict in
                 unansweredBytes -= lengths[place]
@@ -107,14 +109,14 @@ final class BulkLane {
         var piece: [[UInt8]] = []
         var taken = 0
         while taken < bytes, let entry = bulk.entries.popFirst() {
-            taken += entry.count + bulk.label.surcharge
+            taken += entry.count + bulk.surcharge
             waitingBytes -= entry.count
             piece.append(entry)
         }
         bulk.next += piece.count
         if bulk.entries.isEmpty {
             bulks.removeFirst()
-            actors.remove(bulk.label.actor)
+            actors.remove(bulk.actor)
         }
         return piece
     }

@@ -10,22 +10,39 @@ struct SubmittedCall {
     struct Label {
         /// Nil: of several.
         var actor: Actor?
-        /// Each entry counts as so many bytes longer.
-        var surcharge = 0
+        /// Those that commands name: they work on all their lines.
+        var documents: [Document.Name] = []
     }
 
+    /// About what a line takes in an entry that carries it.
+    static let lineBytes = 16
+
     let entries: [[UInt8]]
-    let label: Label
+    let actor: Actor?
     let deadline: NIODeadline
     let done: Completion
     let bytes: Int
+    /// Its bytes, if it carried the lines of the long documents that it names.
+    let weight: Int
+    /// In the ``BulkLane`` each entry counts as so many bytes longer; there a document is never taken for short.
+    let surcharge: Int
 
-    init(_ entries: [[UInt8]], _ label: Label, deadline: NIODeadline, done: @escaping Completion) {
+    /// `knownLines` are those of the label's documents that are ``LongDocuments``.
+    init(
+        _ entries: [[UInt8]],
+        _ label: Label,
+        knownLines: Int,
+        deadline: NIODeadline,
+        done: @escaping Completion
+    ) {
         self.entries = entries
-        self.label = label
+        actor = label.actor
         self.deadline = deadline
         self.done = done
         bytes = entries.reduce(0) { $0 + $1.count }
+        weight = bytes + knownLines * Self.lineBytes
+        let lines = max(knownLines, label.documents.count * LongDocuments.linesMin)
+        surcharge = lines * Self.lineBytes / max(entries.count, 1)
     }
 
     func refuse(_ result: SubmitResult) {
@@ -34,25 +51,24 @@ struct SubmittedCall {
 }
 
 extension SubmittedCall.Label {
-    /// A command that names a document works on all its lines, which are not known here: some eighty are assumed.
-    private static let documentBytes = 1 << 10
-
     init(_ requests: [Request]) {
         let first = requests.first?.actor
         actor = requests.dropFirst().allSatisfy { $0.actor == first } ? first : nil
-        let documents = requests.reduce(0) { $0 + $1.command.namedDocuments }
-        surcharge = documents * Self.documentBytes / max(requests.count, 1)
+        for request in requests { add(request.command) }
     }
-}
 
-extension Command {
-    fileprivate var namedDocuments: Int {
-        switch self {
-        case .extend, .confirm, .fulfill, .release, .returnGoods, .shipTransfer, .receiveTransfer,
-            .cancelTransfer:
-            1
-        case .batch(let batch): batch.commands.reduce(0) { $0 + $1.namedDocuments }
-        default: 0
+    private mutating func add(_ command: Command) {
+        switch command {
+        case .extend(let it): documents.append(.reservation(it.reservation))
+        case .confirm(let it): documents.append(.reservation(it.reservation))
+        case .fulfill(let it): documents.append(.reservation(it.reservation))
+        case .release(let it): documents.append(.reservation(it.reservation))
+        case .returnGoods: documents += command.returnedTo
+        case .shipTransfer(let it): documents.append(.transfer(it.transfer))
+        case .receiveTransfer(let it): documents.append(.transfer(it.transfer))
+        case .cancelTransfer(let it): documents.append(.transfer(it.transfer))
+        case .batch(let batch): for command in batch.commands { add(command) }
+        default: break
         }
     }
 }
