@@ -57,8 +57,8 @@ final class BulkLane {
     /// False for a submission that need not wait.
     func takes(_ submitted: SubmittedCall) -> Bool {
         guard submitted.entries.count > (bulks.isEmpty ? 1 : 0) else { return false }
-        let weight = submitted.bytes + submitted.entries.count * submitted.surcharge
-        let isLong = submitted.entries.count > 1 && weight >= Self.longBytes
+        let length = submitted.bytes + submitted.entries.count * submitted.surcharge
+        let isLong = submitted.entries.count > 1 && length >= Self.longBytes
         guard isLong || actors.mayInclude(submitted.actor) else {
             if !bulks.isEmpty { window.share() }
             return false
