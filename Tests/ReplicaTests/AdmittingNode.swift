@@ -32,7 +32,7 @@ final class AdmittingNode {
     ) {
         let entries = (0..<count).map { index in
             let text = Array("\(name)\(index)".utf8)
-            return text + repeatElement(0, count: 1_024 - text.count)
+            return text + [UInt8](repeating: 0, count: 1_024 - text.count)
         }
         told[name] = Array(repeating: nil, count: count)
         let done: SubmittedCall.Completion = { [self] index, verdict in
