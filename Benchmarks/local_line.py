@@ -100,3 +100,12 @@ class Relay:
 
     def mend(self):
         self.is_cut = False
+
+
+def between_nodes(milliseconds, megabits):
+    """A cluster's `way_to` for a round trip that takes so long; without any, nodes reach each other directly."""
+    def way_to(address):
+        lanes = [Lane(megabits * 1_000, milliseconds / 2) for _ in range(2)]
+        return Relay(address, lanes).address if milliseconds else address
+
+    return way_to

@@ -3,7 +3,7 @@ package import Raft
 
 /// What nodes say to each other beside Raft's own messages.
 package enum PeerMessage: Equatable, Sendable {
-    /// A request that reached a follower; forwarded once, never further.
+    /// A request that reached a follower; whoever gets it passes it on no further.
     case forward(id: UInt64, entry: [UInt8])
     /// What became of it.
     case forwardReply(id: UInt64, ForwardResult)

@@ -39,23 +39,27 @@ extension ReplicaCore {
         peerMessages.append((peer, reply))
     }
 
-    mutating func receive(_ result: ForwardResult, id: UInt64, from sender: NodeID) {
+    mutating func receive(
+        _ result: ForwardResult,
+        id: UInt64,
+        from sender: NodeID,
+        now: NodeInstant
+    ) {
         guard let asked = forwarded[id], asked.leader == sender else { return }
-        let verdict: SubmitVerdict
+        let origin = asked.queued.origin
         switch result {
         case .answered(let bytes):
             let answer = try? Answer.decode(bytes.span.bytes)
             if answer == nil { malformedMessages += 1 }
-            verdict = .result(answer.map(SubmitResult.answered) ?? .unknown)
+            finish(origin, answer.map(SubmitResult.answered) ?? .unknown)
         case .remembered(let request, let index):
             return awaitedAnswers.append(AwaitedAnswer(id: id, request: request, index: index))
-        case .boundary(let index): verdict = .boundary(Position(index.rawValue))
-        case .noLeader: verdict = .result(.noLeader)
-        case .overloaded: verdict = .result(.overloaded)
-        case .unknown: verdict = .result(.unknown)
+        case .boundary(let index): finishBoundary(origin, at: index)
+        case .noLeader: takeBack(asked, id: id, now: now)
+        case .overloaded: finish(origin, .overloaded)
+        case .unknown: finish(origin, .unknown)
         }
         forwarded[id] = nil
-        verdicts.append((asked.token, verdict))
     }
 
     /// Tells of those whose entries are applied here, one at least.
@@ -68,7 +72,7 @@ extension ReplicaCore {
             guard awaited.index <= applied, damage == nil, !isInstalling else { return }
             awaitedAnswers.removeFirst()
             forwarded[awaited.id] = nil
-            verdicts.append((asked.token, .result(recall(awaited))))
+            finish(asked.queued.origin, recall(awaited))
             if isTimeUp() { return }
         }
     }

@@ -30,7 +30,7 @@ extension ReplicaCore {
             guard mayStamp, status.transferTarget == nil, damage == nil else { return }
             if queue.count >= fewest { proposeAsLeader(wallMicroseconds: wallMicroseconds) }
         } else if let leader {
-            forwardAll(to: leader)
+            forwardAll(to: leader, of: status.term)
         } else {
             refusePeersRequests()
         }
@@ -109,10 +109,10 @@ extension ReplicaCore {
         }
     }
 
-    private mutating func forwardAll(to leader: NodeID) {
+    private mutating func forwardAll(to leader: NodeID, of term: Term) {
         while let request = queue.popFirst() {
             queuedBytes -= request.entry.count
-            guard case .local(let token) = request.origin else {
+            guard case .local = request.origin else {
                 // It has been forwarded once already; its sender looks for the leader again.
                 finish(request.origin, .noLeader)
                 continue
@@ -122,11 +122,7 @@ extension ReplicaCore {
                 continue
             }
             lastForwardID &+= 1
-            forwarded[lastForwardID] = ForwardedRequest(
-                token: token,
-                leader: leader,
-                deadline: request.deadline
-            )
+            forwarded[lastForwardID] = ForwardedRequest(queued: request, leader: leader, term: term)
             if request.entry.count >= Entry.longPayloadBytes { longForwarded.append(lastForwardID) }
             peerMessages.append((leader, .forward(id: lastForwardID, entry: request.entry)))
         }
@@ -178,11 +174,11 @@ extension ReplicaCore {
         }
     }
 
-    /// Leadership ended: what was proposed and not applied may commit under another leader.
-    mutating func abandonPending() {
-        while let request = pending.popFirst() {
-            finish(request.origin, .unknown)
-        }
+    /// What was proposed behind `kept` won't be answered here, and may commit under another leader.
+    mutating func abandonPending(after kept: LogIndex = 0) {
+        guard let first = pending.firstIndex(where: { $0.position.index > kept }) else { return }
+        for place in first..<pending.count { finish(pending[place].origin, .unknown) }
+        pending.removeLast(pending.count - first)
     }
 
     /// A question or its answer may be lost: reads are asked again here, the rest by callers, with the ids they had.
@@ -200,7 +196,7 @@ extension ReplicaCore {
         }
         for id in lost.keys.sorted() {
             guard let request = forwarded.removeValue(forKey: id) else { continue }
-            verdicts.append((request.token, .result(.unknown)))
+            finish(request.queued.origin, .unknown)
         }
     }
 
@@ -218,7 +214,7 @@ extension ReplicaCore {
                 )
             )
         case .forwardReply(let id, let result):
-            receive(result, id: id, from: sender)
+            receive(result, id: id, from: sender, now: now)
         case .readIndexQuery(let id):
             reads.addQuery(from: sender, id: id, limit: settings.readsWaitingMax)
         case .readIndexReply(let id, let index):
@@ -262,9 +258,9 @@ extension ReplicaCore {
         }
         if !forwarded.isEmpty, now >= nextForwardedCheck {
             nextForwardedCheck = now.advanced(byNanoseconds: 100_000_000)
-            for id in forwarded.filter({ $0.value.deadline <= now }).keys.sorted() {
+            for id in forwarded.filter({ $0.value.queued.deadline <= now }).keys.sorted() {
                 guard let request = forwarded.removeValue(forKey: id) else { continue }
-                verdicts.append((request.token, .result(.unknown)))
+                finish(request.queued.origin, .unknown)
             }
         }
         expireReads(now: now)

@@ -11,8 +11,9 @@ package import Raft
 ///
 /// Invariants:
 /// - `pending` is ascending and without gaps in its indices within a term; each request in it is
-///   answered exactly once: by the entry applied at its index, or as unknown when leadership ends.
-/// - a request is forwarded at most once, and never proposed after it was forwarded.
+///   answered exactly once: by the entry applied at its index, or as unknown when leadership ends
+///   before it is committed, or this node can't apply it.
+/// - a request that was forwarded goes nowhere else, unless that leader says that it hasn't taken it.
 /// - the ledger's position never passes what consensus handed out as committed.
 package struct ReplicaCore<State: ReplicaState> {
     /// Who asked for an entry.
@@ -38,9 +39,9 @@ package struct ReplicaCore<State: ReplicaState> {
     }
 
     struct ForwardedRequest {
-        var token: SubmitToken
+        var queued: QueuedRequest
         var leader: NodeID
-        var deadline: NodeInstant
+        var term: Term
     }
 
     let settings: ReplicaSettings
@@ -58,6 +59,9 @@ package struct ReplicaCore<State: ReplicaState> {
     /// Keys of those that take long to cross a thin line; some may have been answered since the last tick.
     var longForwarded: [UInt64] = []
     var awaitedAnswers = Deque<AwaitedAnswer>()
+    var formerLeader = FormerLeader()
+    /// What the former leader hasn't taken, by the keys that it had in `forwarded`.
+    var takenBack: [UInt64: QueuedRequest] = [:]
     var lastForwardID: UInt64 = 0
     var lastProposal: UInt64 = 0
     /// Between a proposal and its outcome, which the core gives in the same step.
@@ -136,7 +140,9 @@ package struct ReplicaCore<State: ReplicaState> {
     package var raftStatus: Status { raft.status }
     package var peerStatuses: [PeerStatus] { raft.peerStatuses }
     package var appliedIndex: LogIndex { applied }
-    package var requestsInFlight: Int { queue.count + pending.count + forwarded.count }
+    package var requestsInFlight: Int {
+        queue.count + pending.count + forwarded.count + takenBack.count
+    }
     package var completeAsOf: NodeInstant? { freshness.completeAsOf }
 
     /// Whether this node leads and there is no other: then nothing is fresher than its state.
@@ -256,7 +262,9 @@ package struct ReplicaCore<State: ReplicaState> {
         readClocks(wallMicroseconds: wallMicroseconds, now: now)
         var leader = isLeader ? nil : raft.leader
         if let known = leader, !isConnected(known) || raft.isLeaderSilent { leader = nil }
-        proposeQueued(atLeast: proposalMin, orAsk: leader, wallMicroseconds: stamp)
+        if hearOutFormerLeader(asking: leader, now: now) {
+            proposeQueued(atLeast: proposalMin, orAsk: leader, wallMicroseconds: stamp)
+        }
         settleAdmin(asking: leader, now: now)
         watchFetch(now: now)
         serveSnapshots(now: now)
@@ -337,7 +345,7 @@ package struct ReplicaCore<State: ReplicaState> {
                 hasLostLeadership = true
             case .leaderChanged(let leader, _):
                 // A new leader doesn't know what the old one was doing with these.
-                abandonForwarded(to: nil)
+                if formerLeader.awaited == nil { abandonForwarded(to: nil) }
                 abandonRounds { $0.leader != nil && $0.leader != leader }
             default:
                 break
@@ -362,10 +370,12 @@ package struct ReplicaCore<State: ReplicaState> {
     }
 
     private mutating func drain(into effects: inout ReplicaEffects) {
-        if hasLostLeadership || halted != nil {
-            hasLostLeadership = false
+        if halted != nil || (!isLeader && applyWatch.isToldBlocked) {
             abandonPending()
+        } else if hasLostLeadership {
+            abandonPending(after: toApply.last?.last ?? applied)
         }
+        hasLostLeadership = false
         swap(&effects.verdicts, &verdicts)
         swap(&effects.reads, &reads.verdicts)
         swap(&effects.admin, &admin.results)

@@ -10,13 +10,7 @@ import Testing
         var cluster = try TestCluster(3)
         let old = try cluster.electLeader()
         let next = try #require(cluster.followers.first)
-        let deadline = cluster.now.advanced(byNanoseconds: 2_000_000_000)
-        let order = AdminRequest.transferLeadership(to: next)
-        cluster.step(
-            old,
-            .administer(AdminToken(rawValue: 1_000_000), order, deadline: deadline)
-        )
-        cluster.flush(old)
+        cluster.order(.transferLeadership(to: next), at: old)
         #expect(cluster.nodes[old]?.raftStatus.transferTarget == next)
         let token = cluster.submit(.item("tea"), id: "meanwhile", at: old)
         cluster.run(ticks: 100)
@@ -26,6 +20,102 @@ import Testing
             return
         }
         #expect(!answer.outcome.isRefusal)
+    }
+
+    @Test func `are committed before it does, though only the successor's disk is quick`() throws {
+        var cluster = try TestCluster(3)
+        let old = try cluster.electLeader()
+        let (next, third) = (cluster.followers[0], cluster.followers[1])
+        cluster.stallLog(of: old)
+        cluster.stallLog(of: third)
+        let token = cluster.submit(.item("tea"), id: "before", at: old)
+        cluster.settle()
+        cluster.order(.transferLeadership(to: next), at: old)
+        cluster.run(ticks: 5)
+        cluster.releaseLog(of: old)
+        #expect(cluster.leader == next)
+        #expect(cluster.answer(token) != nil)
+    }
+
+    @Test(arguments: [true, false])
+    func `are answered by the old leader, unless it applies no more`(goesOn: Bool) throws {
+        var cluster = try TestCluster(3)
+        let old = try cluster.electLeader()
+        let next = cluster.followers[0]
+        cluster.step(old, .applyPaused(true))
+        let token = cluster.submit(.item("tea"), id: "before", at: old)
+        cluster.settle()
+        cluster.order(.transferLeadership(to: next), at: old)
+        cluster.run(ticks: 5)
+        #expect(cluster.leader == next)
+        cluster.step(old, .applyPaused(!goesOn))
+        cluster.run(ticks: 60)
+        if goesOn {
+            #expect(cluster.answer(token) != nil)
+        } else {
+            #expect(cluster.verdicts[token] == .result(.unknown))
+        }
+    }
+
+    @Test(arguments: 0..<16 as Range<UInt64>)
+    func `are all done, once and in their order, wherever they come in`(seed: UInt64) throws {
+        var random = SplitMix64(seed: seed)
+        var cluster = try TestCluster(seed % 4 < 2 ? 3 : 5)
+        let old = try cluster.electLeader()
+        for id in cluster.ids where random.next() % 4 > 0 {
+            cluster.delays[id] = random.next() % 4 * TestCluster.tick
+        }
+        let isRemoved = seed.isMultiple(of: 2)
+        let leave: AdminRequest =
+            isRemoved ? .change(.remove(old), expecting: nil) : .transferLeadership(to: nil)
+        var tokens: [NodeID: [SubmitToken]] = [:]
+        for round in 0..<50 {
+            if round == 10 { cluster.order(leave, at: old) }
+            for id in cluster.ids where id != old || !isRemoved {
+                let token = cluster.submit(.item("tea"), id: "\(id)-\(round)", at: id)
+                tokens[id, default: []].append(token)
+            }
+            cluster.run(ticks: 1)
+        }
+        cluster.run(ticks: 20)
+        #expect(cluster.leader != old)
+        for tokens in tokens.values {
+            let answers = tokens.compactMap(cluster.answer)
+            #expect(answers.count == tokens.count)
+            #expect(answers.allSatisfy { !$0.replayed })
+            #expect(answers.map(\.position) == answers.map(\.position).sorted())
+        }
+    }
+
+    /// Of three that were forwarded, nothing is heard of the second.
+    @Test func `go to the next leader only where no later one may be done first`() throws {
+        var cluster = try TestCluster(3)
+        let old = try cluster.electLeader()
+        let (next, third) = (cluster.followers[0], cluster.followers[1])
+        let tokens = (0..<3).map { cluster.submit(.item("tea"), id: "r\($0)", at: third) }
+        cluster.flush(third)
+        let forwards = cluster.inbox.filter {
+            if case .peer(.forward, _) = $0.input { true } else { false }
+        }
+        cluster.inbox = [forwards[0], forwards[2]]
+        cluster.order(.transferLeadership(to: next), at: old)
+        cluster.settle()
+        #expect(cluster.leader == next)
+        let later = cluster.submit(.item("tea"), id: "later", at: third)
+        cluster.run(ticks: 30)
+        #expect(cluster.verdicts[tokens[0]] == .result(.noLeader))
+        #expect(cluster.verdicts[tokens[1]] == .result(.unknown))
+        let last = try #require(cluster.answer(tokens[2]))
+        #expect(try #require(cluster.answer(later)).position > last.position)
+    }
+
+    @Test func `don't wait for the last word of a leader that was silent`() throws {
+        var cluster = try TestCluster(3)
+        let old = try cluster.electLeader()
+        cluster.cut.insert(old)
+        let tokens = cluster.followers.map { cluster.submit(.item("tea"), id: "\($0)", at: $0) }
+        _ = try cluster.electLeader()
+        #expect(tokens.allSatisfy { cluster.verdicts[$0] == .result(.unknown) })
     }
 
     /// The election that a transfer begins may be quicker than the answer of the leader that began it.
@@ -50,5 +140,18 @@ import Testing
         if arrives { cluster.step(reply.to, reply.input) }
         cluster.run(ticks: 100)
         #expect(cluster.admin[token] == (arrives ? .transferring(to: next) : .unknown))
+    }
+}
+
+extension TestCluster {
+    /// Has a leader begin what an admin asks; nothing is delivered yet.
+    fileprivate mutating func order(_ request: AdminRequest, at leader: NodeID) {
+        let deadline = now.advanced(byNanoseconds: 2_000_000_000)
+        step(leader, .administer(AdminToken(rawValue: 1_000_000), request, deadline: deadline))
+        flush(leader)
+    }
+
+    fileprivate func answer(_ token: SubmitToken) -> Answer? {
+        if case .result(let result) = verdicts[token] { result.answer } else { nil }
     }
 }

@@ -18,6 +18,7 @@ extension RaftCore {
             recountCommit()
         }
         if role == .leader {
+            offerTransferIfCaughtUp(&effects)
             try giveUpIfLost(&effects)
             try settleMembership(&effects)
         }

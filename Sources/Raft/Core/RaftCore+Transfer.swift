@@ -26,14 +26,13 @@ extension RaftCore {
     }
 
     /// Proposals have stopped, so the target catches up with a fixed end, which the order names.
+    ///
+    /// Its word alone commits nothing; of what isn't committed when leadership ends nobody learns the outcome.
     mutating func offerTransferIfCaughtUp(_ effects: inout Effects) {
-        guard let current = transfer, !current.isOffered, let place = place(of: current.target),
-            peers[place].match == log.lastIndex, peers[place].hasApplied(log.lastIndex, limits)
+        guard let current = transfer, !current.isOffered, commitIndex == log.lastIndex,
+            let place = place(of: current.target), peers[place].match == log.lastIndex,
+            peers[place].hasApplied(log.lastIndex, limits)
         else { return }
-        // Without its own disk the target's word commits nothing, and those who wait would never learn their outcome.
-        if isStorageStalled, quorum(own: storage.durableIndex, of: \.match) != log.lastIndex {
-            return
-        }
         transfer?.isOffered = true
         hasOfferedTransfer = true
         reply(.timeoutNow(TimeoutNow(last: log.last)), to: current.target, &effects)

@@ -4,7 +4,7 @@ public enum Event: Hashable, Sendable {
     case roleChanged(Role, term: Term)
     /// Another leader is known, or none.
     case leaderChanged(NodeID?, term: Term)
-    /// The node stopped leading: proposals without an outcome are unknown from here on.
+    /// The node stopped leading: what is not committed has an unknown outcome.
     case leadershipLost(term: Term, LeadershipLoss)
     /// The node gave its vote to another one.
     case voted(NodeID, term: Term)

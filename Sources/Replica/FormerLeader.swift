@@ -1,0 +1,60 @@
+import DequeModule
+import Raft
+
+/// What a follower still expects of a leader that has left off, and lives.
+///
+/// The election that a hand-over begins overtakes the old leader's last answers. So it is heard out, and what it
+/// says that it hasn't taken goes to the next one. Nothing else goes anywhere meanwhile, so that requests keep their order.
+struct FormerLeader {
+    /// Who could be asked in the last turn.
+    var lastAsked: NodeID?
+    /// The term that it led, and until when it is waited for; nil while nobody is.
+    var awaited: (term: Term, until: NodeInstant)?
+}
+
+extension ReplicaCore {
+    /// Keeps a forwarded request of which the leader says that it is in no log.
+    mutating func takeBack(_ request: ForwardedRequest, id: UInt64, now: NodeInstant) {
+        awaitFormerLeader(of: request.term, now: now)
+        takenBack[id] = request.queued
+    }
+
+    /// Whether what waits in the queue may go on in this turn, in which `leader` can be asked.
+    mutating func hearOutFormerLeader(asking leader: NodeID?, now: NodeInstant) -> Bool {
+        if let asked = formerLeader.lastAsked, asked != raft.leader,
+            let request = forwarded.values.first
+        {
+            awaitFormerLeader(of: request.term, now: now)
+        }
+        formerLeader.lastAsked = leader
+        guard let (term, until) = formerLeader.awaited else { return true }
+        // In its own term it would only be asked again.
+        let hasSuccessor = raft.status.term > term
+        guard now >= until || (forwarded.isEmpty && hasSuccessor) else { return false }
+        formerLeader.awaited = nil
+        abandonForwarded(to: nil)
+        if hasSuccessor { queueAgain(now: now) }
+        for (_, request) in takenBack.sorted(by: { $0.key < $1.key }) {
+            finish(request.origin, .noLeader)
+        }
+        takenBack = [:]
+        return true
+    }
+
+    private mutating func awaitFormerLeader(of term: Term, now: NodeInstant) {
+        guard formerLeader.awaited == nil else { return }
+        let patience = UInt64(settings.raft.electionTicks) * settings.tickNanoseconds
+        formerLeader.awaited = (term, now.advanced(byNanoseconds: patience))
+    }
+
+    /// Only the last that were forwarded, without a gap: an earlier one would be done after a later one.
+    private mutating func queueAgain(now: NodeInstant) {
+        var id = lastForwardID
+        while let request = takenBack[id], request.waitsUntil > now {
+            takenBack[id] = nil
+            queuedBytes += request.entry.count
+            queue.prepend(request)
+            id &-= 1
+        }
+    }
+}
