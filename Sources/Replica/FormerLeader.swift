@@ -8,26 +8,29 @@ import Raft
 struct FormerLeader {
     /// Who could be asked in the last turn.
     var lastAsked: NodeID?
-    /// The term that it led, and until when it is waited for; nil while nobody is.
-    var awaited: (term: Term, until: NodeInstant)?
+    /// Who is waited for, the term that it led, and until when.
+    var awaited: (id: NodeID, term: Term, until: NodeInstant)?
 }
 
 extension ReplicaCore {
+    /// Whose answers this node counts on, and so keeps a connection with, though it may be no member any more.
+    var answeringLeader: NodeID? { formerLeader.awaited?.id ?? raft.leader }
+
     /// Keeps a forwarded request of which the leader says that it is in no log.
     mutating func takeBack(_ request: ForwardedRequest, id: UInt64, now: NodeInstant) {
-        awaitFormerLeader(of: request.term, now: now)
+        hearOut(request.leader, of: request.term, now: now)
         takenBack[id] = request.queued
     }
 
     /// Whether what waits in the queue may go on in this turn, in which `leader` can be asked.
-    mutating func hearOutFormerLeader(asking leader: NodeID?, now: NodeInstant) -> Bool {
+    mutating func settleFormerLeader(asking leader: NodeID?, now: NodeInstant) -> Bool {
         if let asked = formerLeader.lastAsked, asked != raft.leader,
-            let request = forwarded.values.first
+            let term = forwarded.values.map(\.term).max()
         {
-            awaitFormerLeader(of: request.term, now: now)
+            hearOut(asked, of: term, now: now)
         }
         formerLeader.lastAsked = leader
-        guard let (term, until) = formerLeader.awaited else { return true }
+        guard let (_, term, until) = formerLeader.awaited else { return true }
         // In its own term it would only be asked again.
         let hasSuccessor = raft.status.term > term
         guard now >= until || (forwarded.isEmpty && hasSuccessor) else { return false }
@@ -41,10 +44,10 @@ extension ReplicaCore {
         return true
     }
 
-    private mutating func awaitFormerLeader(of term: Term, now: NodeInstant) {
+    private mutating func hearOut(_ leader: NodeID, of term: Term, now: NodeInstant) {
         guard formerLeader.awaited == nil else { return }
         let patience = UInt64(settings.raft.electionTicks) * settings.tickNanoseconds
-        formerLeader.awaited = (term, now.advanced(byNanoseconds: patience))
+        formerLeader.awaited = (leader, term, now.advanced(byNanoseconds: patience))
     }
 
     /// Only the last that were forwarded, without a gap: an earlier one would be done after a later one.

@@ -27,7 +27,7 @@ final class PeerDirectory {
     private let settings: [NodeID: PeerAddress]
     private var configuration = Configuration.empty
     private var committed = Configuration.empty
-    /// A leader that is no member any more, until another one leads.
+    /// A leader that is no member any more, until it has been heard out.
     private var leaver: (id: NodeID, address: PeerAddress)?
     private var met: [NodeID: PeerAddress] = [:]
     private var incarnations: [NodeID: Incarnation] = [:]
@@ -68,7 +68,7 @@ final class PeerDirectory {
     /// - Parameters:
     ///   - configuration: The active one.
     ///   - committed: The last one that can't be taken back.
-    ///   - leader: Whom this node follows.
+    ///   - leader: Whom this node follows, or still hears out.
     func update(_ configuration: Configuration, committed: Configuration, leader: NodeID?) {
         let before = peers
         self.configuration = configuration

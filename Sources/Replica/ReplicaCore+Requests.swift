@@ -24,13 +24,17 @@ extension ReplicaCore {
         guard !queue.isEmpty else { return }
         let status = raft.status
         if status.role == .leader, isApplyPaused, applyWatch.isDiskBlocked {
-            refuseQueued()
+            // Nobody else can lead, and nothing would come of it here.
+            refuseQueued(.overloaded)
         } else if status.role == .leader {
             // While leadership is on its way nothing can be proposed: what comes meanwhile goes to whoever leads then.
             guard mayStamp, status.transferTarget == nil, damage == nil else { return }
             if queue.count >= fewest { proposeAsLeader(wallMicroseconds: wallMicroseconds) }
         } else if let leader {
             forwardAll(to: leader, of: status.term)
+        } else if status.configuration.configuration.retired.contains(id) {
+            // No leader will speak to it again.
+            refuseQueued(.noLeader)
         } else {
             refusePeersRequests()
         }
@@ -128,9 +132,9 @@ extension ReplicaCore {
         }
     }
 
-    /// Nobody else can lead, and nothing would come of it here: better told than left waiting.
-    private mutating func refuseQueued() {
-        while let request = queue.popFirst() { finish(request.origin, .overloaded) }
+    /// Better told than left waiting.
+    private mutating func refuseQueued(_ result: SubmitResult) {
+        while let request = queue.popFirst() { finish(request.origin, result) }
         queuedBytes = 0
     }
 

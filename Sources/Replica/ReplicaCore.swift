@@ -262,7 +262,7 @@ package struct ReplicaCore<State: ReplicaState> {
         readClocks(wallMicroseconds: wallMicroseconds, now: now)
         var leader = isLeader ? nil : raft.leader
         if let known = leader, !isConnected(known) || raft.isLeaderSilent { leader = nil }
-        if hearOutFormerLeader(asking: leader, now: now) {
+        if settleFormerLeader(asking: leader, now: now) {
             proposeQueued(atLeast: proposalMin, orAsk: leader, wallMicroseconds: stamp)
         }
         settleAdmin(asking: leader, now: now)

@@ -72,7 +72,7 @@ extension ReplicaLoop: PeerNetworkDelegate {
     /// The configuration, or who has come by, says whom to dial.
     func dialPeers() {
         guard !isStopped else { return }
-        peersAsOf = PeersAsOf(core.raftStatus)
+        peersAsOf = PeersAsOf(core.raftStatus, leader: core.answeringLeader)
         let active = core.raftStatus.configuration
         peers.update(
             active.configuration,
@@ -92,7 +92,8 @@ extension ReplicaLoop: PeerNetworkDelegate {
 
     /// Who is to be dialled hangs on the members, on whether they are committed, and on who leads.
     func dialPeersIfChanged(_ raft: Status) {
-        if peersAsOf != PeersAsOf(raft) { dialPeers() }
+        let leader = withCore { $0.answeringLeader }
+        if peersAsOf != PeersAsOf(raft, leader: leader) { dialPeers() }
     }
 
     func peerChanged(_ peer: NodeID, to state: PeerState) {
@@ -146,9 +147,9 @@ struct PeersAsOf: Equatable {
 
     init() {}
 
-    init(_ raft: Status) {
+    init(_ raft: Status, leader: NodeID?) {
         index = raft.configuration.index
         isCommitted = raft.configuration.index <= raft.commitIndex
-        leader = raft.leader
+        self.leader = leader
     }
 }

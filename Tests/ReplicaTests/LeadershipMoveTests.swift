@@ -101,12 +101,24 @@ import Testing
         cluster.order(.transferLeadership(to: next), at: old)
         cluster.settle()
         #expect(cluster.leader == next)
+        #expect(cluster.nodes[third]?.answeringLeader == old)
         let later = cluster.submit(.item("tea"), id: "later", at: third)
         cluster.run(ticks: 30)
         #expect(cluster.verdicts[tokens[0]] == .result(.noLeader))
         #expect(cluster.verdicts[tokens[1]] == .result(.unknown))
         let last = try #require(cluster.answer(tokens[2]))
         #expect(try #require(cluster.answer(later)).position > last.position)
+        #expect(cluster.nodes[third]?.answeringLeader == next)
+    }
+
+    @Test func `are sent elsewhere at once by a leader that was removed`() throws {
+        var cluster = try TestCluster(3)
+        let old = try cluster.electLeader()
+        cluster.order(.change(.remove(old), expecting: nil), at: old)
+        cluster.run(ticks: 5)
+        let token = cluster.submit(.item("tea"), id: "late", at: old)
+        cluster.settle()
+        #expect(cluster.verdicts[token] == .result(.noLeader))
     }
 
     @Test func `don't wait for the last word of a leader that was silent`() throws {
