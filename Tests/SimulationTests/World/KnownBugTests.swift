@@ -10,22 +10,22 @@ import Testing
     ///
     /// Tests begin there, since debug builds are slow; what is missing here was found in the first.
     private static let firstSeeds: [KnownBug: UInt64] = [
-        .activatesConfigurationOnApply: 2,
+        .activatesConfigurationOnApply: 7,
         .certifiesByContact: 6,
         .changesMembersTooEarly: 25,
-        .commitsBeyondVerified: 4,
+        .commitsBeyondVerified: 15,
         .commitsOldTermByCounting: 3,
-        .completionIgnoresOverwriting: 52,
+        .completionIgnoresOverwriting: 12,
         .countsOwnUndurableEntries: 2,
         .forgetsVoteOnSteppingDown: 29,
-        .jointDecidedByIncoming: 52,
+        .jointDecidedByIncoming: 27,
         .keepsConfigurationAfterSnapshot: 17,
         .readsBeforeOwnCommit: 18,
         .readsWithoutRound: 18,
-        .stampsOwnClock: 4,
-        .storesAheadOfLog: 28,
+        .stampsOwnClock: 10,
+        .storesAheadOfLog: 38,
         .takesDamageForTornTail: 110,
-        .truncatesWithoutConflict: 5,
+        .truncatesWithoutConflict: 6,
         .votesForShorterLog: 4,
     ]
 
