@@ -143,6 +143,8 @@ package struct ReplicaCore<State: ReplicaState> {
     package var requestsInFlight: Int {
         queue.count + pending.count + forwarded.count + takenBack.count
     }
+    /// Whether this node leads no more, and has yet to apply what it committed: followers wait for those answers.
+    var owesLastAnswers: Bool { !isLeader && !pending.isEmpty }
     package var completeAsOf: NodeInstant? { freshness.completeAsOf }
 
     /// Whether this node leads and there is no other: then nothing is fresher than its state.

@@ -187,7 +187,7 @@ extension ReplicaLoop {
             return
         }
         if !isStateAway {
-            if core.entriesAheadOfLog > 0, .now() < latest {
+            if core.entriesAheadOfLog > 0 || core.owesLastAnswers, .now() < latest {
                 eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(1)) { [self] in
                     stop(by: latest, done)
                 }

@@ -48,8 +48,10 @@ import Testing
         cluster.order(.transferLeadership(to: next), at: old)
         cluster.run(ticks: 5)
         #expect(cluster.leader == next)
+        #expect(cluster.nodes[old]?.owesLastAnswers == true)
         cluster.step(old, .applyPaused(!goesOn))
         cluster.run(ticks: 60)
+        #expect(cluster.nodes[old]?.owesLastAnswers == false)
         if goesOn {
             #expect(cluster.answer(token) != nil)
         } else {
