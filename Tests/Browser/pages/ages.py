@@ -5,7 +5,7 @@ import time
 from playwright.sync_api import expect
 
 from checks.runner import check, eventually
-from pages.shop import ready, stock_of
+from pages.shop import intercept, ready, stock_of
 
 #: Keeps the page's streams, and each state of its age.
 WATCH_AGE = """
@@ -62,7 +62,7 @@ def an_answer_from_before_the_last_event_brings_back_nothing_that_was_sold(shop)
     with shop.visitor() as visitor:
         page, stock = shelf_of(visitor, "boomerang")
         expect(stock).to_have_text("9 in stock")
-        page.route(re.compile("/v1/availability"), answer_of_a_node_that_is_cut_off(page, f"/v1/availability?sku={sku}"))
+        intercept(page, re.compile("/v1/availability"), answer_of_a_node_that_is_cut_off(page, f"/v1/availability?sku={sku}"))
         shop.sell(sku, lisboa, 4)
         expect(stock).to_have_text("Last 5")
         with page.expect_request_finished(lambda request: "/v1/availability" in request.url):
@@ -79,7 +79,7 @@ def sales_bring_no_new_list_of_shops_and_a_late_one_undoes_none(shop):
         visitor.page.add_init_script("window.setInterval = () => 0")
         page = ready(visitor.go(f"/item/{sku}"))
         late = []
-        page.route(re.compile(f"/v1/items/{sku}/locations"), lambda route: late.append((route, route.fetch())), times=1)
+        intercept(page, re.compile(f"/v1/items/{sku}/locations"), lambda route: late.append((route, route.fetch())), times=1)
         shop.sell(sku, lisboa, 1)
         expect(stock_of(page)).to_have_text("Last 5")
         assert not late
@@ -103,6 +103,6 @@ def a_page_is_as_old_as_the_oldest_of_its_parts(shop):
         old = answer_of_a_node_that_is_cut_off(page, places)
         shop.sell(sku, lisboa, 4)
         expect(stock_of(page, lisboa)).to_have_text("Last 5")
-        page.route(re.compile(places), old)
+        intercept(page, re.compile(places), old)
         expect(stock_of(page, lisboa)).to_have_text("9 in stock")
         assert page.locator("#certificate").get_attribute("data-state") == "old"

@@ -5,6 +5,7 @@ from checks import asking
 from checks.asking import line
 from checks.runner import check, eventually
 from estoque.v1 import commands_pb2, types_pb2
+from pages.shop import intercept
 from pages.till import till
 
 
@@ -18,7 +19,7 @@ def a_long_delivery_arrives_whole_at_the_till_though_an_answer_is_lost(shop):
                    lines=[commands_pb2.ItemLine(sku=sku, quantity=3) for sku in skus])
         asking.ask(shop.node, "ShipTransfer", transfer_id=transfer)
         page.get_by_role("radio", name="Deliveries 1").click()
-        page.route("**/arrive", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/arrive", lambda route: (route.fetch(), route.abort()), times=1)
         page.get_by_role("button", name="All of it has arrived").click()
         page.get_by_role("button", name="Ask again").click()
         expect(page.locator('.told[data-kind="done"] li')).to_have_count(len(skus))

@@ -8,7 +8,7 @@ from checks.runner import check, eventually
 from pages.accessible import assert_accessible
 from pages.ages import WATCH_AGE
 from pages.carts import hold
-from pages.shop import ready, stock_of
+from pages.shop import intercept, ready, stock_of
 
 CANT_CONFIRM = re.compile(r"We can’t confirm stock right now. Last known \d+(\.\d)?\ss ago\.")
 
@@ -98,7 +98,7 @@ def stock_out_of_a_cache_is_as_old_as_it_is(shop):
         visitor.page.route(re.compile(r"/v1/changes"), lambda route: route.abort())
         page = ready(visitor.go(f"/item/{sku}"))
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")
-        page.route(reads, cached)
+        intercept(page, reads, cached)
         expect(page.locator("#certificate-text")).to_have_text(CANT_CONFIRM, timeout=20_000)
         page.unroute(reads)
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")

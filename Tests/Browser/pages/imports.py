@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from checks.runner import check, eventually
 from pages.accessible import assert_accessible
 from pages.alone import alone
+from pages.shop import intercept
 from pages.signin import assert_asks_for_a_token_once, question, sign_in, stock_up
 
 
@@ -96,7 +97,7 @@ def a_file_that_arrives_late_does_not_take_the_place_of_the_one_to_import(shop):
     with desk(shop) as (visitor, _):
         page = visitor.page
         slow = []
-        page.route("**/v1/imports?*", lambda route: slow.append(route), times=1)
+        intercept(page, "**/v1/imports?*", lambda route: slow.append(route), times=1)
         page.locator("#file").set_input_files({"name": "wrong.csv", "mimeType": "text/csv", "buffer": b"id,name\nporto,Porto\n"})
         eventually(lambda: page.evaluate("true") and slow, 10, "it is on its way")
         bring(page, "locations", "right.csv", "id,name\nlisbon,Lisboa\n")

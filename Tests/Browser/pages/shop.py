@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from checks import asking
 from checks.asking import line
+from checks.runner import eventually
 
 #: How long a page may take until it shows what it should.
 PATIENCE_MS = 10_000
@@ -113,3 +114,13 @@ def ready(page):
     page.locator(".picker").evaluate("(picker) => { picker.open = true; }")
     expect(page.locator(".place").nth(1)).to_be_visible()
     return page
+
+
+def intercept(page, url, handler, times=None):
+    """`page.route` for a page that is open already; returns once its requests are really caught.
+
+    Chromium says that it intercepts before the page knows, and on a busy machine a key or a click overtakes the news.
+    """
+    page.route("**/intercepted", lambda route: route.fulfill(status=204))
+    page.route(url, handler, times=times)
+    eventually(lambda: page.evaluate("fetch('/intercepted').then((answer) => answer.status === 204)"), 10, "requests are caught")

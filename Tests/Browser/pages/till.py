@@ -18,7 +18,7 @@ from checks.runner import check, eventually
 from estoque.v1 import commands_pb2
 from pages.accessible import assert_accessible
 from pages.ages import WATCH_AGE
-from pages.shop import WATCH_POLICY, Visitor
+from pages.shop import WATCH_POLICY, Visitor, intercept
 
 #: An agent gives up a call to its cluster after some seconds.
 NOTICED_MS = 45_000
@@ -260,7 +260,7 @@ def arrivals_whose_answers_are_lost_are_booked_once_each_at_the_till(shop):
 
         def arrive_unanswered(quantity):
             asking.ask(shop.node, "ShipTransfer", transfer_id=transfer, lines=[commands_pb2.ItemLine(sku=sku, quantity=quantity)])
-            page.route("**/arrive", lambda route: (route.fetch(), route.abort()), times=1)
+            intercept(page, "**/arrive", lambda route: (route.fetch(), route.abort()), times=1)
             page.get_by_role("button", name="All of it has arrived").click()
             expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
             expect(page.locator(".waiting")).to_have_count(0)
@@ -268,7 +268,7 @@ def arrivals_whose_answers_are_lost_are_booked_once_each_at_the_till(shop):
         # Nobody asks again for the first shipment.
         arrive_unanswered(4)
         arrive_unanswered(5)
-        page.route("**/arrive", lambda route: route.fulfill(status=503, json={"reason": "OVERLOADED"}), times=1)
+        intercept(page, "**/arrive", lambda route: route.fulfill(status=503, json={"reason": "OVERLOADED"}), times=1)
         with page.expect_response("**/arrive"):
             page.keyboard.press("F9")
         page.get_by_role("button", name="Ask again").click()

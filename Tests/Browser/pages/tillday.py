@@ -14,6 +14,7 @@ from checks import asking
 from checks.asking import line
 from checks.runner import check, eventually
 from pages.accessible import assert_accessible
+from pages.shop import intercept
 from pages.till import NOTICED_MS, Scanner, _picture, till
 
 DONE, REFUSED = '.told[data-kind="done"]', '.told[data-kind="refused"]'
@@ -216,7 +217,7 @@ def a_sale_by_keyboard_whose_answer_is_lost_is_made_once_at_the_till(shop):
         for key in ("F4", "F2"):
             page.keyboard.press(key)
         expect(page.locator(REFUSED)).to_be_visible()
-        page.route("**/v1/sales", lambda route: (route.fetch(), route.abort()), times=1)
+        intercept(page, "**/v1/sales", lambda route: (route.fetch(), route.abort()), times=1)
         page.keyboard.press("F9")
         expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
         page.reload()
