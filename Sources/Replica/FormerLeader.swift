@@ -5,11 +5,15 @@ import Raft
 ///
 /// The election that a hand-over begins overtakes the old leader's last answers. So it is heard out, and what it
 /// says that it hasn't taken goes to the next one. Nothing else goes anywhere meanwhile, so that requests keep their order.
-struct FormerLeader {
+struct FormerLeader<Request> {
     /// Who could be asked in the last turn.
-    var lastAsked: NodeID?
+    fileprivate var lastAsked: NodeID?
     /// Who is waited for, the term that it led, and until when.
-    var awaited: (id: NodeID, term: Term, until: NodeInstant)?
+    fileprivate var awaited: (id: NodeID, term: Term, until: NodeInstant)?
+    /// What it hasn't taken, by the keys that these had among the forwarded.
+    fileprivate(set) var takenBack: [UInt64: Request] = [:]
+
+    var isAwaited: Bool { awaited != nil }
 }
 
 extension ReplicaCore {
@@ -19,33 +23,32 @@ extension ReplicaCore {
     /// Keeps a forwarded request of which the leader says that it is in no log.
     mutating func takeBack(_ request: ForwardedRequest, id: UInt64, now: NodeInstant) {
         hearOut(request.leader, of: request.term, now: now)
-        takenBack[id] = request.queued
+        formerLeader.takenBack[id] = request.queued
     }
 
-    /// Whether what waits in the queue may go on in this turn, in which `leader` can be asked.
-    mutating func settleFormerLeader(asking leader: NodeID?, now: NodeInstant) -> Bool {
+    /// Begins and ends the wait, once in each turn; `leader` is who can be asked in this one.
+    mutating func settleFormerLeader(asking leader: NodeID?, now: NodeInstant) {
         if let asked = formerLeader.lastAsked, asked != raft.leader,
             let term = forwarded.values.map(\.term).max()
         {
             hearOut(asked, of: term, now: now)
         }
         formerLeader.lastAsked = leader
-        guard let (_, term, until) = formerLeader.awaited else { return true }
+        guard let (_, term, until) = formerLeader.awaited else { return }
         // In its own term it would only be asked again.
         let hasSuccessor = raft.status.term > term
-        guard now >= until || (forwarded.isEmpty && hasSuccessor) else { return false }
+        guard now >= until || (forwarded.isEmpty && hasSuccessor) else { return }
         formerLeader.awaited = nil
         abandonForwarded(to: nil)
         if hasSuccessor { queueAgain(now: now) }
-        for (_, request) in takenBack.sorted(by: { $0.key < $1.key }) {
+        for (_, request) in formerLeader.takenBack.sorted(by: { $0.key < $1.key }) {
             finish(request.origin, .noLeader)
         }
-        takenBack = [:]
-        return true
+        formerLeader.takenBack = [:]
     }
 
     private mutating func hearOut(_ leader: NodeID, of term: Term, now: NodeInstant) {
-        guard formerLeader.awaited == nil else { return }
+        guard !formerLeader.isAwaited else { return }
         let patience = UInt64(settings.raft.electionTicks) * settings.tickNanoseconds
         formerLeader.awaited = (leader, term, now.advanced(byNanoseconds: patience))
     }
@@ -53,8 +56,8 @@ extension ReplicaCore {
     /// Only the last that were forwarded, without a gap: an earlier one would be done after a later one.
     private mutating func queueAgain(now: NodeInstant) {
         var id = lastForwardID
-        while let request = takenBack[id], request.waitsUntil > now {
-            takenBack[id] = nil
+        while let request = formerLeader.takenBack[id], request.waitsUntil > now {
+            formerLeader.takenBack[id] = nil
             queuedBytes += request.entry.count
             queue.prepend(request)
             id &-= 1

@@ -59,9 +59,7 @@ package struct ReplicaCore<State: ReplicaState> {
     /// Keys of those that take long to cross a thin line; some may have been answered since the last tick.
     var longForwarded: [UInt64] = []
     var awaitedAnswers = Deque<AwaitedAnswer>()
-    var formerLeader = FormerLeader()
-    /// What the former leader hasn't taken, by the keys that it had in `forwarded`.
-    var takenBack: [UInt64: QueuedRequest] = [:]
+    var formerLeader = FormerLeader<QueuedRequest>()
     var lastForwardID: UInt64 = 0
     var lastProposal: UInt64 = 0
     /// Between a proposal and its outcome, which the core gives in the same step.
@@ -141,7 +139,7 @@ package struct ReplicaCore<State: ReplicaState> {
     package var peerStatuses: [PeerStatus] { raft.peerStatuses }
     package var appliedIndex: LogIndex { applied }
     package var requestsInFlight: Int {
-        queue.count + pending.count + forwarded.count + takenBack.count
+        queue.count + pending.count + forwarded.count + formerLeader.takenBack.count
     }
     /// Whether this node leads no more, and has yet to apply what it committed: followers wait for those answers.
     var owesLastAnswers: Bool { !isLeader && !pending.isEmpty }
@@ -264,7 +262,8 @@ package struct ReplicaCore<State: ReplicaState> {
         readClocks(wallMicroseconds: wallMicroseconds, now: now)
         var leader = isLeader ? nil : raft.leader
         if let known = leader, !isConnected(known) || raft.isLeaderSilent { leader = nil }
-        if settleFormerLeader(asking: leader, now: now) {
+        settleFormerLeader(asking: leader, now: now)
+        if !formerLeader.isAwaited {
             proposeQueued(atLeast: proposalMin, orAsk: leader, wallMicroseconds: stamp)
         }
         settleAdmin(asking: leader, now: now)
@@ -347,7 +346,7 @@ package struct ReplicaCore<State: ReplicaState> {
                 hasLostLeadership = true
             case .leaderChanged(let leader, _):
                 // A new leader doesn't know what the old one was doing with these.
-                if formerLeader.awaited == nil { abandonForwarded(to: nil) }
+                if !formerLeader.isAwaited { abandonForwarded(to: nil) }
                 abandonRounds { $0.leader != nil && $0.leader != leader }
             default:
                 break

@@ -44,9 +44,7 @@ struct DigestTests {
             node.store.readers.submit { _ in isOver.wait() }
             async let first = cluster.digest("n1", at: nil)
             try await eventually("its boundary is applied") {
-                await withCheckedContinuation { continuation in
-                    node.onLoop { continuation.resume(returning: !$0.digests.underWay.isEmpty) }
-                }
+                await node.ask { !$0.digests.underWay.isEmpty }
             }
             let second = Mutex<LedgerDigest?>(nil)
             node.digest(at: nil, deadline: .now() + .seconds(60)) { result in

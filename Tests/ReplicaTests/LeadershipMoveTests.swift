@@ -15,11 +15,7 @@ import Testing
         let token = cluster.submit(.item("tea"), id: "meanwhile", at: old)
         cluster.run(ticks: 100)
         #expect(cluster.leader == next)
-        guard case .result(.answered(let answer)) = cluster.verdicts[token] else {
-            Issue.record("it got \(String(describing: cluster.verdicts[token]))")
-            return
-        }
-        #expect(!answer.outcome.isRefusal)
+        #expect(try !#require(cluster.answer(token)).outcome.isRefusal)
     }
 
     @Test func `are committed before it does, though only the successor's disk is quick`() throws {

@@ -1,0 +1,67 @@
+import Ledger
+import NIOCore
+import Raft
+import RaftTransport
+import TestSupport
+import Testing
+
+@testable import Replica
+
+/// A leader has committed a follower's write, and gets to apply it only when its successor leads.
+@Suite struct LastAnswerTests {
+    @Test func `comes from a leader that is no member any more`() async throws {
+        try await expectAnswer(after: { .change(.remove($0), expecting: nil) }) { old in
+            await old.ask { $0.step(.applyPaused(false)) }
+        }
+    }
+
+    @Test func `comes before that leader stops`() async throws {
+        try await expectAnswer(after: { _ in .transferLeadership(to: nil) }) { old in
+            await withCheckedContinuation { continuation in
+                old.onLoop { loop in
+                    loop.stop(by: .now() + .seconds(30)) { continuation.resume() }
+                    loop.step(.applyPaused(false))
+                }
+            }
+        }
+    }
+
+    private func expectAnswer(
+        after leaving: (NodeID) -> AdminRequest,
+        goOn: (ReplicaNode) async -> Void
+    ) async throws {
+        // A former leader is heard out for an election timeout, which no slow machine shall use up.
+        try await NodeCluster.run(change: { $0.limits.electionTicks = 3_000 }) { cluster in
+            let id = try await electAtOnce(in: cluster)
+            let others = cluster.ids.filter { $0 != id }
+            let (old, follower) = try await (cluster.node(id), cluster.node(others[0]))
+            try await cluster.fill(1, at: id)
+
+            await old.ask { $0.step(.applyPaused(true)) }
+            async let result = cluster.submit(.receive(1, "tea", at: "s1"), at: others[0])
+            try await eventually("the write is proposed") {
+                await old.ask { loop in
+                    loop.core.pending.contains { if case .peer = $0.origin { true } else { false } }
+                }
+            }
+            old.administer(leaving(id), deadline: .now() + .seconds(30)) { _ in }
+            try await eventually("another node leads") {
+                follower.status.leader.map(others.contains) ?? false
+            }
+            await goOn(old)
+            #expect(try await result.answer != nil)
+        }
+    }
+
+    private func electAtOnce(in cluster: NodeCluster) async throws -> NodeID {
+        for id in cluster.ids {
+            try await eventually("\(id) reaches the others") {
+                try await cluster.node(id).ask { loop in
+                    cluster.ids.allSatisfy { $0 == id || loop.network.version(of: $0) != nil }
+                }
+            }
+        }
+        try await cluster.node(cluster.ids[0]).ask { $0.core.stepRaft(.manual(.campaign)) }
+        return try await cluster.leader()
+    }
+}
