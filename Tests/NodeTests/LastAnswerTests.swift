@@ -48,6 +48,9 @@ import Testing
             try await eventually("another node leads") {
                 follower.status.leader.map(others.contains) ?? false
             }
+            // A removal ends connections at the first tick at which it is known to be committed.
+            try await cluster.catchUp(others[0])
+            await follower.ask { $0.dialPeersIfChanged($0.core.raftStatus) }
             await goOn(old)
             #expect(try await result.answer != nil)
         }
