@@ -10,13 +10,17 @@ import Testing
 /// A leader has committed a follower's write, and gets to apply it only when its successor leads.
 @Suite struct LastAnswerTests {
     @Test func `comes from a leader that is no member any more`() async throws {
-        try await expectAnswer(after: { .change(.remove($0), expecting: nil) }) { old in
+        try await expectAnswer { id in
+            .change(.remove(id), expecting: nil)
+        } goOn: { old in
             await old.ask { $0.step(.applyPaused(false)) }
         }
     }
 
     @Test func `comes before that leader stops`() async throws {
-        try await expectAnswer(after: { _ in .transferLeadership(to: nil) }) { old in
+        try await expectAnswer { _ in
+            .transferLeadership(to: nil)
+        } goOn: { old in
             await withCheckedContinuation { continuation in
                 old.onLoop { loop in
                     loop.stop(by: .now() + .seconds(30)) { continuation.resume() }
@@ -31,7 +35,9 @@ import Testing
         goOn: (ReplicaNode) async -> Void
     ) async throws {
         // A former leader is heard out for an election timeout, which no slow machine shall use up.
-        try await NodeCluster.run(change: { $0.limits.electionTicks = 3_000 }) { cluster in
+        try await NodeCluster.run {
+            $0.limits.electionTicks = 3_000
+        } _: { cluster in
             let id = try await electAtOnce(in: cluster)
             let others = cluster.ids.filter { $0 != id }
             let (old, follower) = try await (cluster.node(id), cluster.node(others[0]))
