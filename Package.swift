@@ -500,3 +500,18 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
         .enableUpcomingFeature("ImmutableWeakCaptures"),
     ]
 }
+
+// For all of `cluster/test`: where the tests spend their time, optimizing saves more than it takes.
+if Context.environment["BUILD_OPTIMIZED_CORES"] != nil {
+    let busiest = [
+        "Bytes", "Raft", "RaftLog", "RaftTransport", "Ledger", "LedgerStore", "Replica",
+        "AgentCore", "Doubles", "Histories", "Simulation",
+    ]
+    // A debug build's assertions stay. With threads a whole module makes the files that SwiftPM expects.
+    let flags = [
+        "-O", "-assert-config", "Debug", "-whole-module-optimization", "-num-threads", "2",
+    ]
+    for target in package.targets where busiest.contains(target.name) {
+        target.swiftSettings?.append(.unsafeFlags(flags, .when(configuration: .debug)))
+    }
+}

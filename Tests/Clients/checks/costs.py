@@ -20,11 +20,12 @@ from estoque.v1 import reads_pb2, types_pb2
 COUNTED_CALLS = pathlib.Path(__file__).parent.parent / "counted_calls.c"
 Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_pages_max unsent_bytes_max")
 
-# For each reservation, at the three nodes together, of a debug build; a release build takes far fewer allocations.
+# For each reservation, at the three nodes together, of a debug build: as `cluster/test` makes it, or a plain one.
 # A tenth more fails. Whoever makes it less lowers the figure.
+IS_OPTIMIZED = "BUILD_OPTIMIZED_CORES" in os.environ
 USUAL = {
-    "alone": {"allocations": 1_540, "syncs": 3.1},
-    "in a session": {"allocations": 200},
+    "alone": {"allocations": 325 if IS_OPTIMIZED else 1_540, "syncs": 3.1},
+    "in a session": {"allocations": 37 if IS_OPTIMIZED else 200},
 }
 
 
