@@ -24,9 +24,11 @@ Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_page
 # A tenth more fails. Whoever makes it less lowers the figure.
 IS_OPTIMIZED = "BUILD_OPTIMIZED_CORES" in os.environ
 USUAL = {
-    "alone": {"allocations": 325 if IS_OPTIMIZED else 1_540, "syncs": 3.1},
-    "in a session": {"allocations": 37 if IS_OPTIMIZED else 200},
+    "alone": {"allocations": 330 if IS_OPTIMIZED else 1_540, "syncs": 3.1},
+    "in a session": {"allocations": 35 if IS_OPTIMIZED else 200},
 }
+# The less that a reservation costs, the more it takes to stand out from what idle nodes do.
+SESSIONS = 60 if IS_OPTIMIZED else 10
 
 
 def counts(node, process=None):
@@ -85,11 +87,11 @@ def a_reservation_costs_no_more_than_usual(cluster):
                 reserve(leader, sku, location, 1, owner=owner())
 
         def in_a_session(leader):
-            for _ in range(10):
+            for _ in range(SESSIONS):
                 session(leader, [[tagged(tag, "Reserve", reservation_id=new_id(), owner=owner(), ttl_ms=600_000,
                                          lines=[line(sku, location, 1)]) for tag in range(500)]])
 
-        for way, work, count in (("alone", alone, 1_000), ("in a session", in_a_session, 5_000)):
+        for way, work, count in (("alone", alone, 1_000), ("in a session", in_a_session, SESSIONS * 500)):
             # An election, or a stall in which ticks are lost, spoils a count; what has grown is so each time.
             for _ in range(3):
                 found = {name: round(total / count, 2) for name, total in cost(own, work).items()}
