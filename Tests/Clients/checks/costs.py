@@ -10,7 +10,7 @@ import subprocess
 import time
 from unittest import mock
 
-from checks.asking import level, line, new_id, reserve, stocked
+from checks.asking import ask, level, line, new_id, reserve, stocked
 from checks.backup import killed_later
 from checks.feed import metric
 from checks.runner import check
@@ -25,7 +25,7 @@ Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_page
 IS_OPTIMIZED = "BUILD_OPTIMIZED_CORES" in os.environ
 USUAL = {
     "alone": {"allocations": 330 if IS_OPTIMIZED else 1_540, "syncs": 3.1},
-    "in a session": {"allocations": 35 if IS_OPTIMIZED else 200},
+    "in a session": {"allocations": 42 if IS_OPTIMIZED else 200},
 }
 # The less that a reservation costs, the more it takes to stand out from what idle nodes do.
 SESSIONS = 60 if IS_OPTIMIZED else 10
@@ -77,7 +77,11 @@ def cost(own, work):
 @check
 def a_reservation_costs_no_more_than_usual(cluster):
     with counted(cluster) as own:
-        sku, location = stocked(own.leader(), 1_000_000)
+        # Swift keeps up to 15 bytes without an allocation; `new_name` gives fewer or more, by how many checks ran before.
+        sku, location = "item-that-is-counted", "place-that-is-counted"
+        ask(own.leader(), "UpsertItem", sku=sku, title="Thing", state=1, price=250, currency="EUR")
+        ask(own.leader(), "UpsertLocation", location_id=location, name="Place", kind=1, state=1, sells_online=True)
+        ask(own.leader(), "Receive", lines=[line(sku, location, 1_000_000)])
 
         def owner():
             return types_pb2.Owner(kind=1, reference=new_id())
