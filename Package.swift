@@ -62,6 +62,10 @@ let package = Package(
         ),
         // How long work on an event loop lets it look at its sockets.
         .target(
+            name: "Buffers",
+            dependencies: [.product(name: "NIOCore", package: "swift-nio")]
+        ),
+        .target(
             name: "LoopRest",
             dependencies: [
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -77,7 +81,7 @@ let package = Package(
         .target(
             name: "GRPCWire",
             dependencies: [
-                "GRPCCodes", "HostNames", "LoopRest",
+                "Buffers", "GRPCCodes", "HostNames", "LoopRest",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHTTP2", package: "swift-nio-http2"),
@@ -169,7 +173,7 @@ let package = Package(
             name: "LedgerHTTP",
             dependencies: [
                 "AgentCore", "Replica", "Ledger", "LedgerAPI", "LedgerStore", "Raft", "CZlib",
-                "LoopRest",
+                "Buffers", "LoopRest",
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -191,6 +195,7 @@ let package = Package(
                 "Raft", "Ledger", "Replica", "RaftTransport", "LedgerRPC", "LedgerHTTP",
                 "LedgerAPI", "LedgerClient", "LedgerStore", "GRPCWire", "AgentCore",
                 "StoreAgent", "SecureWire", "CProgram", "CZlib", "CChecksum", "RaftLog", "Threads",
+                "Buffers",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Configuration", package: "swift-configuration"),
                 .product(name: "Logging", package: "swift-log"),
@@ -348,7 +353,7 @@ let package = Package(
         .testTarget(
             name: "GRPCWireTests",
             dependencies: [
-                "GRPCWire", "HostNames", "LoopRest", "TestSupport", "Threads",
+                "Buffers", "GRPCWire", "HostNames", "LoopRest", "TestSupport", "Threads",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOEmbedded", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),

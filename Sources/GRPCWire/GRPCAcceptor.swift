@@ -1,7 +1,9 @@
+package import Buffers
 package import NIOCore
 
 /// Serves gRPC on connections that somebody has accepted: a ``GRPCServer``, or another server that shares its port.
 package struct GRPCAcceptor: Sendable {
+    package let buffers: BufferBudget
     private let router: GRPCRouter
     private let limits: GRPCLimits
     private let connections: ServerConnections
@@ -9,7 +11,9 @@ package struct GRPCAcceptor: Sendable {
     package init(router: GRPCRouter, limits: GRPCLimits = GRPCLimits()) {
         self.router = router
         self.limits = limits
+        buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
         connections = ServerConnections(
+            buffers: buffers,
             max: limits.connectionsMax,
             knowsCallers: router.admission != nil
         )

@@ -241,6 +241,8 @@ package final class GRPCServerCall: WireStream {
         onEvent?(.writable)
     }
 
+    override var unendedBytes: Int { isRemoteEnded ? 0 : request?.readableBytes ?? 0 }
+
     override var activeDeadline: NIODeadline? { isFinished ? nil : deadline }
 
     override func deadlinePassed() {

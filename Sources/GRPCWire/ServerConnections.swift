@@ -1,3 +1,4 @@
+import Buffers
 import NIOCore
 import Synchronization
 
@@ -25,11 +26,13 @@ final class ServerConnections: Sendable {
         var waiters: [CheckedContinuation<Void, Never>] = []
     }
 
+    private let buffers: BufferBudget
     private let max: Int
     private let knowsCallers: Bool
     private let state = Mutex(State())
 
-    init(max: Int, knowsCallers: Bool) {
+    init(buffers: BufferBudget, max: Int, knowsCallers: Bool) {
+        self.buffers = buffers
         self.max = max
         self.knowsCallers = knowsCallers
     }
@@ -45,6 +48,7 @@ final class ServerConnections: Sendable {
     ) throws {
         let key = ObjectIdentifier(channel)
         let wire = WireConnection(role: .server, channel: channel, limits: limits)
+        wire.share = BufferShare(of: buffers, for: channel)
         let connection = ServerConnection(
             wire: wire,
             router: router,

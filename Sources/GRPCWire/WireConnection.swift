@@ -1,3 +1,4 @@
+import Buffers
 import NIOCore
 import NIOHPACK
 import NIOHTTP2
@@ -56,6 +57,9 @@ final class WireConnection: ChannelInboundHandler {
     /// Set once, right after creation; let go when the connection has closed, which ends the circle of references.
     var owner: (any WireConnectionOwner)?
 
+    /// A server's.
+    var share: BufferShare?
+
     var context: ChannelHandlerContext?
     var streams: [HTTP2StreamID: WireStream] = [:]
     /// The highest stream that the peer has opened.
@@ -64,7 +68,9 @@ final class WireConnection: ChannelInboundHandler {
     var lastAcceptedStreamID = HTTP2StreamID.maxID
 
     /// Bytes of unfinished and unread messages, over all streams.
-    var bufferedInputBytes = 0
+    var bufferedInputBytes = 0 {
+        didSet { share?.add(bufferedInputBytes - oldValue) }
+    }
     /// Bytes of messages that flow control or the socket holds back, over all streams.
     var pendingOutputBytes = 0
     /// No message among them has more left to go.
@@ -120,7 +126,11 @@ final class WireConnection: ChannelInboundHandler {
     func write(data: ByteBuffer, on id: HTTP2StreamID, endStream: Bool) {
         longestPendingBytes = longestPending(with: data.readableBytes)
         pendingOutputBytes += data.readableBytes
-        write(.data(.init(data: .byteBuffer(data), endStream: endStream)), on: id)
+        write(
+            .data(.init(data: .byteBuffer(data), endStream: endStream)),
+            on: id,
+            keeping: pendingOutputBytes > BufferShare.freeBytes ? data.readableBytes : nil
+        )
         if endStream { encodeWritten() }
         if !hasRoom(for: 0) && !isOverflowing {
             isOverflowing = true
@@ -149,10 +159,12 @@ final class WireConnection: ChannelInboundHandler {
         write(.windowUpdate(windowSizeIncrement: bytes), on: id)
     }
 
-    func write(_ payload: HTTP2Frame.FramePayload, on id: HTTP2StreamID) {
+    func write(_ payload: HTTP2Frame.FramePayload, on id: HTTP2StreamID, keeping bytes: Int? = nil)
+    {
         guard let context else { return }
+        let promise = bytes.flatMap { share?.promise(keeping: $0) }
         isWritingFrame = true
-        context.write(wrapOutboundOut(HTTP2Frame(streamID: id, payload: payload)), promise: nil)
+        context.write(wrapOutboundOut(HTTP2Frame(streamID: id, payload: payload)), promise: promise)
         isWritingFrame = false
         guard !isDirty else { return }
         isDirty = true

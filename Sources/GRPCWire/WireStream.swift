@@ -61,6 +61,9 @@ package class WireStream {
     /// `isWritable` turned true.
     func becameWritable() {}
 
+    /// Of messages that were delivered, and wait for the peer to end its side.
+    var unendedBytes: Int { 0 }
+
     /// The call's deadline, if it still matters.
     var activeDeadline: NIODeadline? { nil }
 
@@ -110,7 +113,7 @@ package class WireStream {
     private var accountedBytes = 0
 
     private func account() {
-        let bytes = isDeaf ? 0 : deframer.bufferedBytes + heldBytes
+        let bytes = isDeaf ? 0 : deframer.bufferedBytes + heldBytes + unendedBytes
         wire.bufferedInputBytes += bytes - accountedBytes
         accountedBytes = bytes
     }

@@ -38,6 +38,7 @@ extension ClusterTests {
                 ("--cluster", "two words"), ("--cluster-id", "xyz"), ("--log-level", "loud"),
                 ("--watchers-max", "0"), ("--changes-kept", "few"), ("--facts-share", "0"),
                 ("--facts-share", "101"), ("--facts-share", "20%"), ("--read-memory", "1G"),
+                ("--buffer-memory", "0"),
                 ("--visitor-holds", "0"), ("--visitor-holds", "100001"),
                 ("--visitor-share", "101"), ("--visitor-share", "half"),
                 ("--visitor-holds-all", "many"), ("--trusted-proxies", "nginx"),

@@ -233,8 +233,9 @@ struct LimitTests {
         }
     }
 
-    @Test
-    func `unfinished messages of many streams are bounded together`() async throws {
+    /// A message of 12,000 bytes is whole, but its call isn't.
+    @Test(arguments: [1_000_000, 12_000] as [UInt32])
+    func `unfinished requests of many streams are bounded together`(length: UInt32) async throws {
         var limits = GRPCLimits()
         limits.bufferedInputBytesMax = 50_000
         try await EchoServer.run(limits: limits) { server, _ in
@@ -244,7 +245,7 @@ struct LimitTests {
                 bytes += RawPeer.headers(stream)
                 bytes += RawPeer.message(
                     stream,
-                    claimedLength: 1_000_000,
+                    claimedLength: length,
                     Array(repeating: 1, count: 12_000),
                     endStream: false
                 )

@@ -135,6 +135,13 @@ groups:
         annotations:
           summary: "the stream of changes of {{ $labels.instance }} is {{ $value | humanize }} positions behind"
           action: "Its bookmarks say so too. The node's readers' threads or its HTTP loops have no time."
+      - alert: EstoqueClientsCutOff
+        expr: rate(estoque_http_connections_cut_off_total[5m]) > 0 or rate(estoque_rpc_connections_cut_off_total[5m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cuts off clients that are slow to take its answers or to finish their requests"
+          action: "Put a proxy that buffers before its HTTP port, or raise --buffer-memory if there is memory."
       - alert: EstoqueFeedFull
         expr: rate(estoque_feed_watchers_rejected_total[5m]) > 0
         for: 5m

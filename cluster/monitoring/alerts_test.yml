@@ -30,6 +30,7 @@ tests:
       - {series: 'estoque_request_duration_seconds_bucket{job="estoque",instance="n1",le="+Inf"}', values: '0+30000x80'}
       - {series: 'estoque_http_requests_total{job="estoque",instance="n1",route="item",class="2xx"}', values: '0+1000x80'}
       - {series: 'estoque_http_requests_total{job="estoque",instance="n1",route="item",class="5xx"}', values: '0+1x80'}
+      - {series: 'estoque_http_connections_cut_off_total{job="estoque",instance="n1"}', values: '2x80'}
       - {series: 'estoque_feed_watchers_rejected_total{job="estoque",instance="n1"}', values: '2x80'}
       - {series: 'estoque_feed_resets_total{job="estoque",instance="n1",reason="slow"}', values: '0+1x80'}
       - {series: 'estoque_store_silent{job="estoque",instance="n1"}', values: '0x20 1x4 0x56'}
@@ -70,6 +71,7 @@ tests:
       - {alertname: EstoqueRequestsSlow, eval_time: 20m}
       - {alertname: EstoqueHTTPErrors, eval_time: 20m}
       - {alertname: EstoqueFeedBehind, eval_time: 20m}
+      - {alertname: EstoqueClientsCutOff, eval_time: 20m}
       - {alertname: EstoqueFeedFull, eval_time: 20m}
       - {alertname: EstoqueFeedResets, eval_time: 20m}
 
@@ -409,6 +411,25 @@ tests:
             exp_annotations:
               summary: "the stream of changes of n1 is 20k positions behind"
               action: "Its bookmarks say so too. The node's readers' threads or its HTTP loops have no time."
+
+  - name: EstoqueClientsCutOff fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_http_connections_cut_off_total{job="estoque",instance="n1"}', values: '0+1x80'}
+      - {series: 'estoque_http_connections_cut_off_total{job="estoque",instance="n2"}', values: '0x80'}
+      - {series: 'estoque_rpc_connections_cut_off_total{job="estoque",instance="n2"}', values: '0+1x80'}
+    alert_rule_test:
+      - alertname: EstoqueClientsCutOff
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1 cuts off clients that are slow to take its answers or to finish their requests"
+              action: "Put a proxy that buffers before its HTTP port, or raise --buffer-memory if there is memory."
+          - exp_labels: {job: estoque, severity: warning, instance: n2}
+            exp_annotations:
+              summary: "n2 cuts off clients that are slow to take its answers or to finish their requests"
+              action: "Put a proxy that buffers before its HTTP port, or raise --buffer-memory if there is memory."
 
   - name: EstoqueFeedFull fires
     interval: 15s

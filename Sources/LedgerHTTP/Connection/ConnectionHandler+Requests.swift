@@ -8,6 +8,7 @@ extension ConnectionHandler {
     func process(_ event: Event) {
         switch event {
         case .part(let part):
+            count(part)
             switch (phase, part) {
             case (.idle, .head(let head)): begin(head)
             case (.collecting(let exchange, let target, let body), .body(let bytes)):
@@ -24,6 +25,14 @@ extension ConnectionHandler {
         case .malformed(let problem): refuse(problem)
         case .inputClosed where isStreaming: context?.close(promise: nil)
         case .inputClosed: context?.fireUserInboundEventTriggered(ChannelEvent.inputClosed)
+        }
+    }
+
+    private func count(_ part: HTTPServerRequestPart) {
+        switch (phase, part) {
+        case (.collecting, .body(let bytes)), (.passedOn, .body(let bytes)):
+            bodyBytes += bytes.readableBytes
+        default: bodyBytes = 0
         }
     }
 
@@ -119,7 +128,7 @@ extension ConnectionHandler {
         _ target: RequestTarget
     ) {
         var body = body
-        guard body.readableBytes + bytes.readableBytes <= limits.bodyBytesMax else {
+        guard bodyBytes <= limits.bodyBytesMax else {
             return refuse(.bodyTooLarge(limits.bodyBytesMax))
         }
         // The phase must not hold a second reference to the buffer that grows.
@@ -136,14 +145,12 @@ extension ConnectionHandler {
         var passedOn = passedOn
         switch part {
         case .head: preconditionFailure("a part of a request out of order")
-        case .body(let bytes):
-            passedOn.bodyBytes += bytes.readableBytes
-            guard passedOn.bodyBytes <= limits.bodyBytesMax else {
+        case .body:
+            guard bodyBytes <= limits.bodyBytesMax else {
                 if passedOn.status == 0 { return refuse(.bodyTooLarge(limits.bodyBytesMax)) }
                 context?.close(promise: nil)
                 return
             }
-            phase = .passedOn(exchange, passedOn)
         case .end:
             passedOn.requestEnded = true
             phase = .passedOn(exchange, passedOn)

@@ -1,3 +1,4 @@
+import Buffers
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
@@ -51,7 +52,6 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     /// How far a request is that Hummingbird answers.
     struct PassedOn {
-        var bodyBytes = 0
         var requestEnded = false
         var responseEnded = false
         var status = 0
@@ -62,8 +62,13 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     let metrics: HTTPMetrics
     let limits: HTTPLimits
     let feed: Feed
+    private let share: BufferShare
 
     var phase = Phase.idle
+    /// Of the request that is being received.
+    var bodyBytes = 0 {
+        didSet { share.add(bodyBytes - oldValue) }
+    }
     var backlog = CircularBuffer<Event>()
     /// The number of the next exchange, so that a late answer finds no other's phase.
     var nextExchange: UInt64 = 0
@@ -98,13 +103,15 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         service: ReadService,
         metrics: HTTPMetrics,
         limits: HTTPLimits,
-        feed: Feed
+        feed: Feed,
+        share: BufferShare
     ) {
         self.eventLoop = eventLoop
         self.service = service
         self.metrics = metrics
         self.limits = limits
         self.feed = feed
+        self.share = share
     }
 
     // MARK: The channel's life
@@ -279,6 +286,8 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
             }
         }
         guard case .end = part else {
+            var promise = promise
+            if case .body(let body) = part { promise.setOrCascade(to: keeping(body.readableBytes)) }
             phase = .passedOn(exchange, passedOn)
             context.write(wrapOutboundOut(part), promise: promise)
             return
@@ -304,8 +313,13 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     /// Writes bytes past the encoder.
     func writeBytes(_ bytes: ByteBuffer) {
-        encoder?.write(NIOAny(bytes), promise: nil)
+        encoder?.write(NIOAny(bytes), promise: keeping(bytes.readableBytes))
         needsFlush = true
+    }
+
+    /// Short answers aren't counted: few of them make the channel unwritable, and then no more are made.
+    private func keeping(_ bytes: Int) -> EventLoopPromise<Void>? {
+        bytes > BufferShare.freeBytes ? share.promise(keeping: bytes) : nil
     }
 
     func flushIfNeeded() {

@@ -1,3 +1,4 @@
+import Buffers
 import HummingbirdCore
 import Logging
 import NIOCore
@@ -9,6 +10,7 @@ extension HTTPServerBuilder {
         metrics: HTTPMetrics,
         limits: HTTPLimits,
         feed: Feed,
+        buffers: BufferBudget,
         tasks: ConnectionTasks,
         prepareChannel: ChannelPreparation?,
         takeHTTP2: ChannelPreparation?
@@ -31,6 +33,7 @@ extension HTTPServerBuilder {
                 metrics: metrics,
                 limits: limits,
                 feed: feed,
+                buffers: buffers,
                 prepareChannel: prepareChannel
             )
             guard let takeHTTP2 else { return ConnectionTasks.Handover(base: http, tasks: tasks) }
@@ -49,6 +52,7 @@ struct ConnectionChannel: ServerChildChannel {
     let metrics: HTTPMetrics
     let limits: HTTPLimits
     let feed: Feed
+    let buffers: BufferBudget
     let prepareChannel: ChannelPreparation?
 
     func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<Value> {
@@ -67,7 +71,8 @@ struct ConnectionChannel: ServerChildChannel {
                 service: service,
                 metrics: metrics,
                 limits: limits,
-                feed: feed
+                feed: feed,
+                share: BufferShare(of: buffers, for: channel)
             )
         }
     }

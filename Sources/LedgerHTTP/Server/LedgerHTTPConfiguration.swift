@@ -1,3 +1,4 @@
+import Buffers
 package import Ledger
 package import NIOCore
 package import Replica
@@ -48,6 +49,8 @@ package struct HTTPLimits: Sendable {
     package var headerFieldsMax = 64
     /// Bytes of a request's body.
     package var bodyBytesMax = 131_072
+    /// Of unfinished bodies and answers that aren't taken yet; beyond, those that have waited longest are cut off.
+    package var bufferBytesMax = BufferBudget.usualBytes
     /// SKUs in one `GET /v1/availability`.
     package var skusMax = 100
     /// SKUs in one `POST /v1/availability:batchGet`.

@@ -1,3 +1,4 @@
+import Buffers
 import Hummingbird
 package import Logging
 package import NIOCore
@@ -31,6 +32,8 @@ package struct LedgerHTTPServer: Service {
     ) {
         let metrics = HTTPMetrics()
         let limits = configuration.limits
+        let buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
+        let samples = { @Sendable in samples() + buffers.samples(of: "http") }
         feed = Feed(node: node, limits: limits.feed, logger: logger)
         feedLoop = eventLoopGroup.next()
         vitals = VitalsWatch(node: node, http: metrics, samples: samples)
@@ -56,6 +59,7 @@ package struct LedgerHTTPServer: Service {
                 metrics: metrics,
                 limits: limits,
                 feed: feed,
+                buffers: buffers,
                 tasks: connections,
                 prepareChannel: configuration.prepareChannel,
                 takeHTTP2: configuration.takeHTTP2

@@ -116,6 +116,11 @@ struct NodeConfiguration {
             ?? min(max(node.limits.viewBytesMax, MemoryLimit.bytes() / 8), 4 << 30)
         // Anybody can ask for items that don't exist; those take a small part of it.
         node.limits.viewItemsMax = max(node.limits.viewItemsMax, node.limits.viewBytesMax / 4_096)
+        let buffers = try settings.number("bufferMemory", in: 1...65_536, flag: "--buffer-memory")
+        httpLimits.bufferBytesMax =
+            buffers.map { $0 << 20 }
+            ?? min(max(httpLimits.bufferBytesMax, MemoryLimit.bytes() / 16), 4 << 30)
+        wireLimits.bufferBytesMax = httpLimits.bufferBytesMax
         switch settings.text("access") ?? "open" {
         case "open": hasRoles = false
         case "roles": hasRoles = true

@@ -101,6 +101,18 @@ struct NodeOptions: ParsableArguments {
         name: .long,
         help: ArgumentHelp(
             """
+            Memory for answers that clients haven't taken and requests that they haven't finished, once for \
+            HTTP and once for gRPC, 1 to 65536 MiB (default: a sixteenth of what the node may have, 128 to 4096).
+            """,
+            valueName: "MiB"
+        )
+    )
+    var bufferMemory: String?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            """
             The most of its time that facts of stores may be under way, 1 to 100 percent (default: 50). More \
             of it lets stores that were cut off tell faster, and everybody else wait longer meanwhile.
             """
@@ -249,7 +261,7 @@ struct NodeOptions: ParsableArguments {
             "httpAddress": httpAddress, "members": members, "cluster": cluster,
             "clusterID": clusterID, "join": join ? "true" : nil, "logLevel": logLevel,
             "logFormat": logFormat, "watchersMax": watchersMax, "changesKept": changesKept,
-            "readMemory": readMemory,
+            "readMemory": readMemory, "bufferMemory": bufferMemory,
             "factsShare": factsShare, "staffAddress": staffAddress, "certificates": certificates,
             "allowPlaintext": allowPlaintext ? "true" : nil, "access": access,
             "visitorHolds": visitorHolds, "visitorShare": visitorShare,

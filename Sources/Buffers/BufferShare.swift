@@ -1,0 +1,51 @@
+package import NIOCore
+
+/// What one connection keeps of a ``BufferBudget``, until it closes; confined to its event loop.
+package final class BufferShare {
+    /// So much a connection keeps without being counted, so that ordinary calls take no lock.
+    package static let freeBytes = 16 << 10
+
+    /// `TCP_NOTSENT_LOWAT` of Linux.
+    private static let unsentOption = NIOBSDSocket.Option(rawValue: 25)
+    /// The kernel would take megabytes for each who doesn't read, until it has none left for a node's peers.
+    ///
+    /// What is on its way to a reader isn't bounded by this.
+    private static let unsentBytes: SocketOptionValue = 64 << 10
+
+    private let budget: BufferBudget
+    /// Nil once it has closed.
+    private var channel: (any Channel)?
+    private var bytes = 0
+
+    package init(of budget: BufferBudget, for channel: any Channel) {
+        self.budget = budget
+        self.channel = channel
+        #if os(Linux)
+        // A socket that refuses it has ended.
+        try? channel.syncOptions?.setOption(.tcpOption(Self.unsentOption), value: Self.unsentBytes)
+        #endif
+        channel.closeFuture.assumeIsolated().whenComplete { _ in
+            self.channel = nil
+            budget.forget(channel)
+        }
+    }
+
+    /// The connection keeps so many bytes more, or fewer.
+    package func add(_ more: Int) {
+        let wasCounted = bytes > Self.freeBytes
+        bytes += more
+        let isCounted = bytes > Self.freeBytes
+        guard more != 0, wasCounted || isCounted, let channel else { return }
+        budget.set(isCounted ? bytes : 0, for: channel)
+    }
+
+    /// Counts bytes until the write that is given this promise is through.
+    ///
+    /// All of them until then: the last piece of a buffer keeps the whole.
+    package func promise(keeping bytes: Int) -> EventLoopPromise<Void>? {
+        guard let promise = channel?.eventLoop.makePromise(of: Void.self) else { return nil }
+        add(bytes)
+        promise.futureResult.assumeIsolated().whenComplete { _ in self.add(-bytes) }
+        return promise
+    }
+}
