@@ -30,14 +30,18 @@ struct StreamingTests {
 
     /// Expects a sender of messages of 16 KiB to get as far as the stream's window (512 KiB) and its own high water (256 KiB),
     /// and not much farther, however long the connection stays busy.
-    static func expectStall(of sent: () -> Int, on client: GRPCClientConnection) async throws {
-        try await Probe<Int>().wait { _ in sent() >= 48 }
+    static func expectStall(
+        of sent: () -> Int,
+        from least: Int = 48,
+        on client: GRPCClientConnection
+    ) async throws {
+        try await Probe<Int>().wait { _ in sent() >= least }
         for _ in 0..<20 {
             _ = await #expect(throws: GRPCCallEnd.self) {
                 try await client.call("/test.S/Unknown", ByteBuffer())
             }
         }
-        #expect((48...64).contains(sent()))
+        #expect((least...64).contains(sent()))
     }
 
     @Test
@@ -98,7 +102,8 @@ struct StreamingTests {
                 call.send(ByteBuffer(), end: true)
                 return call.handle
             }.get()
-            try await Self.expectStall(of: { sent.withLock { $0 } }, on: client)
+            // A server's socket takes a part at a time, and the stream isn't writable again above half of its high water.
+            try await Self.expectStall(of: { sent.withLock { $0 } }, from: 40, on: client)
             #expect(bytes.elements.isEmpty)
             call.run { $0.resumeReading() }
             try await ends.wait { $0 == [.ok] }
