@@ -2,8 +2,8 @@ package import NIOCore
 
 /// What one connection keeps of a ``BufferBudget``, until it closes; confined to its event loop.
 package final class BufferShare {
-    /// So much a connection keeps without being counted, so that ordinary calls take no lock.
-    package static let freeBytes = 16 << 10
+    /// Bytes are counted in such steps, and not at all up to the first, so that few calls take a lock.
+    package static let stepBytes = 16 << 10
 
     /// `TCP_NOTSENT_LOWAT` of Linux.
     private static let unsentOption = NIOBSDSocket.Option(rawValue: 25)
@@ -32,11 +32,13 @@ package final class BufferShare {
 
     /// The connection keeps so many bytes more, or fewer.
     package func add(_ more: Int) {
-        let wasCounted = bytes > Self.freeBytes
+        let before = counted
         bytes += more
-        let isCounted = bytes > Self.freeBytes
-        guard more != 0, wasCounted || isCounted, let channel else { return }
-        budget.set(isCounted ? bytes : 0, for: channel)
+        if counted != before, let channel { budget.set(counted, for: channel) }
+    }
+
+    private var counted: Int {
+        bytes > Self.stepBytes ? (bytes + Self.stepBytes - 1) / Self.stepBytes * Self.stepBytes : 0
     }
 
     /// Counts bytes until the write that is given this promise is through.

@@ -15,6 +15,8 @@ struct RequestHead {
     private(set) var refusal: Refusal?
     /// Not a proper HTTP/2 request (RFC 9113, 8.3); its stream must be reset.
     private(set) var isMalformed = false
+    /// About what an open call with these headers takes of memory.
+    private(set) var callBytes = 1_024
 
     init(_ headers: HPACKHeaders) {
         var method = ""
@@ -23,6 +25,7 @@ struct RequestHead {
         var pseudoHeaders = PseudoHeaders()
         var isPastPseudoHeaders = false
         for (name, value, _) in headers {
+            callBytes += 96 + name.utf8.count + value.utf8.count
             if name.utf8.first == UInt8(ascii: ":") {
                 if isPastPseudoHeaders || !pseudoHeaders.add(name) { isMalformed = true }
             } else {

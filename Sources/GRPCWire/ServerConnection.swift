@@ -50,6 +50,7 @@ final class ServerConnection: WireConnectionOwner {
         let head = RequestHead(headers)
         let call = GRPCServerCall(wire: wire, id: id, head: head, headers: headers)
         wire.streams[id] = call
+        call.ownBytes = head.callBytes
         if head.isMalformed {
             call.abort()
             return

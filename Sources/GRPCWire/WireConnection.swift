@@ -129,7 +129,7 @@ final class WireConnection: ChannelInboundHandler {
         write(
             .data(.init(data: .byteBuffer(data), endStream: endStream)),
             on: id,
-            keeping: pendingOutputBytes > BufferShare.freeBytes ? data.readableBytes : nil
+            keeping: pendingOutputBytes > BufferShare.stepBytes ? data.readableBytes : nil
         )
         if endStream { encodeWritten() }
         if !hasRoom(for: 0) && !isOverflowing {
@@ -292,6 +292,7 @@ final class WireConnection: ChannelInboundHandler {
     private func streamClosed(_ id: HTTP2StreamID, reason: HTTP2ErrorCode?) {
         guard let stream = streams.removeValue(forKey: id) else { return }
         pendingOutputBytes -= stream.pendingOutputBytes
+        stream.ownBytes = 0
         stream.stopListening()
         if id > lastAcceptedStreamID && role == .client {
             stream.closed(reason: .refusedByGoAway)

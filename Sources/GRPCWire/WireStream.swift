@@ -1,3 +1,4 @@
+import Buffers
 package import NIOCore
 import NIOHPACK
 import NIOHTTP2
@@ -11,6 +12,10 @@ import NIOHTTP2
 package class WireStream {
     let wire: WireConnection
     var id: HTTP2StreamID = 0
+    /// What it takes of a server's memory without any message.
+    var ownBytes = 0 {
+        didSet { wire.share?.add(ownBytes - oldValue) }
+    }
 
     private var deframer: MessageDeframer
     private var uncreditedBytes = 0

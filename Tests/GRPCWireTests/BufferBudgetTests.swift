@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 @Suite struct BufferBudgetTests {
-    private static let part = 100_000
+    private static let part = 8 * BufferShare.stepBytes
 
     private final class Connection {
         let channel = EmbeddedChannel()
@@ -43,7 +43,7 @@ import Testing
         throws
     {
         let all = try connections(3)
-        for (connection, taken) in zip(all, [Self.part, Self.part - 1]) {
+        for (connection, taken) in zip(all, [Self.part, Self.part / 2]) {
             connection.share.add(Self.part / 4)
             connection.share.add(-taken)
             connection.share.add(taken - Self.part / 4)
@@ -53,7 +53,7 @@ import Testing
     }
 
     @Test func `one connection may keep more than all, and the quiet ones stay`() throws {
-        let quiet = try Connection(budget, keeping: BufferShare.freeBytes)
+        let quiet = try Connection(budget, keeping: BufferShare.stepBytes)
         let large = try Connection(budget, keeping: 10 * Self.part)
         #expect(quiet.isOpen && large.isOpen)
         #expect(budget.bytes == 10 * Self.part)
@@ -102,12 +102,14 @@ import Testing
         for _ in 0..<500 {
             if all.count < 12 { all.append((try Connection(budget, keeping: 0), 0)) }
             let index = Int.random(in: all.indices, using: &chance)
-            let bytes = Int.random(in: 0...Self.part, using: &chance)
+            let bytes = Int.random(in: 0...8, using: &chance) * BufferShare.stepBytes
             all[index].connection.share.add(bytes - all[index].bytes)
             all[index].bytes = bytes
-            if bytes.isMultiple(of: 10) { all[index].connection.channel.close(promise: nil) }
+            if Int.random(in: 0..<10, using: &chance) == 0 {
+                all[index].connection.channel.close(promise: nil)
+            }
             all.removeAll { !$0.connection.isOpen }
-            let counted = all.map(\.bytes).filter { $0 > BufferShare.freeBytes }.reduce(0, +)
+            let counted = all.map(\.bytes).filter { $0 > BufferShare.stepBytes }.reduce(0, +)
             try #require(budget.bytes == counted && counted <= 7 * Self.part / 2)
         }
         #expect(budget.cutOff > 0)

@@ -319,7 +319,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     /// Short answers aren't counted: few of them make the channel unwritable, and then no more are made.
     private func keeping(_ bytes: Int) -> EventLoopPromise<Void>? {
-        bytes > BufferShare.freeBytes ? share.promise(keeping: bytes) : nil
+        bytes > BufferShare.stepBytes ? share.promise(keeping: bytes) : nil
     }
 
     func flushIfNeeded() {

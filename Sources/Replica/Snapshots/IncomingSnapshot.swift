@@ -24,14 +24,14 @@ package final class IncomingSnapshot {
         /// Verifies the file as a store of this cluster.
         package var verify: (_ path: String) throws(StoreError) -> StoreHeader
         /// The room that the disk has.
-        package var freeBytes: () throws(StoreError) -> Int
+        package var stepBytes: () throws(StoreError) -> Int
 
         package init(
             verify: @escaping (_ path: String) throws(StoreError) -> StoreHeader,
-            freeBytes: @escaping () throws(StoreError) -> Int
+            stepBytes: @escaping () throws(StoreError) -> Int
         ) {
             self.verify = verify
-            self.freeBytes = freeBytes
+            self.stepBytes = stepBytes
         }
     }
 
@@ -205,7 +205,7 @@ package final class IncomingSnapshot {
         guard description.byteCount <= limits.incomingBytesMax else {
             throw IncomingError.tooLarge(description.byteCount, limit: limits.incomingBytesMax)
         }
-        let room = UInt64(clamping: try inspection.freeBytes())
+        let room = UInt64(clamping: try inspection.stepBytes())
         guard !needed.overflow, needed.partialValue <= room else {
             throw IncomingError.noRoom(description.byteCount, room: room)
         }

@@ -5,7 +5,7 @@ import struct
 
 from checks.asking import new_item
 from checks.feed import metric
-from checks.hostile import DATA, END_STREAM, PREFACE, SETTINGS, WINDOW, frame, message, opened
+from checks.hostile import DATA, END_STREAM, PREFACE, SETTINGS, WINDOW, frame, literal, message, opened
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
 from estoque.v1 import books_pb2, books_pb2_grpc
@@ -26,6 +26,12 @@ def grpc_page(window):
 def grpc_requests(length):
     """Ten calls, each with 10,000 bytes of a message of that length, and without an end."""
     calls = (opened(stream) + frame(DATA, 0, stream, message(bytes(10_000), length)) for stream in range(1, 20, 2))
+    return PREFACE + frame(SETTINGS, 0, 0) + b"".join(calls)
+
+
+def grpc_calls():
+    """Ten calls of 10,000 bytes of headers, and no more."""
+    calls = (opened(stream, more=literal(b"x-a", b"a" * 97) * 100) for stream in range(1, 20, 2))
     return PREFACE + frame(SETTINGS, 0, 0) + b"".join(calls)
 
 
@@ -92,3 +98,4 @@ def clients_that_stall_keep_no_more_than_the_memory_for_them(cluster):
         stall(node, "rpc", grpc_page(window=page), page, is_read=True)
         stall(node, "rpc", grpc_requests(length=1_000_000), 100_000)
         stall(node, "rpc", grpc_requests(length=10_000), 100_000)
+        stall(node, "rpc", grpc_calls(), 100_000)
