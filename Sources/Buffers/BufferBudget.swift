@@ -3,8 +3,9 @@ import Synchronization
 
 /// The memory in which all connections of a server keep answers that aren't taken yet, and requests that aren't whole.
 ///
-/// Beyond its bound, those whose bytes have waited longest are cut off. Whoever takes answers at once is
-/// always among the youngest, however many others have stopped.
+/// Beyond its bound, connections are cut off from the middle of their order. Those whose bytes have waited longest keep
+/// half of it, or slow clients that ask again would push each other out for ever; and whoever takes answers at once
+/// is among the youngest, however many others have stopped.
 package final class BufferBudget: Sendable {
     private struct Holder {
         let channel: any Channel
@@ -69,8 +70,13 @@ package final class BufferBudget: Sendable {
     /// The last one stays, or an answer longer than the bound could never be had.
     private func makeRoom(in state: inout State) -> [any Channel] {
         var losers: [any Channel] = []
+        var forOldest = bytesMax / 2
         for (key, holder) in state.holders.sorted(by: { $0.value.turn < $1.value.turn }).dropLast()
         where state.bytes > bytesMax - bytesMax / 16 {
+            guard holder.bytes > forOldest else {
+                forOldest -= holder.bytes
+                continue
+            }
             state.holders[key] = nil
             state.leaving.insert(key)
             state.bytes -= holder.bytes

@@ -24,7 +24,7 @@ package struct GRPCLimits: Sendable {
     ///
     /// A server cuts off a peer that lets more gather beside the longest message; a client refuses new messages.
     package var pendingOutputBytesMax = 64 * 1_024 * 1_024
-    /// Of both, over all connections of a server; beyond, those that have waited longest are cut off.
+    /// Of both, over all connections of a server; beyond, some of them are cut off.
     package var bufferBytesMax = BufferBudget.usualBytes
     /// A call is called unwritable while more than this waits on its stream.
     package var streamOutputHighWaterBytes = 256 * 1_024

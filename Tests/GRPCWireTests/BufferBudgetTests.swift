@@ -32,9 +32,9 @@ import Testing
         try (0..<count).map { _ in try Connection(budget, keeping: Self.part) }
     }
 
-    @Test func `those who have waited longest go, and no more than make room`() throws {
+    @Test func `the oldest and the youngest stay, and no more go than make room`() throws {
         let all = try connections(5)
-        #expect(all.map(\.isOpen) == [false, false, true, true, true])
+        #expect(all.map(\.isOpen) == [true, false, false, true, true])
         #expect(budget.bytes == 3 * Self.part)
         #expect(budget.cutOff == 2)
     }
@@ -49,7 +49,23 @@ import Testing
             connection.share.add(taken - Self.part / 4)
         }
         let late = try connections(1)
-        #expect((all + late).map(\.isOpen) == [true, false, true, true])
+        #expect((all + late).map(\.isOpen) == [true, true, false, true])
+    }
+
+    @Test func `too many slow clients that ask again at once all get through`() throws {
+        let (count, rounds) = (10, 5)
+        var waiting = try connections(count).map { (connection: $0, roundsLeft: rounds) }
+        for _ in 0..<count * (rounds + 1) {
+            for index in waiting.indices {
+                waiting[index].roundsLeft -= 1
+                if !waiting[index].connection.isOpen {
+                    waiting[index] = (try Connection(budget, keeping: Self.part), rounds)
+                }
+            }
+            for (connection, left) in waiting where left == 0 { connection.share.add(-Self.part) }
+            waiting.removeAll { $0.roundsLeft == 0 }
+        }
+        #expect(waiting.isEmpty)
     }
 
     @Test func `one connection may keep more than all, and the quiet ones stay`() throws {
@@ -61,9 +77,9 @@ import Testing
 
     @Test func `who was cut off counts no more, whatever it says until it is closed`() throws {
         let all = try connections(4)
-        all[0].share.add(Self.part)
-        #expect(all.map(\.isOpen) == [false, true, true, true])
-        all[0].share.add(Self.part)
+        all[1].share.add(Self.part)
+        #expect(all.map(\.isOpen) == [true, false, true, true])
+        all[1].share.add(Self.part)
         #expect(budget.bytes == 3 * Self.part)
     }
 
@@ -89,10 +105,10 @@ import Testing
                 promise?.fail(ChannelError.operationUnsupported)
             }
         }
-        let first = try Connection(budget, keeping: Self.part)
-        try first.channel.pipeline.syncOperations.addHandler(Polite())
-        let others = try connections(3)
-        #expect(([first] + others).map(\.isOpen) == [false, true, true, true])
+        let first = try connections(2)
+        try first[1].channel.pipeline.syncOperations.addHandler(Polite())
+        let others = try connections(2)
+        #expect((first + others).map(\.isOpen) == [true, false, true, true])
     }
 
     @Test(arguments: 1...5 as ClosedRange<UInt64>)

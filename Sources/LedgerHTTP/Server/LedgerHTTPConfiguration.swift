@@ -49,7 +49,7 @@ package struct HTTPLimits: Sendable {
     package var headerFieldsMax = 64
     /// Bytes of a request's body.
     package var bodyBytesMax = 131_072
-    /// Of unfinished bodies and answers that aren't taken yet; beyond, those that have waited longest are cut off.
+    /// Of unfinished bodies and answers that aren't taken yet, over all connections; beyond, some are cut off.
     package var bufferBytesMax = BufferBudget.usualBytes
     /// SKUs in one `GET /v1/availability`.
     package var skusMax = 100

@@ -75,8 +75,8 @@ def stall(node, server, sent, bytes_each, is_read=False):
             eventually(are_counted, 8, f"{len(crowd)} are counted or cut off")
             assert kept() <= BOUND
         assert 3 <= cut_off() - before < count
-        eventually(lambda: is_closed(crowd[0]), 8, "the first is closed")
-        assert not is_closed(crowd[-1])
+        eventually(lambda: sum(map(is_closed, crowd)) == cut_off() - before, 8, "who was cut off is closed")
+        assert not is_closed(crowd[0]) and not is_closed(crowd[-1])
         assert len(http_ask(node, PAGE).json["items"]) == ITEMS
         assert len(books_pb2_grpc.BookServiceStub(node.channel).SearchItems(books_pb2.SearchItemsRequest(), timeout=30).items) == ITEMS
     eventually(lambda: kept() == 0, 8, "nothing is kept for those who are gone")
