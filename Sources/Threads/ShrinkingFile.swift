@@ -5,7 +5,7 @@ import Glibc
 final class ShrinkingFile: Sendable {
     static let stepBytes = 1 << 20
     /// With less free than this, or than the file has, its room is needed at once.
-    private static let stepBytesMin = 1 << 30
+    private static let freeBytesMin = 1 << 30
 
     private let file: CInt
     private let directory: CInt
@@ -17,7 +17,7 @@ final class ShrinkingFile: Sendable {
         guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
             status.st_size > 4 * Self.stepBytes, statvfs(parent, &disk) == 0,
             Double(disk.f_bavail) * Double(disk.f_frsize)
-                > Double(max(status.st_size, Self.stepBytesMin))
+                > Double(max(status.st_size, Self.freeBytesMin))
         else { return nil }
         let directory = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard directory >= 0 else { return nil }

@@ -62,7 +62,7 @@ import Testing
         _ disk: FaultyFileSystem,
         claim: Claim? = nil,
         limits: SnapshotLimits = Self.limits,
-        stepBytes: Int = 1 << 20
+        freeBytes: Int = 1 << 20
     ) throws -> IncomingSnapshot {
         let claim = try claim ?? Claim(Self.fetch())
         return IncomingSnapshot(
@@ -71,7 +71,7 @@ import Testing
             limits: limits,
             inspection: IncomingSnapshot.Inspection(
                 verify: { (_) throws(StoreError) in try claim.header() },
-                stepBytes: { stepBytes }
+                freeBytes: { freeBytes }
             )
         )
     }
@@ -283,7 +283,7 @@ import Testing
             return
         }
         #expect(large.contains("1000 bytes, more than 999"))
-        let tooTight = try make(disk, stepBytes: 1_009)
+        let tooTight = try make(disk, freeBytes: 1_009)
         guard case .failed(let tight) = send(to: tooTight, tooTight.begin(try Self.fetch())).outcome
         else {
             Issue.record("it was taken")
@@ -291,7 +291,7 @@ import Testing
         }
         #expect(tight.contains("room for 1009"))
         #expect(!isThere(disk))
-        let fitting = try make(disk, stepBytes: 1_010)
+        let fitting = try make(disk, freeBytes: 1_010)
         #expect(send(to: fitting, fitting.begin(try Self.fetch())).outcome == .complete)
     }
 

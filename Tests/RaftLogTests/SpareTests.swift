@@ -24,7 +24,7 @@ import Testing
         for index in UInt64(61)...300 {
             try log.write(each: index...index)
             _ = try log.compact(through: LogIndex(index - 45))
-            #expect(fixture.disk.stepBytes == 0)
+            #expect(fixture.disk.freeBytes == 0)
         }
         #expect(log.counters.segments - segments > 20)
         let reopened = try fixture.reopen(after: .everything)

@@ -167,7 +167,7 @@ extension FaultyFileSystem {
     package var usedBytes: Int { disk.withLock { $0.usedBytes } }
 
     /// How many bytes more all files may hold.
-    package var stepBytes: Int {
+    package var freeBytes: Int {
         disk.withLock { disk in disk.capacityBytes.map { max(0, $0 - disk.usedBytes) } ?? .max }
     }
 

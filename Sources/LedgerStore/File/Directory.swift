@@ -48,7 +48,7 @@ enum Directory {
     static func removeIfThere(_ path: String) { SharedDisk.remove(path) }
 
     /// The room that the file system of a file has left for this process.
-    static func stepBytes(at path: String) throws(StoreError) -> Int {
+    static func freeBytes(at path: String) throws(StoreError) -> Int {
         var status = statvfs()
         let directory = parent(of: path)
         guard statvfs(directory, &status) == 0 else { throw failure("statvfs", directory) }

@@ -24,7 +24,7 @@ final class CopySession {
         header = try StoreHeader.read(source)
         pageBytes = Int(try source.integer("PRAGMA page_size"))
         let bytes = pageBytes * Int(try source.integer("PRAGMA page_count"))
-        let room = try Directory.stepBytes(at: path)
+        let room = try Directory.freeBytes(at: path)
         guard room >= bytes + limits.copyReserveBytes else {
             throw StoreError(
                 .full,

@@ -23,5 +23,5 @@ extension StoreFile {
     }
 
     /// The room that the file's disk has left for this process.
-    package func stepBytes() throws(StoreError) -> Int { try Directory.stepBytes(at: path) }
+    package func freeBytes() throws(StoreError) -> Int { try Directory.freeBytes(at: path) }
 }

@@ -24,14 +24,14 @@ package final class IncomingSnapshot {
         /// Verifies the file as a store of this cluster.
         package var verify: (_ path: String) throws(StoreError) -> StoreHeader
         /// The room that the disk has.
-        package var stepBytes: () throws(StoreError) -> Int
+        package var freeBytes: () throws(StoreError) -> Int
 
         package init(
             verify: @escaping (_ path: String) throws(StoreError) -> StoreHeader,
-            stepBytes: @escaping () throws(StoreError) -> Int
+            freeBytes: @escaping () throws(StoreError) -> Int
         ) {
             self.verify = verify
-            self.stepBytes = stepBytes
+            self.freeBytes = freeBytes
         }
     }
 
@@ -205,7 +205,7 @@ package final class IncomingSnapshot {
         guard description.byteCount <= limits.incomingBytesMax else {
             throw IncomingError.tooLarge(description.byteCount, limit: limits.incomingBytesMax)
         }
-        let room = UInt64(clamping: try inspection.stepBytes())
+        let room = UInt64(clamping: try inspection.freeBytes())
         guard !needed.overflow, needed.partialValue <= room else {
             throw IncomingError.noRoom(description.byteCount, room: room)
         }

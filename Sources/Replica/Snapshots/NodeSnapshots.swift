@@ -39,7 +39,7 @@ final class NodeSnapshots: Sendable {
                 limits: limits,
                 inspection: IncomingSnapshot.Inspection(
                     verify: { (_) throws(StoreError) in try arrived.verifyImmutable() },
-                    stepBytes: { () throws(StoreError) in try arrived.stepBytes() }
+                    freeBytes: { () throws(StoreError) in try arrived.freeBytes() }
                 )
             )
         )

@@ -96,7 +96,7 @@ extension World {
             limits: plan.snapshots.limits,
             inspection: IncomingSnapshot.Inspection(
                 verify: { path throws(StoreError) in try StateFile.verify(disk, path) },
-                stepBytes: { disk.stepBytes }
+                freeBytes: { disk.freeBytes }
             )
         )
         node.exchangeFiles = StateExchange(
