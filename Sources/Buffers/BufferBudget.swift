@@ -25,7 +25,7 @@ package final class BufferBudget: Sendable {
         var cutOff: UInt64 = 0
     }
 
-    /// More than one connection may keep by itself.
+    /// As much as one gRPC connection may keep, in both directions.
     package static let usualBytes = 128 << 20
 
     private let bytesMax: Int

@@ -126,10 +126,12 @@ final class WireConnection: ChannelInboundHandler {
     func write(data: ByteBuffer, on id: HTTP2StreamID, endStream: Bool) {
         longestPendingBytes = longestPending(with: data.readableBytes)
         pendingOutputBytes += data.readableBytes
+        // Short messages that leave at once are spared the promise.
+        let isKept = pendingOutputBytes > BufferShare.stepBytes
         write(
             .data(.init(data: .byteBuffer(data), endStream: endStream)),
             on: id,
-            keeping: pendingOutputBytes > BufferShare.stepBytes ? data.readableBytes : nil
+            promise: isKept ? share?.promise(keeping: data.readableBytes) : nil
         )
         if endStream { encodeWritten() }
         if !hasRoom(for: 0) && !isOverflowing {
@@ -159,10 +161,15 @@ final class WireConnection: ChannelInboundHandler {
         write(.windowUpdate(windowSizeIncrement: bytes), on: id)
     }
 
-    func write(_ payload: HTTP2Frame.FramePayload, on id: HTTP2StreamID, keeping bytes: Int? = nil)
-    {
-        guard let context else { return }
-        let promise = bytes.flatMap { share?.promise(keeping: $0) }
+    func write(
+        _ payload: HTTP2Frame.FramePayload,
+        on id: HTTP2StreamID,
+        promise: EventLoopPromise<Void>? = nil
+    ) {
+        guard let context else {
+            promise?.fail(ChannelError.ioOnClosedChannel)
+            return
+        }
         isWritingFrame = true
         context.write(wrapOutboundOut(HTTP2Frame(streamID: id, payload: payload)), promise: promise)
         isWritingFrame = false

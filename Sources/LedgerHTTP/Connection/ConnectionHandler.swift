@@ -31,6 +31,11 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         case part(HTTPServerRequestPart)
         case malformed(Problem)
         case inputClosed
+
+        /// About what it takes beside its text: short requests grow twentyfold when they are parsed.
+        var overheadBytes: Int {
+            if case .part(.head(let head)) = self { 256 + 48 * head.headers.count } else { 64 }
+        }
     }
 
     enum Phase {
@@ -69,7 +74,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     var bodyBytes = 0 {
         didSet { share.add(bodyBytes - oldValue) }
     }
-    var backlog = CircularBuffer<Event>()
+    private var backlog = CircularBuffer<Event>()
     /// The number of the next exchange, so that a late answer finds no other's phase.
     var nextExchange: UInt64 = 0
     var isQuiescing = false
@@ -224,6 +229,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     private func arrived(_ event: Event) {
         backlog.append(event)
+        share.add(event.overheadBytes)
         drain()
     }
 
@@ -234,7 +240,11 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     func drain() {
         guard !isDraining else { return }
         isDraining = true
-        while !backlog.isEmpty, takesEvents { process(backlog.removeFirst()) }
+        while !backlog.isEmpty, takesEvents {
+            let event = backlog.removeFirst()
+            share.add(-event.overheadBytes)
+            process(event)
+        }
         isDraining = false
         if hasPassedOn, !isReading {
             // Hummingbird takes parts up when a reading ends, and this is outside of any.

@@ -65,14 +65,7 @@ struct ConnectionChannel: ServerChildChannel {
     }
 
     func addHandlers(to channel: any Channel, logger: Logger) -> EventLoopFuture<Value> {
-        // All that one look at the socket brings is parsed, and takes some twenty times its length while it waits.
-        // A socket that refuses this has ended.
-        try? channel.syncOptions?.setOption(.maxMessagesPerRead, value: 1)
-        try? channel.syncOptions?.setOption(
-            .recvAllocator,
-            value: AdaptiveRecvByteBufferAllocator(minimum: 64, initial: 2_048, maximum: 16_384)
-        )
-        return base.setup(channel: channel, logger: logger) {
+        base.setup(channel: channel, logger: logger) {
             ConnectionHandler(
                 eventLoop: channel.eventLoop,
                 service: service,

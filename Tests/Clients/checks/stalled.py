@@ -35,6 +35,10 @@ def grpc_calls():
     return PREFACE + frame(SETTINGS, 0, 0) + b"".join(calls)
 
 
+def http_get(path):
+    return f"GET {path} HTTP/1.1\r\nHost: h\r\n\r\n".encode()
+
+
 def http_body(path):
     return (f"POST {path} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 120000\r\n\r\n"
             + " " * 100_000).encode()
@@ -52,7 +56,7 @@ def is_closed(one):
     return True
 
 
-def stall(node, server, sent, bytes_each, is_read=False):
+def stall(node, server, sent, bytes_each, is_read=False, is_ended=False):
     """One after another; then whoever takes answers at once gets the whole page, by either server."""
     def kept():
         return metric(node, f"estoque_{server}_buffer_bytes")
@@ -72,10 +76,14 @@ def stall(node, server, sent, bytes_each, is_read=False):
             crowd[-1].setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4_096)
             crowd[-1].connect(("127.0.0.1", getattr(node, f"{server}_port")))
             crowd[-1].sendall(sent)
+            if is_ended:
+                crowd[-1].shutdown(socket.SHUT_WR)
             eventually(are_counted, 8, f"{len(crowd)} are counted or cut off")
             assert kept() <= BOUND
         assert 3 <= cut_off() - before < count
-        eventually(lambda: sum(map(is_closed, crowd)) == cut_off() - before, 8, "who was cut off is closed")
+        # One more is the check's own.
+        eventually(lambda: metric(node, f"estoque_{server}_connections") == 1 + count - (cut_off() - before), 8,
+                   "who was cut off is closed")
         assert not is_closed(crowd[0]) and not is_closed(crowd[-1])
         assert len(http_ask(node, PAGE).json["items"]) == ITEMS
         assert len(books_pb2_grpc.BookServiceStub(node.channel).SearchItems(books_pb2.SearchItemsRequest(), timeout=30).items) == ITEMS
@@ -89,7 +97,9 @@ def clients_that_stall_keep_no_more_than_the_memory_for_them(cluster):
             new_item(node, attributes={f"text-{n}": "x" * 1_000 for n in range(ITEM_BYTES // 1_000)})
         eventually(lambda: len(http_ask(node, PAGE).json["items"]) == ITEMS, 30, "the database has the items")
         page = ITEMS * ITEM_BYTES
-        stall(node, "http", f"GET {PAGE} HTTP/1.1\r\nHost: h\r\n\r\n".encode(), page)
+        stall(node, "http", http_get(PAGE), page)
+        # A node reads to the end of those who have ended their side, and their requests wait behind the page.
+        stall(node, "http", http_get(PAGE + "?page_size=5") + http_get("/") * 500, page, is_ended=True)
         stall(node, "http", http_body("/v1/availability:batchGet"), 100_000)
         stall(node, "http", http_body("/v1/holds"), 100_000)
         stall(node, "rpc", grpc_page(window=0), page)
