@@ -8,12 +8,12 @@ extension ConnectionHandler {
     func process(_ event: Event) {
         switch event {
         case .part(let part):
-            count(part)
             switch (phase, part) {
             case (.idle, .head(let head)): begin(head)
             case (.collecting(let exchange, let target, let body), .body(let bytes)):
                 collect(bytes, after: body, exchange, target)
             case (.collecting(let exchange, let target, let body), .end):
+                bodyBytes = 0
                 perform(exchange, target, body)
             case (.passedOn(let exchange, let passedOn), _):
                 passOn(part, exchange, passedOn)
@@ -25,14 +25,6 @@ extension ConnectionHandler {
         case .malformed(let problem): refuse(problem)
         case .inputClosed where isStreaming: context?.close(promise: nil)
         case .inputClosed: context?.fireUserInboundEventTriggered(ChannelEvent.inputClosed)
-        }
-    }
-
-    private func count(_ part: HTTPServerRequestPart) {
-        switch (phase, part) {
-        case (.collecting, .body(let bytes)), (.passedOn, .body(let bytes)):
-            bodyBytes += bytes.readableBytes
-        default: bodyBytes = 0
         }
     }
 
@@ -128,6 +120,7 @@ extension ConnectionHandler {
         _ target: RequestTarget
     ) {
         var body = body
+        bodyBytes += bytes.readableBytes
         guard bodyBytes <= limits.bodyBytesMax else {
             return refuse(.bodyTooLarge(limits.bodyBytesMax))
         }
@@ -145,13 +138,15 @@ extension ConnectionHandler {
         var passedOn = passedOn
         switch part {
         case .head: preconditionFailure("a part of a request out of order")
-        case .body:
+        case .body(let bytes):
+            bodyBytes += bytes.readableBytes
             guard bodyBytes <= limits.bodyBytesMax else {
                 if passedOn.status == 0 { return refuse(.bodyTooLarge(limits.bodyBytesMax)) }
                 context?.close(promise: nil)
                 return
             }
         case .end:
+            bodyBytes = 0
             passedOn.requestEnded = true
             phase = .passedOn(exchange, passedOn)
             if passedOn.responseEnded {

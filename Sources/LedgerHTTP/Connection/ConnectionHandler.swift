@@ -75,6 +75,10 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         didSet { share.add(bodyBytes - oldValue) }
     }
     private var backlog = CircularBuffer<Event>()
+    /// Of all that has had to wait since it was last empty.
+    private var backlogBytes = 0 {
+        didSet { share.add(backlogBytes - oldValue) }
+    }
     /// The number of the next exchange, so that a late answer finds no other's phase.
     var nextExchange: UInt64 = 0
     var isQuiescing = false
@@ -229,8 +233,8 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     private func arrived(_ event: Event) {
         backlog.append(event)
-        share.add(event.overheadBytes)
         drain()
+        if let waiting = backlog.last { backlogBytes += waiting.overheadBytes }
     }
 
     /// Works off what has arrived, as far as the phase allows.
@@ -240,11 +244,8 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     func drain() {
         guard !isDraining else { return }
         isDraining = true
-        while !backlog.isEmpty, takesEvents {
-            let event = backlog.removeFirst()
-            share.add(-event.overheadBytes)
-            process(event)
-        }
+        while !backlog.isEmpty, takesEvents { process(backlog.removeFirst()) }
+        if backlog.isEmpty { backlogBytes = 0 }
         isDraining = false
         if hasPassedOn, !isReading {
             // Hummingbird takes parts up when a reading ends, and this is outside of any.
@@ -344,6 +345,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     /// The peer has as long as ever to take the answer; only then is it short.
     func linger() {
         phase = .lingering
+        bodyBytes = 0
         setDeadline(.now() + limits.clientTimeout)
         needsFlush = false
         context?.flush()

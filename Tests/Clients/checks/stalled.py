@@ -1,5 +1,6 @@
 """Clients that stop half-way, in an answer or in a request: together they keep no more than a node gives them."""
 import contextlib
+import http.client
 import socket
 import struct
 
@@ -102,6 +103,14 @@ def clients_that_stall_keep_no_more_than_the_memory_for_them(cluster):
         stall(node, "http", http_get(PAGE + "?page_size=5") + http_get("/") * 500, page, is_ended=True)
         stall(node, "http", http_body("/v1/availability:batchGet"), 100_000)
         stall(node, "http", http_body("/v1/holds"), 100_000)
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.http_port, timeout=30)) as regular:
+            # Each body counts by itself, and no longer than it is on its way.
+            for path in ["/v1/availability:batchGet", "/v1/holds"] * 2:
+                regular.request("POST", path, " " * 100_000 + "{}", {"Content-Type": "application/json"})
+                answer = regular.getresponse()
+                assert (answer.status, answer.will_close) == (400, False), (answer.status, answer.read())
+                answer.read()
+                assert metric(node, "estoque_http_buffer_bytes") == 0
         stall(node, "rpc", grpc_page(window=0), page)
         stall(node, "rpc", grpc_page(window=1 << 30), page)
         # The rest of the page is short, and keeps all of it.
