@@ -31,7 +31,7 @@ def grpc_requests(length):
 
 
 def grpc_calls():
-    """Ten calls of 10,000 bytes of headers, and no more."""
+    """Ten calls with a hundred headers each, which take some 20,000 bytes of a node, and no more."""
     calls = (opened(stream, more=literal(b"x-a", b"a" * 97) * 100) for stream in range(1, 20, 2))
     return PREFACE + frame(SETTINGS, 0, 0) + b"".join(calls)
 
@@ -117,4 +117,4 @@ def clients_that_stall_keep_no_more_than_the_memory_for_them(cluster):
         stall(node, "rpc", grpc_page(window=page), page, is_read=True)
         stall(node, "rpc", grpc_requests(length=1_000_000), 100_000)
         stall(node, "rpc", grpc_requests(length=10_000), 100_000)
-        stall(node, "rpc", grpc_calls(), 100_000)
+        stall(node, "rpc", grpc_calls(), 200_000)
