@@ -60,11 +60,12 @@ let package = Package(
                 .product(name: "NIOPosix", package: "swift-nio"),
             ]
         ),
-        // How long work on an event loop lets it look at its sockets.
+        // The memory that a server's connections share.
         .target(
             name: "Buffers",
             dependencies: [.product(name: "NIOCore", package: "swift-nio")]
         ),
+        // How long work on an event loop lets it look at its sockets.
         .target(
             name: "LoopRest",
             dependencies: [
