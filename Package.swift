@@ -60,9 +60,9 @@ let package = Package(
                 .product(name: "NIOPosix", package: "swift-nio"),
             ]
         ),
-        // The memory that a server's connections share.
+        // The places and the memory that a server's connections share.
         .target(
-            name: "Buffers",
+            name: "ConnectionLimits",
             dependencies: [.product(name: "NIOCore", package: "swift-nio")]
         ),
         // How long work on an event loop lets it look at its sockets.
@@ -82,7 +82,7 @@ let package = Package(
         .target(
             name: "GRPCWire",
             dependencies: [
-                "Buffers", "GRPCCodes", "HostNames", "LoopRest",
+                "ConnectionLimits", "GRPCCodes", "HostNames", "LoopRest",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "NIOHTTP2", package: "swift-nio-http2"),
@@ -174,7 +174,7 @@ let package = Package(
             name: "LedgerHTTP",
             dependencies: [
                 "AgentCore", "Replica", "Ledger", "LedgerAPI", "LedgerStore", "Raft", "CZlib",
-                "Buffers", "LoopRest",
+                "ConnectionLimits", "LoopRest",
                 .product(name: "Crypto", package: "swift-crypto"),
                 .product(name: "Hummingbird", package: "hummingbird"),
                 .product(name: "HummingbirdCore", package: "hummingbird"),
@@ -196,7 +196,7 @@ let package = Package(
                 "Raft", "Ledger", "Replica", "RaftTransport", "LedgerRPC", "LedgerHTTP",
                 "LedgerAPI", "LedgerClient", "LedgerStore", "GRPCWire", "AgentCore",
                 "StoreAgent", "SecureWire", "CProgram", "CZlib", "CChecksum", "RaftLog", "Threads",
-                "Buffers",
+                "ConnectionLimits",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Configuration", package: "swift-configuration"),
                 .product(name: "Logging", package: "swift-log"),
@@ -352,9 +352,17 @@ let package = Package(
         ),
         .testTarget(name: "HistoriesTests", dependencies: ["Histories", "Ledger", "TestSupport"]),
         .testTarget(
+            name: "ConnectionLimitsTests",
+            dependencies: [
+                "ConnectionLimits", "TestSupport",
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOEmbedded", package: "swift-nio"),
+            ]
+        ),
+        .testTarget(
             name: "GRPCWireTests",
             dependencies: [
-                "Buffers", "GRPCWire", "HostNames", "LoopRest", "TestSupport", "Threads",
+                "GRPCWire", "HostNames", "LoopRest", "TestSupport", "Threads",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOEmbedded", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),

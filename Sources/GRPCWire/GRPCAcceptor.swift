@@ -1,8 +1,9 @@
-package import Buffers
+package import ConnectionLimits
 package import NIOCore
 
 /// Serves gRPC on connections that somebody has accepted: a ``GRPCServer``, or another server that shares its port.
 package struct GRPCAcceptor: Sendable {
+    package let places: Places
     package let buffers: BufferBudget
     private let router: GRPCRouter
     private let limits: GRPCLimits
@@ -11,17 +12,18 @@ package struct GRPCAcceptor: Sendable {
     package init(router: GRPCRouter, limits: GRPCLimits = GRPCLimits()) {
         self.router = router
         self.limits = limits
+        places = Places(countMax: limits.connectionsMax, patience: limits.idlePatience)
         buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
         connections = ServerConnections(
+            places: places,
             buffers: buffers,
-            max: limits.connectionsMax,
             knowsCallers: router.admission != nil
         )
     }
 
-    package var connectionCount: Int { connections.count }
+    package var connectionCount: Int { places.count }
     /// For how many more there is a place.
-    package var room: Int { max(0, limits.connectionsMax - connections.count) }
+    package var room: Int { limits.connectionsMax - places.count }
 
     /// Takes a connection over, on its loop; throws when there is no place for it.
     package func take(

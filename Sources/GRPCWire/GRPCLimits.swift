@@ -1,11 +1,13 @@
-import Buffers
+import ConnectionLimits
 package import NIOCore
 
 /// Every bound of a server or a client connection.
 package struct GRPCLimits: Sendable {
-    /// Connections that a server holds; more are closed as they come.
+    /// Connections that a server serves.
     package var connectionsMax = 4_096
-    /// So many more are held for a moment, where the router has something to tell them.
+    /// A connection that has been idle for so long gives way to one that finds no place.
+    package var idlePatience = Places.usualPatience
+    /// So many more are held for a moment, in which a call gets the place of an idle one, or is told that there is none.
     package var turnedAwayMax = 128
     /// The length of that moment.
     package var turnedAwayTime = TimeAmount.seconds(2)

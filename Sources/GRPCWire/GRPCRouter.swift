@@ -20,7 +20,9 @@ package struct GRPCRouter: Sendable {
     package var admission: (@Sendable (GRPCServerCall) -> GRPCStatus?)?
 
     /// What every call is told on a connection for which there is no place.
-    package var whenFull: (@Sendable () -> GRPCStatus)?
+    package var whenFull: @Sendable () -> GRPCStatus = {
+        GRPCStatus(.unavailable, "this server has as many connections as it serves")
+    }
 
     /// A router without methods.
     package init() {}

@@ -23,7 +23,8 @@ final class ServerConnection: WireConnectionOwner {
     }
 
     private var phase = Phase.serving
-    private var isTurnedAway = false
+    /// While it has no place: asks for one.
+    private var seeksPlace: ((ServerConnection) -> Bool)?
 
     init(
         wire: WireConnection,
@@ -57,8 +58,8 @@ final class ServerConnection: WireConnectionOwner {
         }
         if let refusal = head.refusal {
             call.refuse(refusal)
-        } else if isTurnedAway, let status = router.whenFull?() {
-            call.fail(status)
+        } else if !findsPlace() {
+            call.fail(router.whenFull())
         } else if let handler = router.handler(for: head.path) {
             call.start(handler, admission: router.admission)
         } else {
@@ -111,10 +112,26 @@ final class ServerConnection: WireConnectionOwner {
         wire.fail(.enhanceYourCalm, "all places are taken, and nobody is known here")
     }
 
-    /// There is no place for it: its calls are told so, until it is closed.
-    func turnAway(within time: TimeAmount) {
-        isTurnedAway = true
+    /// Its place is another's; a call that is on its way here is known by the client not to have begun.
+    func leave(isIdle: Bool, within time: TimeAmount) {
+        if isIdle { return wire.fail(.noError, "all places are taken, and this one was idle") }
+        drain()
         _ = wire.eventLoop.assumeIsolated().scheduleTask(in: time) { self.cutOff() }
+    }
+
+    /// There is no place for it: unless a call of it finds one by `seeking`, its calls are told so until it is closed.
+    func turnAway(within time: TimeAmount, seeking: @escaping (ServerConnection) -> Bool) {
+        seeksPlace = seeking
+        _ = wire.eventLoop.assumeIsolated().scheduleTask(in: time) {
+            guard self.seeksPlace != nil else { return }
+            self.seeksPlace = { _ in false }
+            self.cutOff()
+        }
+    }
+
+    private func findsPlace() -> Bool {
+        if seeksPlace?(self) == true { seeksPlace = nil }
+        return seeksPlace == nil
     }
 
     /// Accepts no more calls and closes after the last one.

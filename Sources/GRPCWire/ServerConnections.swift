@@ -1,4 +1,4 @@
-import Buffers
+import ConnectionLimits
 import NIOCore
 import Synchronization
 
@@ -6,18 +6,22 @@ import Synchronization
 ///
 /// Where callers are known, strangers can't take all places: when none is left, the connection that has
 /// been open for longest without a known caller gives way to the next one.
+///
+/// An idle connection gives way only to one that has a call. Some clients connect again at once with nothing to ask, and
+/// would push each other out for ever, thousands of handshakes a second.
 final class ServerConnections: Sendable {
-    fileprivate struct Place {
+    fileprivate struct Entry {
+        let channel: any Channel
         let connection: NIOLoopBound<ServerConnection>
         let number: UInt64
         var isKnown: Bool
     }
 
     fileprivate struct State {
-        var open: [ObjectIdentifier: Place] = [:]
+        var open: [ObjectIdentifier: Entry] = [:]
         /// Those that began as strangers, in their order; some are known or gone by now.
         var strangers = CircularBuffer<(key: ObjectIdentifier, number: UInt64)>()
-        /// Beyond the places: they are told so, and closed.
+        /// Beyond the places: they get one with a call, or are told so and closed.
         var turnedAway: Set<ObjectIdentifier> = []
         /// Of each loop that has had a connection.
         var turns: [ObjectIdentifier: NIOLoopBound<InputTurns>] = [:]
@@ -26,18 +30,16 @@ final class ServerConnections: Sendable {
         var waiters: [CheckedContinuation<Void, Never>] = []
     }
 
+    private let places: Places
     private let buffers: BufferBudget
-    private let max: Int
     private let knowsCallers: Bool
     private let state = Mutex(State())
 
-    init(buffers: BufferBudget, max: Int, knowsCallers: Bool) {
+    init(places: Places, buffers: BufferBudget, knowsCallers: Bool) {
+        self.places = places
         self.buffers = buffers
-        self.max = max
         self.knowsCallers = knowsCallers
     }
-
-    var count: Int { state.withLock { $0.open.count } }
 
     /// Sets up a new connection, or refuses it by throwing, which closes it.
     func admit(
@@ -48,22 +50,25 @@ final class ServerConnections: Sendable {
     ) throws {
         let key = ObjectIdentifier(channel)
         let wire = WireConnection(role: .server, channel: channel, limits: limits)
-        wire.share = BufferShare(of: buffers, for: channel)
+        // Each open call keeps bytes, so it is at work while it has one.
+        let occupant = Occupant(channel)
+        wire.share = BufferShare(of: buffers, for: occupant)
         let connection = ServerConnection(
             wire: wire,
             router: router,
             onKnown: { [self] in state.withLock { $0.open[key]?.isKnown = true } },
             onClosed: { [self] in forget(key) }
         )
-        let bound = NIOLoopBound(connection, eventLoop: channel.eventLoop)
-        if !takePlace(bound, key) {
-            let isTold = state.withLock { state in
-                router.whenFull != nil && !state.isDraining
-                    && state.turnedAway.count < limits.turnedAwayMax
+        let grace = limits.turnedAwayTime
+        if !takePlace(connection, occupant, hasCall: false, grace: grace) {
+            let isHeld = state.withLock { state in
+                !state.isDraining && state.turnedAway.count < limits.turnedAwayMax
                     && state.turnedAway.insert(key).inserted
             }
-            guard isTold else { throw ChannelError.inputClosed }
-            connection.turnAway(within: limits.turnedAwayTime)
+            guard isHeld else { throw ChannelError.inputClosed }
+            connection.turnAway(within: grace) { [self] in
+                takePlace($0, occupant, hasCall: true, grace: grace)
+            }
         }
         do {
             try prepare?(channel)
@@ -88,21 +93,25 @@ final class ServerConnections: Sendable {
     }
 
     private func takePlace(
-        _ connection: NIOLoopBound<ServerConnection>,
-        _ key: ObjectIdentifier
+        _ connection: ServerConnection,
+        _ occupant: Occupant,
+        hasCall: Bool,
+        grace: TimeAmount
     ) -> Bool {
-        let (isAdmitted, evicted) = state.withLock { state in
-            guard !state.isDraining else { return (false, nil as NIOLoopBound<ServerConnection>?) }
-            var evicted: NIOLoopBound<ServerConnection>?
-            if state.open.count >= max {
-                evicted = state.evictStranger()
-                guard evicted != nil else { return (false, nil) }
+        let channel = occupant.channel
+        let bound = NIOLoopBound(connection, eventLoop: channel.eventLoop)
+        let farewell = { connection.leave(isIdle: occupant.isIdle, within: grace) }
+        return state.withLock { state in
+            guard !state.isDraining else { return false }
+            while !places.seat(occupant, replacing: hasCall, farewell: farewell) {
+                guard let stranger = state.evictStranger() else { return false }
+                places.free(stranger.channel)
+                stranger.channel.eventLoop.execute { stranger.connection.value.giveWay() }
             }
-            state.add(connection, key, isKnown: !knowsCallers)
-            return (true, evicted)
+            state.turnedAway.remove(ObjectIdentifier(channel))
+            state.add(bound, on: channel, isKnown: !knowsCallers)
+            return true
         }
-        if let evicted { evicted.eventLoop.execute { evicted.value.giveWay() } }
-        return isAdmitted
     }
 
     private func forget(_ key: ObjectIdentifier) {
@@ -151,11 +160,13 @@ final class ServerConnections: Sendable {
 extension ServerConnections.State {
     fileprivate mutating func add(
         _ connection: NIOLoopBound<ServerConnection>,
-        _ key: ObjectIdentifier,
+        on channel: any Channel,
         isKnown: Bool
     ) {
+        let key = ObjectIdentifier(channel)
         nextNumber += 1
-        open[key] = ServerConnections.Place(
+        open[key] = ServerConnections.Entry(
+            channel: channel,
             connection: connection,
             number: nextNumber,
             isKnown: isKnown
@@ -168,10 +179,10 @@ extension ServerConnections.State {
         }
     }
 
-    fileprivate mutating func evictStranger() -> NIOLoopBound<ServerConnection>? {
+    fileprivate mutating func evictStranger() -> ServerConnections.Entry? {
         while let (key, number) = strangers.popFirst() {
             guard isStranger(key, number) else { continue }
-            return open.removeValue(forKey: key)?.connection
+            return open.removeValue(forKey: key)
         }
         return nil
     }

@@ -1,4 +1,4 @@
-import Buffers
+import ConnectionLimits
 import NIOCore
 import NIOHPACK
 import NIOHTTP2

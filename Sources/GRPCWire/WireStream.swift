@@ -1,4 +1,4 @@
-import Buffers
+import ConnectionLimits
 package import NIOCore
 import NIOHPACK
 import NIOHTTP2

@@ -78,6 +78,7 @@ struct LimitTests {
     func `connections beyond the limit are closed, those before live on`() async throws {
         var limits = GRPCLimits()
         limits.connectionsMax = 1
+        limits.turnedAwayMax = 0
         try await EchoServer.run(limits: limits) { server, client in
             let status = await #expect(throws: GRPCStatus.self) {
                 try await GRPCClientConnection.connect(
@@ -96,6 +97,7 @@ struct LimitTests {
     func `some connections beyond the limit are told why, and then closed`() async throws {
         var limits = GRPCLimits()
         limits.connectionsMax = 1
+        limits.idlePatience = .hours(1)
         limits.turnedAwayMax = 1
         limits.turnedAwayTime = .seconds(3)
         var router = EchoServer.router
@@ -120,9 +122,47 @@ struct LimitTests {
     }
 
     @Test
+    func `an idle connection gives way to a new one with a call, and a busy one stays`()
+        async throws
+    {
+        var limits = GRPCLimits()
+        limits.connectionsMax = 2
+        limits.idlePatience = .zero
+        limits.turnedAwayMax = 1
+        limits.turnedAwayTime = .seconds(60)
+        try await EchoServer.run(limits: limits) { server, busy in
+            func connect() async throws -> GRPCClientConnection {
+                try await GRPCClientConnection.connect(
+                    host: "127.0.0.1",
+                    port: server.localAddress.port ?? 0,
+                    on: MultiThreadedEventLoopGroup.singleton
+                )
+            }
+            _ = busy.unary(EchoServer.never, ByteBuffer())
+            #expect(await end(of: busy, EchoServer.unary, ByteBuffer()) == nil)
+            let idle = try await connect()
+            #expect(await end(of: idle, EchoServer.unary, ByteBuffer()) == nil)
+            let late = try await connect()
+            #expect(await end(of: idle, EchoServer.unary, ByteBuffer()) == nil)
+            try await eventually("the third has a place") {
+                await end(of: late, EchoServer.unary, ByteBuffer()) == nil
+            }
+            try await eventually("the idle one is told") {
+                await end(of: idle, EchoServer.unary, ByteBuffer())?.mayHaveRun == false
+            }
+            #expect(await end(of: busy, EchoServer.unary, ByteBuffer()) == nil)
+            #expect(server.connectionCount == 2)
+            // It has left its place beyond the limit to the next.
+            try await connect().close()
+            await late.close()
+        }
+    }
+
+    @Test
     func `strangers give way, the longest there first, and who is known stays`() async throws {
         var limits = GRPCLimits()
         limits.connectionsMax = 3
+        limits.turnedAwayMax = 0
         var router = EchoServer.router
         router.admission = { call in
             guard call.metadata["authorization"] != nil else {

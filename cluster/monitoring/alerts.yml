@@ -142,6 +142,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cuts off clients that are slow to take its answers or to finish their requests"
           action: "Put a proxy that buffers before its HTTP port, or raise --buffer-memory if there is memory."
+      - alert: EstoqueConnectionsReplaced
+        expr: rate(estoque_rpc_connections_replaced_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has more gRPC connections than places, and closes idle ones"
+          action: "Look for a program that opens a channel for each call (ss -tn shows its address); if all are meant, raise --connections-max."
       - alert: EstoqueFeedFull
         expr: rate(estoque_feed_watchers_rejected_total[5m]) > 0
         for: 5m

@@ -72,6 +72,7 @@ tests:
       - {alertname: EstoqueHTTPErrors, eval_time: 20m}
       - {alertname: EstoqueFeedBehind, eval_time: 20m}
       - {alertname: EstoqueClientsCutOff, eval_time: 20m}
+      - {alertname: EstoqueConnectionsReplaced, eval_time: 20m}
       - {alertname: EstoqueFeedFull, eval_time: 20m}
       - {alertname: EstoqueFeedResets, eval_time: 20m}
 
@@ -430,6 +431,20 @@ tests:
             exp_annotations:
               summary: "n2 cuts off clients that are slow to take its answers or to finish their requests"
               action: "Put a proxy that buffers before its HTTP port, or raise --buffer-memory if there is memory."
+
+  - name: EstoqueConnectionsReplaced fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_rpc_connections_replaced_total{job="estoque",instance="n1"}', values: '0+1x80'}
+      - {series: 'estoque_rpc_connections_replaced_total{job="estoque",instance="n2"}', values: '7x80'}
+    alert_rule_test:
+      - alertname: EstoqueConnectionsReplaced
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1 has more gRPC connections than places, and closes idle ones"
+              action: "Look for a program that opens a channel for each call (ss -tn shows its address); if all are meant, raise --connections-max."
 
   - name: EstoqueFeedFull fires
     interval: 15s

@@ -1,3 +1,4 @@
+import ConnectionLimits
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
@@ -44,6 +45,7 @@ extension ConnectionHandler {
         )
         nextExchange += 1
         metrics.began()
+        occupant.isInExchange = true
         setDeadline(now + limits.clientTimeout)
         // Set first, so that a refusal below ends this exchange.
         phase = .collecting(exchange, target, body: ByteBuffer())
@@ -321,6 +323,7 @@ extension ConnectionHandler {
 
     func becomeIdle(at now: NIODeadline) {
         phase = .idle
+        occupant.isInExchange = false
         setDeadline(now + limits.clientTimeout)
     }
 }

@@ -1,4 +1,4 @@
-import Buffers
+import ConnectionLimits
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
@@ -67,6 +67,8 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     let metrics: HTTPMetrics
     let limits: HTTPLimits
     let feed: Feed
+    let occupant: Occupant
+    private let places: Places
     private let share: BufferShare
 
     var phase = Phase.idle
@@ -108,19 +110,22 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private var encoder: ChannelHandlerContext?
 
     init(
-        eventLoop: any EventLoop,
+        channel: any Channel,
         service: ReadService,
         metrics: HTTPMetrics,
         limits: HTTPLimits,
         feed: Feed,
-        share: BufferShare
+        places: Places,
+        buffers: BufferBudget
     ) {
-        self.eventLoop = eventLoop
+        eventLoop = channel.eventLoop
         self.service = service
         self.metrics = metrics
         self.limits = limits
         self.feed = feed
-        self.share = share
+        self.places = places
+        occupant = Occupant(channel)
+        share = BufferShare(of: buffers, for: occupant)
     }
 
     // MARK: The channel's life
@@ -155,7 +160,8 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         let peer = context?.remoteAddress.flatMap { IPAddress($0) }
         client = peer?.client ?? ""
         proxy = peer.flatMap { service.configuration.trustedProxies.contains($0) ? $0 : nil }
-        standing = Standing(connections: metrics.connectionOpened(), limits)
+        let connections = metrics.connectionOpened()
+        if !places.seatHTTP(occupant) { standing = Standing(beyondPlaces: connections, limits) }
         switch standing {
         case .served: setDeadline(.now() + limits.firstRequestTimeout)
         case .spare: setDeadline(.now() + limits.lingerTimeout)
@@ -298,7 +304,9 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         }
         guard case .end = part else {
             var promise = promise
-            if case .body(let body) = part { promise.setOrCascade(to: keeping(body.readableBytes)) }
+            if case .body(let body) = part {
+                promise.setOrCascade(to: share.promise(ifLong: body.readableBytes))
+            }
             phase = .passedOn(exchange, passedOn)
             context.write(wrapOutboundOut(part), promise: promise)
             return
@@ -324,13 +332,8 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     /// Writes bytes past the encoder.
     func writeBytes(_ bytes: ByteBuffer) {
-        encoder?.write(NIOAny(bytes), promise: keeping(bytes.readableBytes))
+        encoder?.write(NIOAny(bytes), promise: share.promise(ifLong: bytes.readableBytes))
         needsFlush = true
-    }
-
-    /// Short answers aren't counted: few of them make the channel unwritable, and then no more are made.
-    private func keeping(_ bytes: Int) -> EventLoopPromise<Void>? {
-        bytes > BufferShare.stepBytes ? share.promise(keeping: bytes) : nil
     }
 
     func flushIfNeeded() {

@@ -1,4 +1,4 @@
-/// What a connection may ask for, by how many there were when it came.
+/// What a connection may ask for, by whether it found a place when it came.
 enum Standing: Equatable {
     /// Anything.
     case served
@@ -8,13 +8,9 @@ enum Standing: Equatable {
     /// Nothing: it is told so.
     case turnedAway
 
-    init(connections: Int, _ limits: HTTPLimits) {
-        if connections <= limits.connectionsMax {
-            self = .served
-        } else if connections <= limits.connectionsMax + limits.spareConnectionsMax {
-            self = .spare
-        } else {
-            self = .turnedAway
-        }
+    /// Of one that found none, and is the last of so many.
+    init(beyondPlaces connections: Int, _ limits: HTTPLimits) {
+        let isSpare = connections <= limits.connectionsMax + limits.spareConnectionsMax
+        self = isSpare ? .spare : .turnedAway
     }
 }

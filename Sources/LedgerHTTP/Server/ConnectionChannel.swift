@@ -1,4 +1,4 @@
-import Buffers
+import ConnectionLimits
 import HummingbirdCore
 import Logging
 import NIOCore
@@ -10,6 +10,7 @@ extension HTTPServerBuilder {
         metrics: HTTPMetrics,
         limits: HTTPLimits,
         feed: Feed,
+        places: Places,
         buffers: BufferBudget,
         tasks: ConnectionTasks,
         prepareChannel: ChannelPreparation?,
@@ -33,6 +34,7 @@ extension HTTPServerBuilder {
                 metrics: metrics,
                 limits: limits,
                 feed: feed,
+                places: places,
                 buffers: buffers,
                 prepareChannel: prepareChannel
             )
@@ -52,6 +54,7 @@ struct ConnectionChannel: ServerChildChannel {
     let metrics: HTTPMetrics
     let limits: HTTPLimits
     let feed: Feed
+    let places: Places
     let buffers: BufferBudget
     let prepareChannel: ChannelPreparation?
 
@@ -66,14 +69,16 @@ struct ConnectionChannel: ServerChildChannel {
 
     func addHandlers(to channel: any Channel, logger: Logger) -> EventLoopFuture<Value> {
         base.setup(channel: channel, logger: logger) {
-            ConnectionHandler(
-                eventLoop: channel.eventLoop,
+            let handler = ConnectionHandler(
+                channel: channel,
                 service: service,
                 metrics: metrics,
                 limits: limits,
                 feed: feed,
-                share: BufferShare(of: buffers, for: channel)
+                places: places,
+                buffers: buffers
             )
+            return [handler]
         }
     }
 

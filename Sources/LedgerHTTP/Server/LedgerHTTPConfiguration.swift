@@ -1,4 +1,4 @@
-import Buffers
+import ConnectionLimits
 package import Ledger
 package import NIOCore
 package import Replica
@@ -32,6 +32,8 @@ package struct LedgerHTTPConfiguration: Sendable {
 package struct HTTPLimits: Sendable {
     /// Open connections that are served; further ones are told so.
     package var connectionsMax = 16_384
+    /// A connection that has been idle for so long gives way to one that finds no place.
+    package var idlePatience = Places.usualPatience
     /// Connections beyond those that are held for a moment.
     ///
     /// So many for probes of the node's health, and as many again to be turned away; still further

@@ -1,4 +1,4 @@
-import Buffers
+import ConnectionLimits
 import Hummingbird
 package import Logging
 package import NIOCore
@@ -33,7 +33,10 @@ package struct LedgerHTTPServer: Service {
         let metrics = HTTPMetrics()
         let limits = configuration.limits
         let buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
-        let samples = { @Sendable in samples() + buffers.samples(of: "http") }
+        let places = Places(countMax: limits.connectionsMax, patience: limits.idlePatience)
+        let samples = { @Sendable in
+            samples() + places.samples(of: "http") + buffers.samples(of: "http")
+        }
         feed = Feed(node: node, limits: limits.feed, logger: logger)
         feedLoop = eventLoopGroup.next()
         vitals = VitalsWatch(node: node, http: metrics, samples: samples)
@@ -59,6 +62,7 @@ package struct LedgerHTTPServer: Service {
                 metrics: metrics,
                 limits: limits,
                 feed: feed,
+                places: places,
                 buffers: buffers,
                 tasks: connections,
                 prepareChannel: configuration.prepareChannel,

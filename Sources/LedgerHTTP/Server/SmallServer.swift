@@ -1,3 +1,4 @@
+import ConnectionLimits
 import Hummingbird
 import HummingbirdCore
 import LedgerAPI
@@ -27,12 +28,23 @@ where Responder.Context: InitializableFromSource<ApplicationRequestContextSource
                 maxHeaderFieldCount: limits.headerFieldsMax
             )
         )
+        // The last one that is accepted finds no place, and so makes room for the next.
+        let places = Places(countMax: limits.connectionsMax - 1, patience: limits.idlePatience)
+        let buffers = BufferBudget(bytesMax: BufferBudget.usualBytes)
         application = Application(
             responder: responder,
             server: HTTPServerBuilder { responder in
                 PreparedChannel(
                     base: HTTP1Channel(responder: responder, configuration: http),
-                    prepare: prepareChannel
+                    prepare: prepareChannel,
+                    keeper: {
+                        PlaceKeeper(
+                            for: $0,
+                            places: places,
+                            buffers: buffers,
+                            deafness: limits.idleTimeout
+                        )
+                    }
                 )
             },
             configuration: ApplicationConfiguration(
@@ -55,6 +67,7 @@ where Responder.Context: InitializableFromSource<ApplicationRequestContextSource
 private struct PreparedChannel: ServerChildChannel {
     let base: HTTP1Channel
     let prepare: ChannelPreparation?
+    let keeper: @Sendable (any Channel) -> PlaceKeeper
 
     func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<HTTP1Channel.Value> {
         do {
@@ -62,7 +75,7 @@ private struct PreparedChannel: ServerChildChannel {
         } catch {
             return channel.eventLoop.makeFailedFuture(error)
         }
-        return base.setup(channel: channel, logger: logger) { HTTPManners() }
+        return base.setup(channel: channel, logger: logger) { [keeper(channel), HTTPManners()] }
     }
 
     func handle(value: HTTP1Channel.Value, logger: Logger) async {

@@ -1,4 +1,5 @@
 package import AgentCore
+import ConnectionLimits
 package import Ledger
 package import Logging
 package import NIOCore
@@ -9,6 +10,8 @@ import ServiceLifecycle
 package struct TillLimits: Sendable {
     /// Open connections; further ones wait in the kernel's queue.
     package var connectionsMax = 512
+    /// A connection that has been idle for so long gives way to one that finds no place.
+    package var idlePatience = Places.usualPatience
     /// Connections that the kernel holds until they are accepted.
     package var backlogMax = 128
     package var headerFieldBytesMax = 16_384
@@ -26,7 +29,7 @@ package struct TillLimits: Sendable {
     package var pageSizeDefault = 24
     /// Entries of a list.
     package var pageSizeMax = 200
-    /// A connection without anything on it is closed after this.
+    /// A connection on which nothing comes, or nothing is taken, is closed after this.
     package var idleTimeout = TimeAmount.seconds(60)
     /// How often those who follow the status are told what has changed.
     package var followEvery = Duration.milliseconds(500)

@@ -10,6 +10,7 @@ import threading
 import time
 
 from checks.cluster import FILES, ended
+from checks.feed import metric
 from checks.hostile import others_unharmed, throw
 from checks.http_reads import http_ask, is_problem
 from checks.runner import check, eventually
@@ -18,10 +19,16 @@ HOST = b"Host: h\r\n"
 POST = b"POST /v1/availability:batchGet HTTP/1.1\r\n" + HOST
 GET = b"GET /livez HTTP/1.1\r\n" + HOST
 CHUNKED = b"Transfer-Encoding: chunked\r\n\r\n"
-# Connections that a node with so many files serves: half of them, less those for whom it is too full.
-SERVED = FILES // 2 - 2 * min(256, FILES // 16)
 # Would be answered, were it taken for a request of its own.
 SMUGGLED = b"GET /livez HTTP/1.1\r\nHost: h\r\n\r\n"
+
+
+def served(files):
+    """Connections that a node with so many files serves: half of them, less those for whom it is too full."""
+    return files // 2 - 2 * min(256, files // 16)
+
+
+SERVED = served(FILES)
 
 
 def statuses(received):
@@ -182,7 +189,7 @@ def regulars(port, crowd):
             if over.wait(begun + 20 * turn / SERVED - time.monotonic()):
                 return
             if turn % SERVED < len(visitors):
-                # Who came when the node was full already has had its one answer.
+                # It may have given way to another.
                 with contextlib.suppress(ConnectionError):
                     visitors[turn % SERVED].sendall(SMUGGLED)
 
@@ -211,34 +218,41 @@ def ten_thousand_connections_leave_the_node_unharmed(cluster):
                 for _ in range(SERVED):
                     add_regular()
                 crowd.extend(opened(node.http_port) for _ in range(count - SERVED))
-                silent = crowd[SERVED:]
-                # Everybody is told at once; probes are let in as soon as no more strangers come.
-                begun = time.monotonic()
-                answer = http_ask(node, "/v1/items/none")
-                # A connection of an earlier check may have held a place until now.
-                while answer.status == 404 and len(crowd) < count + 100:
-                    add_regular()
-                    begun = time.monotonic()
-                    answer = http_ask(node, "/v1/items/none")
-                is_problem(answer, 503, "too-many-connections")
-                assert answer.headers["connection"] == "close", answer.headers
-                assert time.monotonic() - begun < 5, time.monotonic() - begun
-                eventually(lambda: http_ask(node, "/livez").body == b"ok\n", 10, "alive")
-                eventually(lambda: http_ask(node, "/readyz").status == 200, 10, "ready")
-                is_problem(http_ask(node, "/v1/items/none"), 503, "too-many-connections")
-            # Of the silent ones too, unless the kernel hasn't even handed them over yet.
-            told = [r for r in map(ended, silent) if r]
-            assert all(statuses(r) == [503] for r in told), told[:1]
+                eventually(lambda: metric(node, "estoque_http_connections_replaced_total") > 0, 10, "the idle give way")
+                assert http_ask(node, "/v1/items/none").status == 404
+                assert metric(node, "estoque_http_connections") < SERVED + 100
             # Gone without a word from them, the places are free again, though nobody closed anything.
-            eventually(lambda: http_ask(node, "/v1/items/none").status == 404, 60, "served again")
             eventually(lambda: len(os.listdir(f"/proc/{node.process.pid}/fd")) < 400, 60, "closed")
-            refused = re.search(rb"\nestoque_http_connections_refused_total (\d+)\n",
-                                http_ask(node, "/metrics").body)
-            print(f"        {count} connections, {refused[1].decode()} of them turned away", flush=True)
     finally:
         for one in crowd:
             one.close()
         resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))
+
+
+@check
+def a_node_whose_connections_all_have_work_tells_further_ones_so(cluster):
+    files = 1_024
+    with cluster.alone("all-busy", files=files) as node:
+        with contextlib.ExitStack() as crowd:
+            for _ in range(served(files)):
+                busy = crowd.enter_context(opened(node.http_port, POST + b"Expect: 100-continue\r\nContent-Length: 2\r\n\r\n"))
+                assert statuses(busy.recv(65536)) == [100]
+            silent = [crowd.enter_context(opened(node.http_port)) for _ in range(300)]
+            # Everybody is told at once; probes are let in as soon as no more strangers come.
+            begun = time.monotonic()
+            answer = http_ask(node, "/v1/items/none")
+            is_problem(answer, 503, "too-many-connections")
+            assert answer.headers["connection"] == "close", answer.headers
+            assert time.monotonic() - begun < 5, time.monotonic() - begun
+            eventually(lambda: http_ask(node, "/livez").body == b"ok\n", 10, "alive")
+            eventually(lambda: http_ask(node, "/readyz").status == 200, 10, "ready")
+            is_problem(http_ask(node, "/v1/items/none"), 503, "too-many-connections")
+            # Of the silent ones too, unless the kernel hasn't even handed them over yet.
+            told = [r for r in map(ended, silent) if r]
+            assert told and all(statuses(r) == [503] for r in told), told[:1]
+        eventually(lambda: http_ask(node, "/v1/items/none").status == 404, 10, "served again")
+        assert metric(node, "estoque_http_connections_refused_total") > 0
+        assert metric(node, "estoque_http_connections_replaced_total") == 0
 
 
 class Others:

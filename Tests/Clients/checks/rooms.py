@@ -1,6 +1,8 @@
 """A node that has all the connections that it serves, or all the files that it may open."""
 import contextlib
+import http.client
 import os
+import queue
 import resource
 import socket
 import subprocess
@@ -10,8 +12,13 @@ import grpc
 from checks.asking import level, line, make, stocked
 from checks.backup import kill, killed_later, run
 from checks.cluster import ended, limited, listens, reserve_ports
+from checks.feed import metric
 from checks.runner import check, eventually
-from estoque.v1 import cluster_pb2, cluster_pb2_grpc
+from estoque.v1 import cluster_pb2, cluster_pb2_grpc, ledger_pb2_grpc
+
+
+def status(channel):
+    return cluster_pb2_grpc.ClusterServiceStub(channel).GetStatus(cluster_pb2.GetStatusRequest(), timeout=10)
 
 
 @check
@@ -22,14 +29,50 @@ def a_node_that_is_full_says_where_there_is_room(cluster):
         full.start(own.binary, own.members, settings=("--connections-max", "8"))
         own.wait_ready(full, 30)
         with contextlib.ExitStack() as stack:
-            for _ in range(7):
-                stub = cluster_pb2_grpc.ClusterServiceStub(stack.enter_context(full.connect()))
-                stub.GetStatus(cluster_pb2.GetStatusRequest(), timeout=10)
+            for channel in [full.channel] + [stack.enter_context(full.connect()) for _ in range(7)]:
+                # With an open call, as an agent has one.
+                requests = queue.SimpleQueue()
+                stack.callback(requests.put, None)
+                stack.callback(ledger_pb2_grpc.LedgerServiceStub(channel).Session(iter(requests.get, None)).cancel)
+                status(channel)
             alone = ("location", "upsert", "x", "--name", "X", "--node", f"127.0.0.1:{full.rpc_port}")
             eventually(lambda: "there is room at full2, full3" in run(own, *alone, "--timeout", "1s", code=69).replace(
                 "full3, full2", "full2, full3"), 20, "the others are named")
             run(own, *alone[:-1], f"{alone[-1]},127.0.0.1:{own.nodes[1].rpc_port}")
         run(own, *alone)
+
+
+@check
+def a_program_that_forgets_its_connections_keeps_nobody_out(cluster):
+    (reserved,) = reserve_ports(1)
+    staff = reserved.getsockname()[1]
+    with reserved, contextlib.ExitStack() as stack, cluster.alone(
+            "forgotten", "--connections-max", "8", "--staff-address", f"127.0.0.1:{staff}", files=256) as node:
+        forgotten = []
+
+        def one_more_is_served():
+            channel = stack.enter_context(node.connect())
+            with contextlib.suppress(grpc.RpcError):
+                status(channel)
+                forgotten.append(channel)
+                return True
+
+        for _ in range(8):
+            eventually(one_more_is_served, 10, "a place")
+        run(cluster, "location", "upsert", "x", "--name", "X", "--node", f"127.0.0.1:{node.rpc_port}")
+        assert metric(node, "estoque_rpc_connections_replaced_total") >= 2
+        # Who has given way comes back by itself, and its call doesn't fail.
+        for channel in forgotten[1:]:
+            channel.close()
+        eventually(lambda: metric(node, "estoque_rpc_connections") == 0, 10, "the others are gone")
+        assert status(forgotten[0]).ready
+
+        eventually(lambda: listens(staff), 10, "the staff's port")
+        # With so few files it has some ten places.
+        for _ in range(25):
+            connection = stack.enter_context(contextlib.closing(http.client.HTTPConnection("127.0.0.1", staff, timeout=10)))
+            connection.request("GET", "/none")
+            assert connection.getresponse().status == 404
 
 
 @check

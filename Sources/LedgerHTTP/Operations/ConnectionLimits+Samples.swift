@@ -1,4 +1,4 @@
-package import Buffers
+package import ConnectionLimits
 package import Replica
 
 extension BufferBudget {
@@ -17,6 +17,20 @@ extension BufferBudget {
                 Double(cutOff),
                 help: "Connections closed because those took more than --buffer-memory."
             ),
+        ]
+    }
+}
+
+extension Places {
+    /// As the metrics of a server: `http` or `rpc`.
+    package func samples(of server: String) -> [NodeMetrics.Sample] {
+        [
+            NodeMetrics.Sample(
+                "estoque_\(server)_connections_replaced_total",
+                .counter,
+                Double(replaced),
+                help: "Idle connections closed because a new one found no place."
+            )
         ]
     }
 }

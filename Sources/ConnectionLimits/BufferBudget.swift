@@ -86,15 +86,3 @@ package final class BufferBudget: Sendable {
         return losers
     }
 }
-
-/// Closes from below TLS, which would keep everything for seconds while it waits for the peer's goodbye.
-private final class Cutter: ChannelOutboundHandler {
-    typealias OutboundIn = NIOAny
-
-    static func close(_ channel: any Channel) {
-        // It fails only where the channel is closed already.
-        try? channel.pipeline.syncOperations.addHandler(Cutter(), position: .first)
-    }
-
-    func handlerAdded(context: ChannelHandlerContext) { context.close(promise: nil) }
-}

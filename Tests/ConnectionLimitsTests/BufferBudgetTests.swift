@@ -1,4 +1,4 @@
-import Buffers
+import ConnectionLimits
 import NIOCore
 import NIOEmbedded
 import TestSupport
@@ -13,7 +13,7 @@ import Testing
 
         init(_ budget: BufferBudget, keeping bytes: Int) throws {
             try channel.connect(to: SocketAddress(ipAddress: "127.0.0.1", port: 1)).wait()
-            share = BufferShare(of: budget, for: channel)
+            share = BufferShare(of: budget, for: Occupant(channel))
             share.add(bytes)
         }
 

@@ -14,18 +14,19 @@ package final class BufferShare {
 
     private let budget: BufferBudget
     /// Nil once it has closed.
-    private var channel: (any Channel)?
+    private var occupant: Occupant?
     private var bytes = 0
 
-    package init(of budget: BufferBudget, for channel: any Channel) {
+    package init(of budget: BufferBudget, for occupant: Occupant) {
         self.budget = budget
-        self.channel = channel
+        self.occupant = occupant
+        let channel = occupant.channel
         #if os(Linux)
         // A socket that refuses it has ended.
         try? channel.syncOptions?.setOption(.tcpOption(Self.unsentOption), value: Self.unsentBytes)
         #endif
         channel.closeFuture.assumeIsolated().whenComplete { _ in
-            self.channel = nil
+            self.occupant = nil
             budget.forget(channel)
         }
     }
@@ -34,7 +35,9 @@ package final class BufferShare {
     package func add(_ more: Int) {
         let before = counted
         bytes += more
-        if counted != before, let channel { budget.set(counted, for: channel) }
+        guard let occupant else { return }
+        if occupant.keepsBytes != (bytes > 0) { occupant.keepsBytes.toggle() }
+        if counted != before { budget.set(counted, for: occupant.channel) }
     }
 
     private var counted: Int {
@@ -45,9 +48,15 @@ package final class BufferShare {
     ///
     /// All of them until then: the last piece of a buffer keeps the whole.
     package func promise(keeping bytes: Int) -> EventLoopPromise<Void>? {
-        guard let promise = channel?.eventLoop.makePromise(of: Void.self) else { return nil }
+        guard let eventLoop = occupant?.channel.eventLoop else { return nil }
+        let promise = eventLoop.makePromise(of: Void.self)
         add(bytes)
         promise.futureResult.assumeIsolated().whenComplete { _ in self.add(-bytes) }
         return promise
+    }
+
+    /// Short answers aren't counted: few of them make the channel unwritable, and then no more are made.
+    package func promise(ifLong bytes: Int) -> EventLoopPromise<Void>? {
+        bytes > Self.stepBytes ? promise(keeping: bytes) : nil
     }
 }
