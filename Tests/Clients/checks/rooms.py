@@ -48,17 +48,14 @@ def a_program_that_forgets_its_connections_keeps_nobody_out(cluster):
     staff = reserved.getsockname()[1]
     with reserved, contextlib.ExitStack() as stack, cluster.alone(
             "forgotten", "--connections-max", "8", "--staff-address", f"127.0.0.1:{staff}", files=256) as node:
-        forgotten = []
-
-        def one_more_is_served():
-            channel = stack.enter_context(node.connect())
+        def is_served(channel):
             with contextlib.suppress(grpc.RpcError):
-                status(channel)
-                forgotten.append(channel)
-                return True
+                return status(channel).ready
 
-        for _ in range(8):
-            eventually(one_more_is_served, 10, "a place")
+        # The check's own channel has the first place, and is the first to give way.
+        forgotten = [stack.enter_context(node.connect()) for _ in range(8)]
+        for channel in forgotten:
+            eventually(lambda: is_served(channel), 10, "a place")
         run(cluster, "location", "upsert", "x", "--name", "X", "--node", f"127.0.0.1:{node.rpc_port}")
         assert metric(node, "estoque_rpc_connections_replaced_total") >= 2
         # Who has given way comes back by itself, and its call doesn't fail.
