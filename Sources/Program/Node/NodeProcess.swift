@@ -138,10 +138,10 @@ struct NodeProcess {
                         Double(acceptor.connectionCount),
                         help: "Connections that this node holds for gRPC."
                     )
-                    return services.samples + [connections] + acceptor.places.samples(of: "rpc")
-                        + acceptor.buffers.samples(of: "rpc") + optional.flatMap { $0 ?? [] } + [
-                            Self.versionSample
-                        ]
+                    let shared =
+                        acceptor.places.samples(of: "rpc") + acceptor.buffers.samples(of: "rpc")
+                    return services.samples + [connections] + shared
+                        + optional.flatMap { $0 ?? [] } + [Self.versionSample]
                 }
             ),
         ]

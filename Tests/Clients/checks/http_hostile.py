@@ -218,8 +218,8 @@ def ten_thousand_connections_leave_the_node_unharmed(cluster):
                 for _ in range(SERVED):
                     add_regular()
                 crowd.extend(opened(node.http_port) for _ in range(count - SERVED))
-                eventually(lambda: metric(node, "estoque_http_connections_replaced_total") > 0, 10, "the idle give way")
-                assert http_ask(node, "/v1/items/none").status == 404
+                eventually(lambda: http_ask(node, "/v1/items/none").status == 404, 5, "the idle give way")
+                assert metric(node, "estoque_http_connections_replaced_total") > 0
                 assert metric(node, "estoque_http_connections") < SERVED + 100
             # Gone without a word from them, the places are free again, though nobody closed anything.
             eventually(lambda: len(os.listdir(f"/proc/{node.process.pid}/fd")) < 400, 60, "closed")
