@@ -3,7 +3,8 @@ import NIOCore
 import TestSupport
 import Testing
 
-@Suite struct `idle connections at a server that is full` {
+@Suite(.timeLimit(.minutes(1)))
+struct `idle connections at a server that is full` {
     private static let unfinished =
         "HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nIdempotency-Key: k\r\n"
         + "Expect: 100-continue\r\nContent-Length: 2\r\n\r\n"
