@@ -257,8 +257,8 @@ extension GRPCStatus {
     fileprivate static var wordless: GRPCStatus {
         GRPCStatus(
             .unavailable,
-            "the peer closed the connection before a word of gRPC: is it the address for other nodes, or does it "
-                + "want TLS? The node's gRPC address is meant"
+            "the peer closed the connection before a word of gRPC: is it the address for other nodes, does it "
+                + "want TLS, or has it too many connections? The node's gRPC address is meant"
         )
     }
 }

@@ -88,6 +88,7 @@ struct LimitTests {
                 )
             }
             #expect(status?.code == .unavailable)
+            #expect(status?.message.contains("too many connections") == true)
             #expect(await end(of: client, EchoServer.unary, ByteBuffer()) == nil)
             #expect(server.connectionCount == 1)
         }
