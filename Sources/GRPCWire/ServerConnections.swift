@@ -116,7 +116,8 @@ final class ServerConnections: Sendable {
 
     private func forget(_ key: ObjectIdentifier) {
         let waiters = state.withLock { state -> [CheckedContinuation<Void, Never>] in
-            state.open[key] = nil
+            // Before those who wait for the end hear of it; by itself the place is freed a turn later.
+            if let entry = state.open.removeValue(forKey: key) { places.free(entry.channel) }
             state.turnedAway.remove(key)
             guard state.open.isEmpty else { return [] }
             return state.waiters.take()
