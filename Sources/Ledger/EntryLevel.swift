@@ -17,6 +17,8 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     case retention = 6
     /// Movements for the lines that a hold keeps of the one that it replaces.
     case keptLines = 7
+    /// Entries that end holds by small portions.
+    case pacedExpiry = 8
 
     /// The greatest that this program understands.
     public static let newest = allCases[allCases.count - 1]
@@ -38,6 +40,15 @@ extension Command {
         switch self {
         case .reserve(let command): command.replaces != nil
         case .batch(let batch): batch.commands.contains(where: \.replacesHold)
+        default: false
+        }
+    }
+
+    /// Whether ``EntryLevel/pacedExpiry`` may make a difference to what it leaves.
+    package var reserves: Bool {
+        switch self {
+        case .reserve: true
+        case .batch(let batch): batch.commands.contains(where: \.reserves)
         default: false
         }
     }

@@ -67,7 +67,7 @@ public enum LedgerLimits {
     /// A hold can be extended to at most this long after its creation: a week.
     public static let lifetimeMax = Milliseconds(604_800_000)
     public static let openHoldsPerOwnerMax = 100_000
-    /// Holds that expire with one entry; the rest expire with the next.
+    /// The most holds that expire with one entry; the rest expire with later ones.
     public static let expiriesPerEntryMax = 256
     /// The greatest price in minor units.
     public static let priceMax: Int64 = 1_000_000_000_000

@@ -28,7 +28,7 @@ package enum PeerMessage: Equatable, Sendable {
     case stateWanted(atLeast: LogIndex)
 
     /// The versions of the messages that a node understands; two nodes speak the highest that both know.
-    package static let versions: ClosedRange<UInt16> = 1...13
+    package static let versions: ClosedRange<UInt16> = 1...14
 
     /// The first version that comes with programs which read entries of a level.
     package static func version(of level: UInt8) -> UInt16 {
@@ -41,6 +41,7 @@ package enum PeerMessage: Equatable, Sendable {
         case .shops: 10
         case .retention: 11
         case .keptLines: 12
+        case .pacedExpiry: 14
         case nil: versions.upperBound
         }
     }

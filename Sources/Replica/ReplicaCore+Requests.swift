@@ -52,7 +52,8 @@ extension ReplicaCore {
             queuedBytes -= payloads[index].count
             LedgerEntry.restamp(
                 &payloads[index],
-                with: LogTime(microseconds: wallMicroseconds)
+                with: LogTime(microseconds: wallMicroseconds),
+                pacingExpiry: pacesExpiry
             )
         }
         lastProposal += 1
@@ -268,22 +269,6 @@ extension ReplicaCore {
             }
         }
         expireReads(now: now)
-    }
-
-    /// Something is due and nothing flows that would carry the time: the leader moves it on.
-    mutating func proposeTickIfDue(wallMicroseconds: UInt64) {
-        guard let due = state.earliestExpiry, due.microseconds <= wallMicroseconds,
-            damage == nil, pending.isEmpty, queue.isEmpty, toApply.isEmpty, isLeader, mayStamp
-        else { return }
-        var entry: [UInt8] = []
-        LedgerEntry(stamp: LogTime(microseconds: wallMicroseconds), content: .tick)
-            .encode(into: &entry)
-        lastProposal += 1
-        proposing = (ProposalToken(rawValue: lastProposal), [.none])
-        stepRaft(
-            .propose(Proposal(token: ProposalToken(rawValue: lastProposal), payloads: [entry]))
-        )
-        takeProposalOutcomes()
     }
 }
 

@@ -64,6 +64,7 @@ package struct ReplicaCore<State: ReplicaState> {
     var lastProposal: UInt64 = 0
     /// Between a proposal and its outcome, which the core gives in the same step.
     var proposing: (token: ProposalToken, origins: [Origin])?
+    var lastTickAt = NodeInstant(nanoseconds: 0)
     var hasLostLeadership = false
     var nextForwardedCheck = NodeInstant(nanoseconds: 0)
 
@@ -289,7 +290,7 @@ package struct ReplicaCore<State: ReplicaState> {
             if applying { applyCommitted(now: now, isCrowded: isCrowded, until: isTimeUp) }
             recallAnswers(until: isTimeUp)
             noteLogTime(now: now)
-            proposeTickIfDue(wallMicroseconds: stamp)
+            proposeTickIfDue(wallMicroseconds: stamp, now: now)
             flushRaft()
             expireWaiting(now: now)
         }

@@ -35,17 +35,11 @@ extension ReplicaNode {
         }
     }
 
-    /// Marks the requests that replace holds where the level allows it, and else asks for that level for later ones.
-    ///
-    /// Clients of the first release send such requests, so they neither wait for it nor end the way back to that release.
-    func movingKeptLines(_ requests: [Request], at level: UInt8, deadline: NIODeadline) -> [Request]
-    {
-        guard level > EntryLevel.first.rawValue, requests.contains(where: \.command.replacesHold)
+    /// Marks the requests that replace holds, where the level allows it.
+    func movingKeptLines(_ requests: [Request], at level: UInt8) -> [Request] {
+        guard level >= EntryLevel.keptLines.rawValue,
+            requests.contains(where: \.command.replacesHold)
         else { return requests }
-        guard level >= EntryLevel.keptLines.rawValue else {
-            wish(.keptLines, deadline: deadline)
-            return requests
-        }
         return requests.map { request in
             var request = request
             request.movesKeptLines = request.command.replacesHold
@@ -53,11 +47,18 @@ extension ReplicaNode {
         }
     }
 
+    /// Asks for the level that is best for holds, if these requests make some.
+    ///
+    /// Clients of the first release send such requests, so they neither wait for it nor end the way back to that release.
     /// Once a second at most: it is refused for as long as a member is behind, and takes an admin's place in the queue.
-    private func wish(_ level: EntryLevel, deadline: NIODeadline) {
+    func wishLevel(for requests: [Request], at level: UInt8, deadline: NIODeadline) {
+        let wanted = EntryLevel.pacedExpiry.rawValue
+        guard level > EntryLevel.first.rawValue, level < wanted,
+            requests.contains(where: \.command.reserves)
+        else { return }
         let second = NIODeadline.now().uptimeNanoseconds / 1_000_000_000
         guard shared.levelWishedAt.exchange(second, ordering: .relaxed) != second else { return }
-        let raise = AdminRequest.change(.raise(level: level.rawValue), expecting: nil)
+        let raise = AdminRequest.change(.raise(level: wanted), expecting: nil)
         administer(raise, deadline: deadline) { _ in }
     }
 

@@ -46,7 +46,8 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         let level = shared.entryLevel.load(ordering: .relaxed)
-        let requests = movingKeptLines(requests, at: level, deadline: deadline)
+        wishLevel(for: requests, at: level, deadline: deadline)
+        let requests = movingKeptLines(requests, at: level)
         if level < EntryLevel.newest.rawValue,
             let needed = requests.lazy.map(\.level.rawValue).max(), needed > level
         {

@@ -53,6 +53,19 @@ import Testing
         }
     }
 
+    @Test(arguments: 0..<40 as Range<UInt64>)
+    func `pacing expiry sets one bit of an entry's kind`(seed: UInt64) throws {
+        var samples = Samples(seed: seed)
+        var entry = samples.entry()
+        var stamped = bytes(entry)
+        var expected = stamped
+        expected[1] += 128
+        entry.pacesExpiry = true
+        LedgerEntry.restamp(&stamped, with: entry.stamp, pacingExpiry: true)
+        #expect(bytes(entry) == expected && stamped == expected)
+        #expect(try decode(expected) == entry)
+    }
+
     @Test func `digests of payloads stay the same for ever`() {
         #expect(sale.command.payloadDigest() == 13_728_976_621_288_306_756)
         #expect(Command.confirm(.first).payloadDigest() == 15_898_024_979_108_599_953)

@@ -51,7 +51,7 @@ struct KeptLineTests {
                 try #require(number < 100)
                 try await Task.sleep(for: .milliseconds(100))
             }
-            #expect(level() == EntryLevel.keptLines.rawValue)
+            #expect(level() == EntryLevel.pacedExpiry.rawValue)
             try await cluster.expectEqualDigests()
         }
     }

@@ -16,11 +16,14 @@ public struct LedgerEntry: Equatable, Sendable {
     /// The leader's clock when it proposed the entry; apply derives the log time from it.
     public var stamp: LogTime
     public var content: Content
+    /// It ends few of the holds that are due; the leader says so from ``EntryLevel/pacedExpiry`` on.
+    public var pacesExpiry: Bool
 
     /// An entry of known content; `request(_:stamp:)` finds a request's digest.
-    public init(stamp: LogTime, content: Content) {
+    public init(stamp: LogTime, content: Content, pacesExpiry: Bool = false) {
         self.stamp = stamp
         self.content = content
+        self.pacesExpiry = pacesExpiry
     }
 
     /// An entry for a request, as decoding its bytes would give it.
@@ -37,7 +40,7 @@ public struct LedgerEntry: Equatable, Sendable {
 /// ```
 /// 0      version
 /// 1      kind: 1 request, 2 tick, 3 boundary, 4 request with copies of documents;
-///        5 and 6: as 1 and 4, and it moves kept lines
+///        5 and 6: as 1 and 4, and it moves kept lines; 128 more: it paces expiry
 /// 2…3    group, always 0
 /// 4…11   stamp: microseconds, little-endian
 /// 12…    request: id, actor, (copies,) command;  boundary: token;  tick: nothing
@@ -53,7 +56,9 @@ extension LedgerEntry {
         static let requestWithCopies: UInt8 = 4
         static let moving: UInt8 = 5
         static let movingWithCopies: UInt8 = 6
+        static let pacing: UInt8 = 128
         static let group: UInt16 = 0
+        static let kindOffset = 1
         static let stampOffset = 4
         static let headBytes = 12
 
@@ -64,6 +69,7 @@ extension LedgerEntry {
     }
 
     public func encode(into bytes: inout [UInt8]) {
+        let start = bytes.count
         switch content {
         case .request(let request, digest: _):
             Self.encode(request, stamp: stamp, into: &bytes)
@@ -75,6 +81,7 @@ extension LedgerEntry {
                 $0.append(varint: token)
             }
         }
+        if pacesExpiry { bytes[start + Layout.kindOffset] |= Layout.pacing }
     }
 
     /// Appends the bytes of an entry for a request; the leader stamps it later.
@@ -94,11 +101,17 @@ extension LedgerEntry {
         request.command.write(to: &bytes)
     }
 
-    /// Writes another stamp into an encoded entry that begins at `start`.
+    /// Writes what the leader decides into an encoded entry that begins at `start`.
     ///
     /// - Precondition: the bytes from `start` are an encoded entry.
-    public static func restamp(_ bytes: inout [UInt8], at start: Int = 0, with stamp: LogTime) {
+    public static func restamp(
+        _ bytes: inout [UInt8],
+        at start: Int = 0,
+        with stamp: LogTime,
+        pacingExpiry: Bool = false
+    ) {
         precondition(bytes.count - start >= Layout.headBytes, "an encoded entry has a head")
+        if pacingExpiry { bytes[start + Layout.kindOffset] |= Layout.pacing }
         for index in 0..<8 {
             bytes[start + Layout.stampOffset + index] =
                 UInt8(truncatingIfNeeded: stamp.microseconds >> UInt64(8 * index))
@@ -109,8 +122,9 @@ extension LedgerEntry {
         var cursor = ByteCursor()
         let version = try cursor.byte(bytes)
         guard version == Layout.version else { throw .unknownVersion(version) }
-        let kind = try cursor.byte(bytes)
-        guard Layout.request...Layout.movingWithCopies ~= kind else { throw .unknownKind(kind) }
+        let marked = try cursor.byte(bytes)
+        let kind = marked & ~Layout.pacing
+        guard Layout.request...Layout.movingWithCopies ~= kind else { throw .unknownKind(marked) }
         let group = try cursor.fixed16(bytes)
         guard group == Layout.group else { throw .unknownGroup(group) }
         let stamp = LogTime(microseconds: try cursor.fixed64(bytes))
@@ -139,7 +153,7 @@ extension LedgerEntry {
             content = .boundary(token: try cursor.varint(bytes))
         }
         try cursor.expectEnd(bytes)
-        return LedgerEntry(stamp: stamp, content: content)
+        return LedgerEntry(stamp: stamp, content: content, pacesExpiry: marked != kind)
     }
 }
 

@@ -1,15 +1,21 @@
 /// Holds end as a part of apply, not when some job comes round.
 extension LedgerRules {
-    /// Expires what is due, oldest first, a bounded number.
+    /// Expires what is due, oldest first, up to the entry's portion; `previous` is the time of the one before.
     static func expireDue<State: LedgerState>(
+        with entry: LedgerEntry,
+        after previous: LogTime,
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) {
         let now = state.header.logTime
         guard let earliest = state.earliestExpiry, earliest <= now else { return }
-        for _ in 0..<LedgerLimits.expiriesPerEntryMax {
-            guard let due = try state.nextExpired(at: now) else { return }
+        var left = ExpiryPortion(of: entry, isBehind: earliest <= previous)
+        while left.holds > 0, left.lines > 0, let due = try state.nextExpired(at: now),
+            left.takesLongHolds || !due.isLongHold
+        {
             _ = try expire(due, &state, &changes)
+            left.holds -= 1
+            left.lines -= due.lines.count
         }
     }
 

@@ -24,7 +24,7 @@ public enum LedgerRules {
         state.header = header
         if header.logTime.midnight > previous { try moveHorizon(after: previous, &state) }
         state.forgetAnswers(through: header.answerHorizon)
-        try expireDue(&state, &changes)
+        try expireDue(with: entry, after: previous, &state, &changes)
         switch entry.content {
         case .request(let request, let digest):
             let answer = try answer(request, digest, &state, &changes)

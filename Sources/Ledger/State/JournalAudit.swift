@@ -14,11 +14,12 @@ struct JournalAudit {
     var documents = DocumentAudit()
     private var itemEdits: [String: UInt64] = [:]
     private var locationEdits: [String: UInt64] = [:]
-    private var expiriesOfLast = 0
+    private(set) var overdue = OverdueHolds()
 
     mutating func follow(_ row: JournalRow) {
         checkOrder(row)
         checkCause(row)
+        overdue.follow(row)
         for movement in row.movements {
             checkSum(movement, row)
             checkBuckets(movement, row)
@@ -31,11 +32,6 @@ struct JournalAudit {
         if !batch.isComplete, let last { report(10, last, "the rest of a batch is missing") }
     }
 
-    /// How many holds the entry at this position expired.
-    func expiries(at position: Position) -> Int {
-        last?.position == position ? expiriesOfLast : 0
-    }
-
     func edits(of sku: SKU) -> UInt64 { itemEdits[sku.text] ?? 0 }
 
     func edits(of location: LocationID) -> UInt64 { locationEdits[location.text] ?? 0 }
@@ -46,9 +42,7 @@ struct JournalAudit {
             let sameEntry = row.position == last.position && row.logTime == last.logTime
             let laterEntry = row.position > last.position && row.logTime > last.logTime
             if !sameEntry, !laterEntry { report(9, row, "log time did not rise") }
-            if !sameEntry { expiriesOfLast = 0 }
         }
-        if row.kind == .expire { expiriesOfLast += 1 }
         if !batch.follow(row) { report(10, row, "a batch and its parts don't agree") }
     }
 

@@ -204,14 +204,9 @@ public struct LedgerAudit: LedgerVisitor {
         {
             report(9, "the journal ends after the header")
         }
-        // Only the bound on expiries may leave a due hold for the next entry.
-        guard journal.expiries(at: header.position) < LedgerLimits.expiriesPerEntryMax else {
-            return
-        }
-        for reservation in reservations
-        where reservation.state == .held && reservation.expireTime <= header.logTime {
-            report(9, "\(reservation.id) should have expired")
-        }
+        var overdue = journal.overdue
+        for reservation in reservations { overdue.visit(reservation, at: header.logTime) }
+        for id in overdue.found(at: header.logTime) { report(9, "\(id) should have expired") }
     }
 
     private mutating func checkTraces() {

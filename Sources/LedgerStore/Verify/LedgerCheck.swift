@@ -40,9 +40,7 @@ struct LedgerCheck: StoreCheckVisitor {
     /// Reservations that rows have replaced by others.
     private var replaced = IdentityFilter(expected: 0, bytesMax: 64 << 20)
     private var last: (sequence: UInt64, position: Position, logTime: LogTime)?
-    /// Holds that the last entry has expired.
-    private var expiries = 0
-    private var due: [ReservationID] = []
+    private var overdue = OverdueHolds()
     private var goods: Int64 = 0
     private var batch: (id: RequestID, count: Int)?
 
@@ -92,10 +90,7 @@ struct LedgerCheck: StoreCheckVisitor {
         if let last, last.position > header.position || last.logTime > header.logTime {
             fault(9, "the journal ends after the header")
         }
-        // Only the bound on expiries may leave a due hold for the next entry.
-        if expiries < LedgerLimits.expiriesPerEntryMax {
-            for id in due { fault(9, "\(id) should have expired") }
-        }
+        for id in overdue.found(at: header.logTime) { fault(9, "\(id) should have expired") }
         return report
     }
 
@@ -206,7 +201,7 @@ struct LedgerCheck: StoreCheckVisitor {
                 fault(9, "journal row \(row.sequence): log time or position did not rise")
             }
         }
-        if row.position == header.position, row.kind == .expire { expiries += 1 }
+        overdue.follow(row)
     }
 
     /// The parts of a batch come one behind the other, and then the batch itself.
@@ -304,9 +299,7 @@ struct LedgerCheck: StoreCheckVisitor {
             // Its last step has no row of its own: another reservation took its place.
             step(name, to: reservation.version)
         }
-        if reservation.state == .held, reservation.expireTime <= header.logTime, due.count < 64 {
-            due.append(reservation.id)
-        }
+        overdue.visit(reservation, at: header.logTime)
         for line in reservation.lines {
             if line.requested <= 0 || line.open < 0 || line.fulfilled < 0 || line.released < 0 {
                 fault(3, "\(reservation.id): \(line)")

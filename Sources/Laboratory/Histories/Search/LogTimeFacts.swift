@@ -9,6 +9,7 @@ import Ledger
 ///
 /// One entry expires a bounded number of holds. Where more may have been due at once, operations may
 /// still see some that are due; `isCertain` is false for them until the rest must be through.
+/// The number is that of a ledger below `EntryLevel.pacedExpiry`.
 struct LogTimeFacts: Sendable {
     /// Known log times after whose entry nothing that was due is left, in order.
     private var clear: [LogTime] = []

@@ -1,0 +1,31 @@
+/// How many of the holds that are due one entry ends, before anything else.
+///
+/// When a crowd of holds runs out at once, requests leave it to the leader's ticks and go on between them.
+/// Nodes must agree on these numbers, so others need another ``EntryLevel``.
+struct ExpiryPortion {
+    var holds: Int
+    /// It ends with the hold that brings it to so many lines.
+    var lines: Int
+    var takesLongHolds = true
+
+    /// Of a hold that isn't long.
+    static let shortLinesMax = 64
+
+    /// `isBehind`: the entry before has left holds that were due.
+    init(of entry: LedgerEntry, isBehind: Bool) {
+        if !entry.pacesExpiry {
+            (holds, lines) = (LedgerLimits.expiriesPerEntryMax, .max)
+        } else if case .tick = entry.content {
+            (holds, lines) = (64, 4 * Self.shortLinesMax)
+        } else {
+            // One for each request keeps up with the holds that requests make, however seldom ticks get through.
+            (holds, lines) = (isBehind ? 1 : 16, Self.shortLinesMax)
+            takesLongHolds = !isBehind
+        }
+    }
+}
+
+extension Reservation {
+    /// Whether a request may leave it for a tick to end.
+    var isLongHold: Bool { lines.count > ExpiryPortion.shortLinesMax }
+}
