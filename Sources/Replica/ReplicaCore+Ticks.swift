@@ -8,9 +8,9 @@ extension ReplicaCore {
 
     /// When something is due that no request will end.
     mutating func proposeTickIfDue(wallMicroseconds: UInt64, now: NodeInstant) {
-        guard let due = state.earliestExpiry, damage == nil, toApply.isEmpty, isLeader, mayStamp
-        else { return }
-        let isIdle = pending.isEmpty && queue.isEmpty
+        guard let due = state.earliestExpiry, damage == nil, isLeader, mayStamp else { return }
+        let isIdle = pending.isEmpty && queue.isEmpty && toApply.isEmpty
+        // Also with more to apply: under overload there always is, and only ticks end long holds.
         let isBehind = pacesExpiry && due <= state.header.logTime
         guard (isIdle && due.microseconds <= wallMicroseconds) || (isBehind && hasRoomForTick(now))
         else { return }

@@ -61,6 +61,19 @@ import Testing
         #expect(portions(cluster, leader).max() == LedgerLimits.expiriesPerEntryMax)
     }
 
+    @Test func `gets its ticks from a leader that always has more to apply`() throws {
+        var (cluster, leader) = try cluster(paced: true, roundTrip: 1)
+        for _ in 0..<30 where portions(cluster, leader).isEmpty { cluster.run(ticks: 1) }
+        cluster.overworked = [leader]
+        for number in 0..<500 {
+            _ = cluster.submit(.receive(1, "tea", at: "s1"), id: "later-\(number)", at: leader)
+        }
+        cluster.run(ticks: 10)
+        let pending = cluster.nodes[leader]?.pending ?? []
+        let ticks = pending.count { if case .none = $0.origin { true } else { false } }
+        #expect(pending.count > 100 && ticks == 4)
+    }
+
     @Test func `brings no more than four ticks into a log that commits nothing`() throws {
         var (cluster, leader) = try cluster(paced: true, roundTrip: 1)
         for _ in 0..<30 where portions(cluster, leader).isEmpty { cluster.run(ticks: 1) }

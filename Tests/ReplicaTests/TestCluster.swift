@@ -47,6 +47,8 @@ struct TestCluster {
     var isCrowded = false
     /// These take nothing in, not even ticks.
     var busy: Set<NodeID> = []
+    /// Nodes that have time for one entry a turn.
+    var overworked: Set<NodeID> = []
     /// What a node says arrives so many nanoseconds later.
     var delays: [NodeID: UInt64] = [:]
     private var underWay: [(due: NodeInstant, to: NodeID, input: ReplicaInput)] = []
@@ -116,6 +118,7 @@ struct TestCluster {
 
     /// One turn of a node: its effects are carried out at once, its messages are queued.
     mutating func flush(_ id: NodeID, until isTimeUp: () -> Bool = { false }) {
+        let isOverworked = overworked.contains(id)
         var effects = ReplicaEffects()
         let wall = UInt64(Int64(wall) + wallErrors[id, default: 0])
         nodes[id]?.replicate(
@@ -128,7 +131,7 @@ struct TestCluster {
         nodes[id]?.conclude(
             now: now,
             isCrowded: { [isCrowded] _ in isCrowded },
-            until: isTimeUp,
+            until: { isOverworked || isTimeUp() },
             into: &effects
         )
         for batch in effects.persist {
