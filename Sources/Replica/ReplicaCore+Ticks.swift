@@ -1,3 +1,4 @@
+import DequeModule
 import Ledger
 import Raft
 
@@ -26,12 +27,15 @@ extension ReplicaCore {
         takeProposalOutcomes()
     }
 
-    /// Of ticks that are proposed and not applied; a request waits for all that are before it.
+    /// Proposed and not applied.
+    var ticksUnderWay: Int { pending.count { if case .none = $0.origin { true } else { false } } }
+
+    /// A request waits for all that are before it.
     private static var ticksUnderWayMax: Int { 4 }
 
     /// One at a time, but between distant nodes, which would be idle for most of a round trip.
     private func hasRoomForTick(_ now: NodeInstant) -> Bool {
-        let underWay = pending.count { if case .none = $0.origin { true } else { false } }
+        let underWay = ticksUnderWay
         return underWay == 0
             || (underWay < Self.ticksUnderWayMax
                 && now.nanoseconds(since: lastTickAt) >= settings.tickNanoseconds)

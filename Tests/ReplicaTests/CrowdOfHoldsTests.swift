@@ -69,9 +69,8 @@ import Testing
             _ = cluster.submit(.receive(1, "tea", at: "s1"), id: "later-\(number)", at: leader)
         }
         cluster.run(ticks: 10)
-        let pending = cluster.nodes[leader]?.pending ?? []
-        let ticks = pending.count { if case .none = $0.origin { true } else { false } }
-        #expect(pending.count > 100 && ticks == 4)
+        #expect(cluster.nodes[leader]?.hasMoreToApply == true)
+        #expect(cluster.nodes[leader]?.ticksUnderWay == 4)
     }
 
     @Test func `brings no more than four ticks into a log that commits nothing`() throws {
@@ -79,6 +78,6 @@ import Testing
         for _ in 0..<30 where portions(cluster, leader).isEmpty { cluster.run(ticks: 1) }
         cluster.busy = Set(cluster.followers)
         cluster.run(ticks: 15)
-        #expect(cluster.nodes[leader]?.pending.count == 4)
+        #expect(cluster.nodes[leader]?.ticksUnderWay == 4)
     }
 }
