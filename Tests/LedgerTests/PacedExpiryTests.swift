@@ -54,14 +54,14 @@ import Testing
         #expect(ended(by: entries, &scene) == counts)
     }
 
-    @Test func `short holds wait behind a long one, and none of them can be used`() throws {
+    @Test func `short holds wait behind a long one, which is as good as expired`() throws {
         var scene = crowd([65, 65, 1])
         #expect(ended(by: "rr", &scene) == [1, 0])
         let long = ReservationID(unchecked: "r-1")
         let request = Request(
             id: RequestID(unchecked: "late"),
             actor: Actor(unchecked: "till"),
-            command: .confirm(long)
+            command: .fulfill(long)
         )
         var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: scene.clock))
         entry.pacesExpiry = true
