@@ -36,6 +36,20 @@ import Testing
         }
     }
 
+    @Test func `good histories pass amid a crowd of holds that ends by small portions`() {
+        var shape = Self.shortHolds
+        (shape.operations, shape.ticks) = (25, 10)
+        var options = HistoryOptions()
+        (options.pacesExpiry, options.searchStepsMax) = (true, 20_000)
+        for seed in Self.seeds.prefix(Self.seeds.count / 10) {
+            shape.crowd = seed.isMultiple(of: 2) ? 30 : 90
+            shape.lost = seed.isMultiple(of: 3) ? 5 : 0
+            let faults = RandomPlay.history(shape, seed: seed).check(options)
+            // Holds that nobody was told of may leave too many orders to try, but never a wrong verdict.
+            #expect(faults.allSatisfy { $0.kind == .undecided && shape.lost > 0 }, "seed \(seed)")
+        }
+    }
+
     @Test func `spoilt histories are judged as by trying every order`() {
         var good = 0
         var bad = 0

@@ -2,7 +2,7 @@
 ///
 /// When a crowd of holds runs out at once, requests leave it to the leader's ticks and go on between them.
 /// Nodes must agree on these numbers, so others need another ``EntryLevel``.
-struct ExpiryPortion {
+package struct ExpiryPortion {
     var holds: Int
     /// It ends with the hold that brings it to so many lines.
     var lines: Int
@@ -12,16 +12,22 @@ struct ExpiryPortion {
     static let shortLinesMax = 64
 
     /// `isBehind`: the entry before has left holds that were due.
-    init(of entry: LedgerEntry, isBehind: Bool) {
-        if !entry.pacesExpiry {
+    package init(isPaced: Bool, isTick: Bool, isBehind: Bool) {
+        if !isPaced {
             (holds, lines) = (LedgerLimits.expiriesPerEntryMax, .max)
-        } else if case .tick = entry.content {
+        } else if isTick {
             (holds, lines) = (64, 4 * Self.shortLinesMax)
         } else {
             // One for each request keeps up with the holds that requests make, however seldom ticks get through.
             (holds, lines) = (isBehind ? 1 : 16, Self.shortLinesMax)
             takesLongHolds = !isBehind
         }
+    }
+
+    /// How many it ends for certain, if none has more lines than this.
+    package func certainHolds(linesMax: Int) -> Int {
+        guard takesLongHolds || linesMax <= Self.shortLinesMax else { return 0 }
+        return min(holds, (lines - 1) / linesMax + 1)
     }
 }
 

@@ -9,7 +9,11 @@ extension LedgerRules {
     ) throws(State.Failure) {
         let now = state.header.logTime
         guard let earliest = state.earliestExpiry, earliest <= now else { return }
-        var left = ExpiryPortion(of: entry, isBehind: earliest <= previous)
+        var left = ExpiryPortion(
+            isPaced: entry.pacesExpiry,
+            isTick: entry.content == .tick,
+            isBehind: earliest <= previous
+        )
         while left.holds > 0, left.lines > 0, let due = try state.nextExpired(at: now),
             left.takesLongHolds || !due.isLongHold
         {
@@ -34,7 +38,7 @@ extension LedgerRules {
         return try expire(reservation, &state, &changes)
     }
 
-    private static func expire<State: LedgerRows>(
+    package static func expire<State: LedgerRows>(
         _ held: Reservation,
         _ state: inout State,
         _ changes: inout LedgerChanges

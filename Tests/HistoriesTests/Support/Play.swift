@@ -13,7 +13,8 @@ struct Play {
     static let store = LocationID(unchecked: "store-1")
 
     /// A ledger with two items and a store, created in the time before 100.
-    init() {
+    init(isPaced: Bool = false) {
+        ledger.isPaced = isPaced
         let commands: [Command] = [
             .upsertItem(UpsertItem(sku: Self.sku, title: "Thing")),
             .upsertItem(UpsertItem(sku: Self.other, title: "Other")),

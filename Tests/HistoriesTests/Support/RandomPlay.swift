@@ -24,6 +24,8 @@ struct RandomPlay {
         var changesCatalogue = true
         /// Whether ids are used for several commands.
         var reusesIDs = true
+        /// So many holds come first and run out amid the operations, by small portions.
+        var crowd = 0
     }
 
     private struct Event {
@@ -51,6 +53,7 @@ struct RandomPlay {
     static func history(_ shape: Shape = Shape(), seed: UInt64) -> HistoryRecorder {
         var play = RandomPlay(shape, seed: seed)
         play.create()
+        if shape.crowd > 0 { play.gather() }
         for _ in 0..<shape.operations { play.step() }
         return play.history
     }
@@ -81,6 +84,24 @@ struct RandomPlay {
                 .upsertLocation(UpsertLocation(id: location(index), name: "Store")),
                 isCertain: true
             )
+        }
+    }
+
+    private mutating func gather() {
+        ledger.isPaced = true
+        for index in 0..<shape.skus {
+            let line = StockLine(sku: sku(index), location: location(0), quantity: 2_000)
+            command(.receive(Receive(lines: [line])), isCertain: true)
+        }
+        for number in 0..<shape.crowd {
+            let hold = Reserve(
+                reservation: ReservationID(unchecked: "h\(number)"),
+                owner: Owner(kind: .customer, reference: Reference(unchecked: "c\(number)")),
+                lines: lines(),
+                // Entries are a millisecond apart.
+                ttl: Milliseconds(UInt64(shape.crowd - number) + .random(in: 2...3, using: &random))
+            )
+            command(.reserve(hold), isCertain: true)
         }
     }
 

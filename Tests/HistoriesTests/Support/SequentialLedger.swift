@@ -3,6 +3,8 @@ import Ledger
 /// A ledger without a cluster: applies one entry after the other by the real rules.
 struct SequentialLedger {
     private(set) var state: InMemoryLedgerState
+    /// Whether its next entries end holds by small portions.
+    var isPaced = false
 
     init(_ state: InMemoryLedgerState = InMemoryLedgerState()) { self.state = state }
 
@@ -29,6 +31,8 @@ struct SequentialLedger {
 
     private mutating func apply(_ entry: LedgerEntry) -> Applied {
         var changes = LedgerChanges()
+        var entry = entry
+        entry.pacesExpiry = isPaced
         let next = Position(position.rawValue + 1)
         return LedgerRules.apply(entry, at: next, to: &state, changes: &changes)
     }

@@ -142,6 +142,9 @@ struct WitnessCheck {
         _ told: Answer,
         on state: inout InMemoryLedgerState
     ) -> Bool {
+        if problem.logTimes.isPaced, !problem.logTimes.isClear(told.logTime) {
+            return replayAmidCrowd(request, told, on: &state)
+        }
         let before = state
         guard state.apply(request, told) != told else { return true }
         guard !problem.logTimes.isClear(told.logTime) else { return false }
@@ -159,6 +162,22 @@ struct WitnessCheck {
         }
         state = last
         return false
+    }
+
+    /// Small portions leave a crowd of holds at any count: the fewest have ended that explain the answer.
+    private func replayAmidCrowd(
+        _ request: Request,
+        _ told: Answer,
+        on state: inout InMemoryLedgerState
+    ) -> Bool {
+        // As if an entry had come just before and left them, so that this one ends the fewest.
+        state.header.logTime = LogTime(microseconds: told.logTime.microseconds - 1)
+        let fitting = state.endingHolds(dueBy: told.logTime) { state in
+            var state = state
+            return state.apply(request, told, isPaced: true) == told
+        }
+        state = fitting ?? state
+        return state.apply(request, told, isPaced: true) == told
     }
 
     /// Reads at one position, which saw one state; gives those that come out otherwise than told.
@@ -187,7 +206,16 @@ struct WitnessCheck {
         _ state: InMemoryLedgerState,
         until reads: [Sighting]
     ) -> InMemoryLedgerState? {
-        guard let read = reads.first, state.header.position < read.position else { return nil }
+        guard let read = reads.first else { return nil }
+        let hasRoom = state.header.position < read.position
+        if problem.logTimes.isPaced {
+            let eve = read.nextLogTime.map { LogTime(microseconds: $0.microseconds - 1) }
+            let latest = eve ?? problem.logTimes.latest ?? LogTime(microseconds: .max)
+            return state.endingHolds(dueBy: hasRoom ? latest : state.header.logTime) {
+                firstOdd(among: reads, on: $0) == nil
+            }
+        }
+        guard hasRoom else { return nil }
         var ticked = state
         while let due = ticked.earliestExpiry {
             let time = max(due, LogTime(microseconds: state.header.logTime.microseconds + 1))
@@ -235,14 +263,26 @@ private struct Trust {
 
 extension InMemoryLedgerState {
     /// Applies a request where, and when, its answer says.
-    fileprivate mutating func apply(_ request: Request, _ told: Answer) -> Answer? {
+    fileprivate mutating func apply(
+        _ request: Request,
+        _ told: Answer,
+        isPaced: Bool = false
+    ) -> Answer? {
         var changes = LedgerChanges()
-        return LedgerRules.apply(
-            .request(request, stamp: told.logTime),
-            at: told.position,
-            to: &self,
-            changes: &changes
-        ).answer
+        var entry = LedgerEntry.request(request, stamp: told.logTime)
+        entry.pacesExpiry = isPaced
+        return LedgerRules.apply(entry, at: told.position, to: &self, changes: &changes).answer
+    }
+
+    /// The first state that fits, as one hold ends after the other; nil if none does.
+    fileprivate func endingHolds(dueBy time: LogTime, until fits: (Self) -> Bool) -> Self? {
+        var state = self
+        var changes = LedgerChanges()
+        while !fits(state) {
+            guard let due = state.nextExpired(at: time) else { return nil }
+            _ = LedgerRules.expire(due, &state, &changes)
+        }
+        return state
     }
 
     /// An entry that only lets holds expire.

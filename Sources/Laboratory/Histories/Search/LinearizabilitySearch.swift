@@ -177,7 +177,7 @@ final class LinearizabilitySearch {
                 + unknown.map { .execute($0) }
         }
         let touched = Set(problem.footprints[next])
-        let expiries = neighbourhood.holds.sorted { (expiry($0), $0) < (expiry($1), $1) }
+        let expiries = neighbourhood.holds.sorted { turn(of: $0) < turn(of: $1) }
         let due = expiries.filter { isDue($0, before: next, touched) }
         let near = unknown.filter { !touched.isDisjoint(with: problem.footprints[$0]) }
         let far = unknown.filter { touched.isDisjoint(with: problem.footprints[$0]) }
@@ -200,8 +200,12 @@ final class LinearizabilitySearch {
         return problem.hintedLogTimes[operation].map { held.earliestExpiry <= $0 } ?? true
     }
 
-    private func expiry(_ slot: Slot) -> LogTime {
-        configuration.state.reservations[slot.index]?.earliestExpiry ?? LogTime(microseconds: 0)
+    /// The order in which the ledger ends holds: by their times, then as they were made.
+    private func turn(of slot: Slot) -> (LogTime, Int) {
+        guard let held = configuration.state.reservations[slot.index] else {
+            return (LogTime(microseconds: 0), 0)
+        }
+        return (held.earliestExpiry, rank(held.creator))
     }
 
     // MARK: - Dead ends

@@ -9,7 +9,6 @@ import Ledger
 ///
 /// One entry expires a bounded number of holds. Where more may have been due at once, operations may
 /// still see some that are due; `isCertain` is false for them until the rest must be through.
-/// The number is that of a ledger below `EntryLevel.pacedExpiry`.
 struct LogTimeFacts: Sendable {
     /// Known log times after whose entry nothing that was due is left, in order.
     private var clear: [LogTime] = []
@@ -19,9 +18,11 @@ struct LogTimeFacts: Sendable {
     private var ends: [(end: HistoryInstant, greatest: LogTime)] = []
     /// No entry has a greater one; nil when nothing is known.
     let latest: LogTime?
+    /// Whether entries may end holds by small portions.
+    let isPaced: Bool
 
-    init(_ evidence: Evidence, latest: LogTime?) {
-        self.latest = latest
+    init(_ evidence: Evidence, _ options: HistoryOptions) {
+        (latest, isPaced) = (options.latestLogTime, options.pacesExpiry)
         var entries = evidence.requests.compactMap { request -> Entry? in
             guard let answer = request.answer, let end = request.end else { return nil }
             return Entry(logTime: answer.logTime, begin: request.begin, end: end)
@@ -48,10 +49,15 @@ struct LogTimeFacts: Sendable {
     private mutating func findClear(_ logTimes: [LogTime], _ evidence: Evidence) {
         var due: [LogTime] = []
         var unknown = 0
+        var linesMax = 1
         for request in evidence.requests {
+            if case .reserve(let asked) = request.command {
+                linesMax = max(linesMax, asked.lines.count)
+            }
             switch (request.command, request.answer?.outcome) {
             case (.reserve, .reservation(let held)), (.extend, .reservation(let held)):
                 due.append(held.expireTime)
+                linesMax = max(linesMax, held.lines.count)
             case (.reserve, nil), (.extend, nil): unknown += 1
             default: break
             }
@@ -59,12 +65,17 @@ struct LogTimeFacts: Sendable {
         due.sort()
         var next = 0
         var backlog = 0
+        var isBehind = false
         for logTime in logTimes {
             let before = next
             while next < due.count, due[next] <= logTime { next += 1 }
             let waiting = backlog + next - before
-            if waiting + unknown <= LedgerLimits.expiriesPerEntryMax { clear.append(logTime) }
-            backlog = max(0, waiting - LedgerLimits.expiriesPerEntryMax)
+            // Unseen entries before it only add to them.
+            let ended = ExpiryPortion(isPaced: isPaced, isTick: false, isBehind: isBehind)
+                .certainHolds(linesMax: linesMax)
+            isBehind = waiting + unknown > ended
+            if !isBehind { clear.append(logTime) }
+            backlog = max(0, waiting - ended)
         }
     }
 

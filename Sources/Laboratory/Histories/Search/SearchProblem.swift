@@ -32,7 +32,7 @@ final class SearchProblem: Sendable {
         let operations = compiler.operations()
         self.operations = operations
         variables = compiler.variables
-        let facts = LogTimeFacts(evidence, latest: options.latestLogTime)
+        let facts = LogTimeFacts(evidence, options)
         logTimes = facts
         earliestLogTimes = operations.map { facts.least(from: $0.begin) }
         begins = operations.map(\.begin)
