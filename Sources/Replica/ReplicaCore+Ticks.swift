@@ -33,7 +33,7 @@ extension ReplicaCore {
     /// A request waits for all that are before it.
     private static var ticksUnderWayMax: Int { 4 }
 
-    /// One at a time, but between distant nodes, which would be idle for most of a round trip.
+    /// One at a time, unless they take long: distant nodes would be idle for most of a round trip.
     private func hasRoomForTick(_ now: NodeInstant) -> Bool {
         let underWay = ticksUnderWay
         return underWay == 0
