@@ -1,3 +1,4 @@
+import Ledger
 import Raft
 import Testing
 
@@ -98,17 +99,31 @@ import Testing
         #expect(throws: Violation.self) { try follow([joint, members]) }
     }
 
-    /// Commits one configuration after the other.
-    private func follow(_ configurations: [Configuration]) throws -> Configuration {
+    @Test func `no entry is paced below its level, which never falls`() throws {
+        let level = EntryLevel.pacedExpiry.rawValue
+        let raised = try #require(Configuration(voters: members.voters, level: level))
+        #expect(throws: Violation.self) { try follow([raised, members]) }
+        var tick: [UInt8] = []
+        LedgerEntry(stamp: LogTime(microseconds: 1), content: .tick, pacesExpiry: true)
+            .encode(into: &tick)
+        #expect(try follow([raised], then: tick) == raised)
+        #expect(throws: Violation.self) { try follow([members], then: tick) }
+    }
+
+    /// Commits one configuration after the other, and a command behind them.
+    private func follow(
+        _ configurations: [Configuration],
+        then command: [UInt8] = []
+    ) throws -> Configuration {
         var registry = LogRegistry()
         var log = LogTrail()
         var committed = CommittedLog(founding: members)
-        for (place, configuration) in configurations.enumerated() {
+        for (place, payload) in (configurations.map(\.encoded) + [command]).enumerated() {
             let entry = Entry(
                 term: 1,
                 index: LogIndex(UInt64(place) + 1),
-                kind: .configuration,
-                payload: configuration.encoded
+                kind: place < configurations.count ? .configuration : .command,
+                payload: payload
             )
             log.append(try registry.note(entry, after: log.lastHash), term: 1)
             _ = try committed.extend(through: entry.index, of: log, in: 1, registry)

@@ -19,6 +19,14 @@ import Testing
         check(SimulationOptions(seed: 77, nodes: nodes, operations: 120))
     }
 
+    @Test func `crowds of holds end by small portions`() {
+        let crowded = (100... as PartialRangeFrom<UInt64>).lazy
+            .map { SimulationOptions(seed: $0, nodes: 3, operations: 120) }
+            .filter { World($0).plan.crowd?.holds == 250 }
+        let turns = crowded.prefix(4).map { check($0).turnsAmidCrowds }
+        #expect(turns.reduce(0, +) > 0)
+    }
+
     /// Other worlds each time: what they find is named with the seed that shows it again.
     @Test(arguments: [3, 5])
     func `fresh seeds`(nodes: Int) {
@@ -41,9 +49,10 @@ import Testing
         #expect(reminded?.failure == nil)
     }
 
-    private func check(_ options: SimulationOptions) {
+    @discardableResult
+    private func check(_ options: SimulationOptions) -> RunStatistics {
         let run = SimulationRun.run(options)
-        guard let failure = run.failure else { return }
+        guard let failure = run.failure else { return run.statistics }
         var words = "--seed \(options.seed) --operations \(options.operations)"
         if let nodes = options.nodes { words += " --nodes \(nodes)" }
         Issue.record(
@@ -53,5 +62,6 @@ import Testing
             \(failure.trace.suffix(60).joined(separator: "\n"))
             """
         )
+        return run.statistics
     }
 }

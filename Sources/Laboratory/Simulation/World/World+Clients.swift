@@ -13,6 +13,7 @@ extension World {
             if operation.outstanding.isEmpty { attempt(by: number) }
             return
         }
+        guard !waitsForOpening(number), !waitsForCrowd(number) else { return }
         guard let wish = nextWish(of: number) else {
             if stage == .breaking, desk.begun >= options.operations { beginMending() }
             moveOnWhenIdle()
@@ -32,7 +33,7 @@ extension World {
             call: call,
             firstAttempt: clients[number].lastAttempt + 1,
             isFickle: stage == .breaking && desk.chance.permille(plan.clients.abandonPermille),
-            isPersistent: stage != .breaking
+            isPersistent: stage != .breaking || desk.isOpening
         )
         desk.busy += 1
         attempt(by: number)
@@ -41,9 +42,22 @@ extension World {
         }
     }
 
+    private func waitsForOpening(_ number: Int) -> Bool {
+        guard stage == .breaking, desk.isOpening else { return false }
+        guard number == 0, desk.opening.isEmpty else { return number != 0 }
+        desk.isOpening = false
+        wakeClients()
+        if !plan.faults.isEmpty {
+            // Early, or quick clients would be done before it.
+            schedule(.fault, after: faults.chance.span(in: 0...4 * plan.clients.pauseBetween))
+        }
+        return true
+    }
+
     private func nextWish(of number: Int) -> ClientWish? {
         switch stage {
         case .breaking:
+            if let wish = crowdWish(of: number) { return wish }
             guard desk.begun < options.operations else { return nil }
             desk.begun += 1
             return randomWish(of: number)
@@ -71,7 +85,7 @@ extension World {
         return newWish(desk.source.command(&clients[number], &desk.chance), of: number)
     }
 
-    private func newWish(_ command: Command, of number: Int) -> ClientWish {
+    func newWish(_ command: Command, of number: Int) -> ClientWish {
         clients[number].lastRequest += 1
         var request = Request(
             id: RequestID(unchecked: "q-\(number)-\(clients[number].lastRequest)"),
@@ -178,7 +192,8 @@ extension World {
             desk.history.complete(call, outcome, at: instant)
         }
         note(operation, outcome)
-        let pause = stage == .breaking ? desk.chance.span(about: plan.clients.pauseBetween) : 1
+        let isAtEase = stage == .breaking && !isCrowdGathering
+        let pause = isAtEase ? desk.chance.span(about: plan.clients.pauseBetween) : 1
         schedule(.nextOperation(client: number), after: pause)
     }
 

@@ -54,7 +54,7 @@ extension World {
         }
     }
 
-    private func wakeClients() {
+    func wakeClients() {
         for client in clients { schedule(.nextOperation(client: client.number), after: 1) }
     }
 
@@ -133,6 +133,7 @@ extension World {
         var options = HistoryOptions()
         options.latestLogTime = state.header.logTime
         options.clockRateErrorPPM = UInt64(plan.clock.driftPPM)
+        options.pacesExpiry = checks.committed.pacesExpiry
         for fault in desk.history.check(options) {
             // No order was found, and none was ruled out: nobody is accused for that.
             guard fault.kind != .undecided else {

@@ -9,6 +9,11 @@ extension World {
     func strike() throws(Violation) {
         guard stage == .breaking else { return }
         schedule(.fault, after: faults.chance.span(about: plan.faultEvery))
+        try breakSomething()
+    }
+
+    func breakSomething() throws(Violation) {
+        guard stage == .breaking, !plan.faults.isEmpty else { return }
         let kind = faults.chance.pick(plan.faults)
         switch kind {
         case .partition, .isolation, .oneWay, .bridge, .mesh: cut(kind)

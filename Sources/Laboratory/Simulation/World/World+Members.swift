@@ -48,7 +48,7 @@ extension World {
         ask(.transferLeadership(to: target))
     }
 
-    private func ask(_ request: AdminRequest) {
+    func ask(_ request: AdminRequest) {
         guard humans.pending == nil else { return }
         let running = nodes.filter { $0.core != nil && $0.phase == .running }
         guard !running.isEmpty else { return }

@@ -134,6 +134,7 @@ extension World {
         }
         guard try remind(node, by: nodes[Int(parcel.from)]) else { return }
         fingerprint.add(parcel.bytes)
+        greet(node, by: nodes[Int(parcel.from)])
         switch parcel.kind {
         case .raft:
             guard let envelope = try? Envelope(decoding: parcel.bytes.span.bytes) else { return }
@@ -144,6 +145,12 @@ extension World {
             trace.add(now, node.slot, .heard(message, from: Int(parcel.from)))
             stepCore(node, .peer(message, from: nodes[Int(parcel.from)].id))
         }
+    }
+
+    /// A transport tells it once for each connection; the level is raised only when all members have.
+    private func greet(_ node: SimulatedNode, by sender: SimulatedNode) {
+        let input = ReplicaInput.peerConnected(sender.id, version: PeerMessage.versions.upperBound)
+        node.core?.step(input, now: node.clock.reading(at: now))
     }
 
     func unreachable(_ life: Life, _ peer: Int) {
@@ -164,6 +171,9 @@ extension World {
         if let applied = node.core?.appliedIndex { fingerprint.add(applied.rawValue) }
         for hold in node.core?.state.takeExpired() ?? [] {
             try checks.holds.expired(hold, at: now)
+        }
+        if status.role == .leader, node.core?.state.hasLeftDueHolds == true {
+            statistics.turnsAmidCrowds += 1
         }
     }
 

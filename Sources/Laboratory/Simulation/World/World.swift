@@ -46,6 +46,8 @@ final class World {
     var desk: ClientDesk
     var faults: FaultDesk
     var humans = Operator()
+    /// Nil until its first hold.
+    var crowd: Crowd?
     /// By how much the wall clocks of all nodes were set, at once.
     var commonStepMicroseconds: Int64 = 0
 
@@ -63,9 +65,9 @@ final class World {
         var chance = Chance(seed: options.seed)
         var plan = SwarmPlan(nodes: options.nodes, &chance)
         plan.switchOn(options.knownBug)
-        if options.knownBug == nil, !plan.faults.isEmpty {
+        if options.knownBug == nil {
             var apart = Chance(seed: ~options.seed)
-            plan.faults += FaultKind.drawnApart.filter { _ in apart.once(in: 2) }
+            plan.drawApart(&apart)
         }
         self.options = options
         self.plan = plan
@@ -77,7 +79,7 @@ final class World {
             ) ?? .empty
         checks = Checks(founding: founding, driftPPM: plan.clock.driftPPM)
         network = SimulatedNetwork(plan: plan.network, nodes: plan.nodes, chance: chance.fork())
-        desk = ClientDesk(plan: plan.clients, chance: chance.fork())
+        desk = ClientDesk(plan: plan, chance: chance.fork())
         faults = FaultDesk(kinds: plan.faults, chance: chance.fork())
         trace = Trace(sink: options.trace)
         trace.names = ids
@@ -112,7 +114,10 @@ final class World {
         if let membership = plan.membership {
             queue.schedule(.operatorActs, at: after(chance.span(about: membership.every)))
         }
-        if !plan.faults.isEmpty {
+        if let crowd = plan.crowd {
+            queue.schedule(.levelWanted, at: after(chance.span(about: crowd.raiseEvery)))
+        }
+        if !plan.faults.isEmpty, !plan.opensInPeace {
             queue.schedule(.fault, at: after(chance.span(about: plan.faultEvery)))
         }
     }
@@ -165,6 +170,9 @@ final class World {
         case .fault: try strike()
         case .faultEnds(let number): endFault(number)
         case .operatorActs: act()
+        case .levelWanted: raiseLevel()
+        case .crowdRunsOut: stallForCrowd()
+        case .faultAmidCrowd: try breakSomething()
         case .inspection: try inspect()
         }
     }

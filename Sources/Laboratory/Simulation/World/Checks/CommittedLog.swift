@@ -1,3 +1,4 @@
+import Ledger
 import Raft
 
 /// The one log that the cluster has committed, as far as any node has known it to be.
@@ -15,6 +16,8 @@ struct CommittedLog: Sendable {
     /// The latest configuration.
     var configuration: Configuration { configurations.last?.configuration ?? founding }
     var configurationIndex: LogIndex { configurations.last?.index ?? 0 }
+
+    var pacesExpiry: Bool { configuration.level >= EntryLevel.pacedExpiry.rawValue }
 
     var lastIndex: LogIndex { trail.lastIndex }
 
@@ -42,8 +45,16 @@ struct CommittedLog: Sendable {
             entries.append(entry)
             committedIn.append(term)
             if entry.kind == .configuration { try change(to: entry) }
+            if entry.kind == .command { try checkPace(of: entry) }
         }
         return true
+    }
+
+    /// Below its level a member may run a program that can't read a paced entry.
+    private func checkPace(of entry: Entry) throws(Violation) {
+        guard !pacesExpiry, (try? LedgerEntry.decode(entry.payload.span.bytes))?.pacesExpiry == true
+        else { return }
+        throw Violation(.levels, "\(entry.index) is paced at level \(configuration.level)")
     }
 
     /// Two configurations in a row must have a voter in common in any two of their majorities.
@@ -61,6 +72,9 @@ struct CommittedLog: Sendable {
             }
         guard isSafe else {
             throw Violation(.oneChange, "\(next) follows \(configuration) at \(entry.index)")
+        }
+        guard next.level >= configuration.level else {
+            throw Violation(.levels, "level \(next.level) follows \(configuration.level)")
         }
         configurations.append(logged)
     }

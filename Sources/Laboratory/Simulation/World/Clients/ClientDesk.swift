@@ -14,6 +14,8 @@ struct ClientDesk: Sendable {
     var busy = 0
     /// Commands that come first, in this order.
     var opening: [Command]
+    /// The first client asks for them alone, and until each is answered.
+    var isOpening: Bool
     /// Wishes whose outcome is unknown, and later whatever is asked after the faults.
     var toAsk: [ClientWish] = []
     var unknown: [ClientWish] = []
@@ -24,11 +26,12 @@ struct ClientDesk: Sendable {
     /// A network that loses nothing between clients and nodes.
     var isCalm = false
 
-    init(plan: SwarmPlan.ClientPlan, chance: Chance) {
-        self.plan = plan
+    init(plan: SwarmPlan, chance: Chance) {
+        self.plan = plan.clients
         self.chance = chance
-        source = CommandSource(plan)
-        opening = source.opening.reversed()
+        source = CommandSource(plan.clients)
+        opening = source.opening(crowd: plan.crowd?.holds ?? 0).reversed()
+        isOpening = plan.opensInPeace
     }
 
     /// Sends a reply back to a client, if the connection allows.

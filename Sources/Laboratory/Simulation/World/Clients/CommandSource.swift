@@ -16,14 +16,14 @@ struct CommandSource: Sendable {
         places = (1...plan.locations).map { LocationID(unchecked: "place-\($0)") }
     }
 
-    /// The catalogue, and some stock to begin with.
-    var opening: [Command] {
-        skus.map { .upsertItem(UpsertItem(sku: $0, title: $0.text)) }
+    /// The catalogue, some stock to begin with, and about what a crowd of so many holds takes.
+    func opening(crowd: Int) -> [Command] {
+        let units = Quantity(20 + 4 * crowd / (skus.count * places.count))
+        return skus.map { .upsertItem(UpsertItem(sku: $0, title: $0.text)) }
             + places.map { .upsertLocation(UpsertLocation(id: $0, name: $0.text)) }
             + skus.map { sku in
-                .receive(
-                    Receive(lines: places.map { StockLine(sku: sku, location: $0, quantity: 20) })
-                )
+                let lines = places.map { StockLine(sku: sku, location: $0, quantity: units) }
+                return .receive(Receive(lines: lines))
             }
     }
 
@@ -53,6 +53,19 @@ struct CommandSource: Sendable {
         default:
             return .release(Release(reservation: known(client, &chance), reason: reason))
         }
+    }
+
+    /// Each has an owner of its own, whose quota it is far from.
+    func hold(
+        inCrowd number: Int,
+        ttl: Milliseconds,
+        _ client: inout SimulatedClient,
+        _ chance: inout Chance
+    ) -> Command {
+        let id = ReservationID(unchecked: "crowd-\(number)")
+        client.remember(id)
+        let owner = Owner(kind: .customer, reference: Reference(unchecked: "crowd-\(number)"))
+        return .reserve(Reserve(reservation: id, owner: owner, lines: lines(&chance), ttl: ttl))
     }
 
     func question(_ client: SimulatedClient, _ chance: inout Chance) -> ClientWish.Content {

@@ -75,6 +75,9 @@ enum WorldEvent: Sendable {
     case fault
     case faultEnds(number: Int)
     case operatorActs
+    case levelWanted
+    case crowdRunsOut
+    case faultAmidCrowd
     /// Looks whether all nodes agree by now.
     case inspection
 }
@@ -106,6 +109,9 @@ extension WorldEvent {
             case .faultEnds(let number): (20, number)
             case .inspection: (21, 0)
             case .operatorActs: (28, 0)
+            case .levelWanted: (29, 0)
+            case .crowdRunsOut: (30, 0)
+            case .faultAmidCrowd: (31, 0)
             case .logCompacted(let life, _): (22, life.code)
             case .stateExchanged(let life, _): (23, life.code)
             case .copyTaken(let life, _): (24, life.code)
@@ -139,7 +145,7 @@ extension WorldEvent {
         case .parcel(let parcel): Int(parcel.to)
         case .request(let attempt, _): Int(attempt.slot)
         case .start, .resume, .reply, .impatience, .nextOperation, .fault, .faultEnds,
-            .inspection, .operatorActs:
+            .inspection, .operatorActs, .levelWanted, .crowdRunsOut, .faultAmidCrowd:
             nil
         }
     }

@@ -61,6 +61,8 @@ struct SimulatedLedgerState: ReplicaState {
         return expired
     }
 
+    var hasLeftDueHolds: Bool { earliestExpiry.map { $0 <= header.logTime } ?? false }
+
     var digest: LedgerDigest {
         var sum = added
         sum.visit(rows.header)

@@ -61,6 +61,18 @@ extension SwarmPlan {
         downFor = Span.milliseconds(chance.pick([20, 100, 500, 3_000]))
     }
 
+    /// What no known mistake needs: it is drawn apart, so that their seeds stay good.
+    mutating func drawApart(_ chance: inout Chance) {
+        if !faults.isEmpty { faults += FaultKind.drawnApart.filter { _ in chance.once(in: 2) } }
+        opensInPeace = !chance.once(in: 3)
+        guard opensInPeace, chance.once(in: 2) else { return }
+        crowd = CrowdPlan(
+            raiseEvery: Span.milliseconds(chance.pick([20, 100, 2_000])),
+            after: chance.number(in: 15...60),
+            holds: chance.pick([30, 100, 250])
+        )
+    }
+
     /// Small limits make the rare paths common: loads from disk, full pipelines, refusals.
     private static func limits(_ chance: inout Chance) -> Limits {
         var limits = Limits()

@@ -100,6 +100,15 @@ struct SwarmPlan: Sendable {
         var transferPermille: Int
     }
 
+    /// The entry level is raised, and many holds run out at one moment: before that, amid it or after.
+    struct CrowdPlan: Sendable {
+        /// From one try at raising the level to the next.
+        var raiseEvery: Nanoseconds
+        /// So many operations are begun before the first hold.
+        var after: Int
+        var holds: Int
+    }
+
     var nodes: Int
     var electionTicks: Int
     var heartbeatTicks: Int
@@ -115,6 +124,12 @@ struct SwarmPlan: Sendable {
     var compaction: CompactionPlan?
     /// Nil where the members stay as they are.
     var membership: MembershipPlan?
+    /// Whether catalogue and stock are there before faults and other clients begin.
+    ///
+    /// Elsewhere faults meet an empty log, but much of the catalogue is lost and most commands are refused.
+    var opensInPeace = false
+    /// Nil where entries stay at the first level.
+    var crowd: CrowdPlan?
     /// How far clocks may be off for reads by lease; nil where there are none.
     var lease: Lease?
     private(set) var knownBug: KnownBug?

@@ -56,6 +56,8 @@ package struct RunStatistics: Hashable, Sendable {
     package var linearizableReads = 0
     package var readsFailed = 0
     package var entriesCommitted = 0
+    /// Turns after which a leader has left holds that are due.
+    package var turnsAmidCrowds = 0
     package var undecidedHistories = 0
 
     package init() {}
@@ -73,6 +75,7 @@ package struct RunStatistics: Hashable, Sendable {
             \.messagesRepeated, \.commandsAnswered, \.commandsRefusedByRule, \.commandsReplayed,
             \.commandsNotApplied, \.commandsUnknown, \.staleReads, \.boundedReads, \.sessionReads,
             \.linearizableReads, \.readsFailed, \.entriesCommitted, \.undecidedHistories,
+            \.turnsAmidCrowds,
         ]
     }
 
@@ -102,7 +105,7 @@ package struct RunStatistics: Hashable, Sendable {
                 + "\(messagesRepeated) repeated, \(partitions) partitions",
             "commands   \(commandsAnswered) answered (\(commandsRefusedByRule) refused by a rule, "
                 + "\(commandsReplayed) replayed), \(commandsNotApplied) not applied, "
-                + "\(commandsUnknown) unknown",
+                + "\(commandsUnknown) unknown; \(turnsAmidCrowds) turns amid crowds of due holds",
             "reads      \(staleReads) stale, \(boundedReads) bounded, \(sessionReads) session, "
                 + "\(linearizableReads) linearizable, \(readsFailed) failed; "
                 + "\(undecidedHistories) histories undecided",
