@@ -14,8 +14,6 @@ extension ReplicaCore {
         let index: LogIndex
     }
 
-    /// So long an answer is always sent: all that a follower may wait for fit into half of what may wait for its socket.
-    private static var shortAnswerBytes: Int { 1 << 10 }
     /// Heartbeats wait behind it, and over a thin line the follower would lose its leader.
     private static var sentAnswerBytesMax: Int { 64 << 10 }
 
@@ -28,7 +26,8 @@ extension ReplicaCore {
         isCrowded: (NodeID) -> Bool
     ) {
         var reply = PeerMessage.forwardReply(id: id, ForwardResult(.answered(answer)))
-        if case .forwardReply(_, .answered(let bytes)) = reply, bytes.count > Self.shortAnswerBytes,
+        if case .forwardReply(_, .answered(let bytes)) = reply,
+            bytes.count > settings.shortAnswerBytes,
             bytes.count > Self.sentAnswerBytesMax || isCrowded(peer),
             case .request(let request, _) = try? LedgerEntry.decode(entry.payload.span.bytes)
                 .content

@@ -161,7 +161,7 @@ package struct ReplicaCore<State: ReplicaState> {
             && !configuration.isJoint
     }
 
-    /// Takes one input in; what it leads to comes out of the next flush.
+    /// Takes one input in; what it leads to comes out of the next turn.
     package mutating func step(_ input: ReplicaInput, now: NodeInstant) {
         guard halted == nil else { return }
         switch input {
@@ -295,23 +295,6 @@ package struct ReplicaCore<State: ReplicaState> {
             expireWaiting(now: now)
         }
         drain(into: &effects)
-    }
-
-    /// A whole turn, for a driver that does nothing between its halves.
-    package mutating func flush(
-        now: NodeInstant,
-        wallMicroseconds: UInt64,
-        isConnected: (NodeID) -> Bool = { _ in true },
-        until isTimeUp: () -> Bool = { false },
-        into effects: inout ReplicaEffects
-    ) {
-        replicate(
-            now: now,
-            wallMicroseconds: wallMicroseconds,
-            isConnected: isConnected,
-            into: &effects
-        )
-        conclude(now: now, until: isTimeUp, into: &effects)
     }
 
     // MARK: - Consensus

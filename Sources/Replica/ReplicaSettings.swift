@@ -15,6 +15,8 @@ package struct ReplicaSettings: Sendable {
     package var unappliedMax = 16_384
     /// Forwarded and not yet answered.
     package var forwardedMax = 16_384
+    /// So long an answer is always sent: all that a follower may wait for fit into half of what may wait for its socket.
+    package var shortAnswerBytes = 1 << 10
     package var readsWaitingMax = 65_536
     /// Rounds for reads that may be on their way at once.
     package var readRoundsMax = 64

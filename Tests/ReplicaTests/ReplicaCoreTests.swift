@@ -249,20 +249,17 @@ import Testing
         var cluster = try stocked()
         let leader = try #require(cluster.leader)
         let token = cluster.submit(.reserve("r1", 4, "tea", at: "s1"), id: "q1", at: leader)
-        var effects = ReplicaEffects()
-        cluster.nodes[leader]?.flush(
-            now: cluster.now,
-            wallMicroseconds: cluster.wall,
-            into: &effects
-        )
+        let (now, wall) = (cluster.now, cluster.wall)
+        func turn() -> ReplicaEffects {
+            var effects = ReplicaEffects()
+            cluster.nodes[leader]?.replicate(now: now, wallMicroseconds: wall, into: &effects)
+            cluster.nodes[leader]?.conclude(now: now, into: &effects)
+            return effects
+        }
+        let effects = turn()
         let ticket = try #require(effects.persist.last?.ticket)
         cluster.step(leader, .storageFailed(ticket))
-        var after = ReplicaEffects()
-        cluster.nodes[leader]?.flush(
-            now: cluster.now,
-            wallMicroseconds: cluster.wall,
-            into: &after
-        )
+        let after = turn()
         #expect(after.halt != nil)
         #expect(after.send.isEmpty && after.persist.isEmpty && after.peerMessages.isEmpty)
         #expect(after.verdicts.contains { $0.token == token && $0.verdict == .result(.unknown) })

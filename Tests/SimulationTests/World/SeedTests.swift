@@ -20,11 +20,16 @@ import Testing
     }
 
     @Test func `crowds of holds end by small portions`() {
-        let crowded = (100... as PartialRangeFrom<UInt64>).lazy
-            .map { SimulationOptions(seed: $0, nodes: 3, operations: 120) }
-            .filter { World($0).plan.crowd?.holds == 250 }
-        let turns = crowded.prefix(4).map { check($0).turnsAmidCrowds }
-        #expect(turns.reduce(0, +) > 0)
+        #expect(checkSome { $0.crowd?.holds == 250 }.turnsAmidCrowds > 0)
+    }
+
+    @Test func `followers under load look their answers up`() {
+        #expect(checkSome { $0.isLoaded }.answersLookedUp > 0)
+    }
+
+    @Test func `a stocked ledger does most of what it is asked`() {
+        let all = checkSome { $0.opensInPeace }
+        #expect(2 * all.commandsRefusedByRule < all.commandsAnswered)
     }
 
     /// Other worlds each time: what they find is named with the seed that shows it again.
@@ -47,6 +52,16 @@ import Testing
         let reminded = broken.map(SimulationRun.run)
         #expect(reminded?.statistics.rewinds ?? 0 > 0)
         #expect(reminded?.failure == nil)
+    }
+
+    /// The first four worlds of a kind, together.
+    private func checkSome(where isWanted: (SwarmPlan) -> Bool) -> RunStatistics {
+        var all = RunStatistics()
+        for seed in 100...1_000 as ClosedRange<UInt64> where all.runs < 4 {
+            let options = SimulationOptions(seed: seed, nodes: 3, operations: 120)
+            if isWanted(World(options).plan) { all.add(check(options)) }
+        }
+        return all
     }
 
     @discardableResult

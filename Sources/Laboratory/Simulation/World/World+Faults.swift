@@ -113,6 +113,7 @@ extension World {
 
     /// Half of those whose connection breaks come to know of it.
     private func notice(_ pair: LinkPair, within span: Nanoseconds) {
+        interrupt(pair, within: span)
         let node = nodes[pair.from]
         guard node.core != nil, faults.chance.once(in: 2) else { return }
         schedule(.unreachable(node.life, peer: pair.to), after: faults.chance.span(in: 1...span))

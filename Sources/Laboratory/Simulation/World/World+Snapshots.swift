@@ -125,6 +125,10 @@ extension World {
         guard node.core != nil else { return }
         let reading = node.clock.reading(at: now)
         remove(node.shelf.expire(now: reading, plan.snapshots.limits), node)
+        guard plan.isLoaded else { return }
+        for peer in node.shelf.making?.peers ?? [] {
+            stepCore(node, .snapshotBeingTaken(peer: peer))
+        }
     }
 
     func remove(_ paths: [String], _ node: SimulatedNode) {

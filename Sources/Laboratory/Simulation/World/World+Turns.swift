@@ -56,28 +56,32 @@ extension World {
         let isSlow = options.seed % 8 == 3
         // In every other one a node knows at once that a peer can't be reached; elsewhere it speaks into the void.
         let isWarned = options.seed % 2 == 0
-        node.core?.flush(
-            now: node.clock.reading(at: now),
+        let reading = node.clock.reading(at: now)
+        node.core?.replicate(
+            now: reading,
             wallMicroseconds: UInt64(
                 Int64(node.clock.wallMicroseconds(at: now)) + commonStepMicroseconds
             ),
+            proposalMin: isStrained(node) ? 16 : 1,
             isConnected: { !isWarned || reaches($0, from: node) },
+            into: &node.effects
+        )
+        if plan.isLoaded { try writeAndSend(node) }
+        let (isResting, isCrowded) = (isStrained(node), isStrained(node))
+        node.core?.conclude(
+            now: reading,
+            applying: !isResting,
+            isCrowded: { _ in isCrowded },
             until: { isSlow },
             into: &node.effects
         )
-        if isSlow, node.core?.hasMoreToApply == true { scheduleTurn(node) }
+        if isSlow || isResting, node.core?.hasMoreToApply == true { scheduleTurn(node) }
         if let halt = node.effects.halt {
             try answerClients(node)
             try halted(node, halt)
             return
         }
-        for batch in node.effects.persist {
-            try checks.issued(batch, by: node)
-            beginExchange(batch, node)
-            node.commands.append(.persist(batch))
-        }
-        writeLog(node)
-        try sendMessages(node)
+        try writeAndSend(node)
         try checkStatus(node)
         try answerClients(node)
         for event in node.effects.events { try noteEvent(event, node) }
@@ -85,6 +89,19 @@ extension World {
         readLog(node)
         moveStates(node)
         try sealIfDue(node)
+    }
+
+    private func writeAndSend(_ node: SimulatedNode) throws(Violation) {
+        for batch in node.effects.persist {
+            try checks.issued(batch, by: node)
+            beginExchange(batch, node)
+            node.commands.append(.persist(batch))
+        }
+        writeLog(node)
+        try sendMessages(node)
+        node.effects.persist.removeAll(keepingCapacity: true)
+        node.effects.send.removeAll(keepingCapacity: true)
+        node.effects.peerMessages.removeAll(keepingCapacity: true)
     }
 
     private func reaches(_ peer: NodeID, from node: SimulatedNode) -> Bool {
@@ -114,6 +131,7 @@ extension World {
         statistics.messagesSent += 1
         if delivery.arrivals.isEmpty { statistics.messagesLost += 1 }
         statistics.messagesRepeated += max(0, delivery.arrivals.count - 1)
+        if let arrival = delivery.arrivals.first { announce(kind, from: from, to: to, by: arrival) }
         for arrival in delivery.arrivals {
             let parcel = Parcel(
                 from: Int32(from),
@@ -142,6 +160,7 @@ extension World {
             stepCore(node, .raft(envelope))
         case .replica:
             guard let message = try? PeerMessage(decoding: parcel.bytes.span.bytes) else { return }
+            if case .forwardReply(_, .remembered) = message { statistics.answersLookedUp += 1 }
             trace.add(now, node.slot, .heard(message, from: Int(parcel.from)))
             stepCore(node, .peer(message, from: nodes[Int(parcel.from)].id))
         }

@@ -163,6 +163,8 @@ final class World {
             chunkWritten(life, position, chunk)
         case .parcel(let parcel): try deliver(parcel)
         case .unreachable(let life, let peer): unreachable(life, peer)
+        case .arriving(let life, let peer, let kind): arriving(life, peer, kind)
+        case .interrupted(let life, let peer): interrupted(life, peer)
         case .request(let attempt, let wish): try arrive(attempt, wish)
         case .reply(let attempt, let reply): try hear(reply, to: attempt)
         case .impatience(let attempt): loseInterest(in: attempt)

@@ -63,7 +63,9 @@ enum WorldEvent: Sendable {
 
     // The network.
     case parcel(Parcel)
+    case arriving(Life, peer: Int, Parcel.Kind)
     case unreachable(Life, peer: Int)
+    case interrupted(Life, peer: Int)
 
     // Clients.
     case request(Attempt, ClientWish)
@@ -112,6 +114,8 @@ extension WorldEvent {
             case .levelWanted: (29, 0)
             case .crowdRunsOut: (30, 0)
             case .faultAmidCrowd: (31, 0)
+            case .arriving(let life, let peer, _): (32, life.code << 8 | peer)
+            case .interrupted(let life, let peer): (33, life.code << 8 | peer)
             case .logCompacted(let life, _): (22, life.code)
             case .stateExchanged(let life, _): (23, life.code)
             case .copyTaken(let life, _): (24, life.code)
@@ -140,7 +144,8 @@ extension WorldEvent {
             .logReadToApply(let life, _), .logCompacted(let life, _), .stateWrite(let life),
             .checkpoint(let life), .stateExchanged(let life, _), .copyTaken(let life, _),
             .chunkRead(let life, _), .fetchBegun(let life, _),
-            .chunkWritten(let life, _, _), .unreachable(let life, _):
+            .chunkWritten(let life, _, _), .unreachable(let life, _), .arriving(let life, _, _),
+            .interrupted(let life, _):
             Int(life.slot)
         case .parcel(let parcel): Int(parcel.to)
         case .request(let attempt, _): Int(attempt.slot)

@@ -65,7 +65,9 @@ extension SwarmPlan {
     mutating func drawApart(_ chance: inout Chance) {
         if !faults.isEmpty { faults += FaultKind.drawnApart.filter { _ in chance.once(in: 2) } }
         opensInPeace = !chance.once(in: 3)
-        guard opensInPeace, chance.once(in: 2) else { return }
+        guard opensInPeace else { return }
+        isLoaded = chance.once(in: 2)
+        guard chance.once(in: 2) else { return }
         crowd = CrowdPlan(
             raiseEvery: Span.milliseconds(chance.pick([20, 100, 2_000])),
             after: chance.number(in: 15...60),

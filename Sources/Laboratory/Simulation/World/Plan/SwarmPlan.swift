@@ -128,6 +128,8 @@ struct SwarmPlan: Sendable {
     ///
     /// Elsewhere faults meet an empty log, but much of the catalogue is lost and most commands are refused.
     var opensInPeace = false
+    /// Whether loops and lines behave as under load.
+    var isLoaded = false
     /// Nil where entries stay at the first level.
     var crowd: CrowdPlan?
     /// How far clocks may be off for reads by lease; nil where there are none.
@@ -168,6 +170,7 @@ extension SwarmPlan {
         settings.queuedRequestsMax = replica.queuedRequestsMax
         settings.unappliedMax = replica.unappliedMax
         settings.forwardedMax = replica.forwardedMax
+        if isLoaded { settings.shortAnswerBytes = 0 }
         settings.readsWaitingMax = replica.readsWaitingMax
         settings.readRoundsMax = replica.readRoundsMax
         settings.leaderWaitNanoseconds = replica.leaderWait

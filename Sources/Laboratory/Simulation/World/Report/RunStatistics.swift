@@ -44,6 +44,8 @@ package struct RunStatistics: Hashable, Sendable {
     package var messagesSent = 0
     package var messagesLost = 0
     package var messagesRepeated = 0
+    /// Replies that tell a follower to find the answer in its own state.
+    package var answersLookedUp = 0
 
     package var commandsAnswered = 0
     package var commandsRefusedByRule = 0
@@ -75,7 +77,7 @@ package struct RunStatistics: Hashable, Sendable {
             \.messagesRepeated, \.commandsAnswered, \.commandsRefusedByRule, \.commandsReplayed,
             \.commandsNotApplied, \.commandsUnknown, \.staleReads, \.boundedReads, \.sessionReads,
             \.linearizableReads, \.readsFailed, \.entriesCommitted, \.undecidedHistories,
-            \.turnsAmidCrowds,
+            \.turnsAmidCrowds, \.answersLookedUp,
         ]
     }
 
@@ -102,7 +104,7 @@ package struct RunStatistics: Hashable, Sendable {
                 + "\(failedWrites) failed, \(fullDisks) times full, \(storageStalls) stalls, "
                 + "\(bitFlips) bits flipped, \(rotRefusals) logs refused, \(logReads) log reads, \(rewinds) gone back in time",
             "network    \(messagesSent) messages, \(messagesLost) lost, "
-                + "\(messagesRepeated) repeated, \(partitions) partitions",
+                + "\(messagesRepeated) repeated, \(partitions) partitions; \(answersLookedUp) answers looked up",
             "commands   \(commandsAnswered) answered (\(commandsRefusedByRule) refused by a rule, "
                 + "\(commandsReplayed) replayed), \(commandsNotApplied) not applied, "
                 + "\(commandsUnknown) unknown; \(turnsAmidCrowds) turns amid crowds of due holds",

@@ -1,0 +1,33 @@
+import Raft
+import Replica
+
+/// What production's loop and transport do under load, where they go by the clock and here by chance.
+extension World {
+    /// Whether requests wait for more, apply rests, or a peer's socket is crowded, in this turn.
+    func isStrained(_ node: SimulatedNode) -> Bool { plan.isLoaded && node.chance.once(in: 3) }
+
+    /// Some messages are taken for long ones, of which a piece is seen before all is there.
+    func announce(_ kind: Parcel.Kind, from: Int, to: Int, by arrival: WorldTime) {
+        guard plan.isLoaded, nodes[to].chance.once(in: 16) else { return }
+        let span = nodes[to].chance.span(in: 0...arrival.nanoseconds - now.nanoseconds)
+        schedule(.arriving(nodes[to].life, peer: from, kind), after: span)
+    }
+
+    func arriving(_ life: Life, _ peer: Int, _ kind: Parcel.Kind) {
+        guard let node = node(life) else { return }
+        stepCore(node, .arriving(from: nodes[peer].id, isOfConsensus: kind == .raft))
+    }
+
+    /// The side that receives may notice a broken connection too.
+    func interrupt(_ pair: LinkPair, within span: Nanoseconds) {
+        guard plan.isLoaded, faults.chance.once(in: 2) else { return }
+        let event = WorldEvent.interrupted(nodes[pair.to].life, peer: pair.from)
+        schedule(event, after: faults.chance.span(in: 1...span))
+    }
+
+    func interrupted(_ life: Life, _ peer: Int) {
+        guard let node = node(life) else { return }
+        trace.add(now, node.slot, .unreachable(peer))
+        stepCore(node, .peerInterrupted(nodes[peer].id))
+    }
+}
