@@ -58,6 +58,27 @@ import Testing
         )
     }
 
+    @Test func `a request is written once at most for each attempt that was not refused`() throws {
+        let request = Request(
+            id: RequestID(unchecked: "q"),
+            actor: Actor(unchecked: "client"),
+            command: .release(Release(reservation: ReservationID(unchecked: "r")))
+        )
+        var payload: [UInt8] = []
+        LedgerEntry.encode(request, into: &payload)
+        let log = [1, 2].map {
+            Entry(term: 1, index: LogIndex($0), kind: .command, payload: payload)
+        }
+        let wish = ClientWish(request, askedAt: .zero)
+        var book = AttemptBook()
+        book.handedIn(wish)
+        book.handedIn(wish)
+        try book.check(log)
+        book.refused(wish)
+        try book.check([log[0]])
+        #expect(throws: Violation.self) { try book.check(log) }
+    }
+
     @Test func `two votes in one term are noticed`() throws {
         var record = NodeRecord()
         try record.voted(for: "n1", in: 3)

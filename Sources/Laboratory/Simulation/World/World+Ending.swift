@@ -125,6 +125,7 @@ extension World {
         for id in desk.notApplied where leader.state.rememberedAnswer(id) != nil {
             throw Violation(.refusals, "\(id) was never applied, its client was told")
         }
+        try checks.attempts.check(checks.committed.entries)
         try checkHistory(leader.state)
         enter(.done)
     }

@@ -32,6 +32,7 @@ extension World {
         node.lastToken += 1
         let token = SubmitToken(rawValue: node.lastToken)
         node.submitted[token] = call
+        checks.attempts.handedIn(call.wish)
         stepCore(node, .submit(token, entry: entry, deadline: deadline(on: node)))
     }
 
@@ -113,7 +114,9 @@ extension World {
         case .boundary(let position):
             try checks.reached(position, call.wish, at: now)
             return .boundary(position)
-        case .result(.noLeader), .result(.overloaded), .result(.unreadable): return .notApplied
+        case .result(.noLeader), .result(.overloaded), .result(.unreadable):
+            checks.attempts.refused(call.wish)
+            return .notApplied
         case .result(.unknown): return .unknown
         }
     }

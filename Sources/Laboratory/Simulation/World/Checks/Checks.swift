@@ -15,6 +15,7 @@ struct Checks {
     var milestones = Milestones()
     private var digests = DigestTable()
     var answers = AnswerBook()
+    var attempts = AttemptBook()
     var acknowledged = AckTimeline()
     var holds: HoldBook
     var times = AnswerTimes()
