@@ -54,6 +54,15 @@ import Testing
         #expect(ended(by: entries, &scene) == counts)
     }
 
+    @Test(arguments: [1, 4, 5, 40, 64, 65])
+    func `requests end as many as are said to be certain`(lines: Int) {
+        var scene = crowd(Array(repeating: lines, count: 18))
+        let certain = [false, true].map {
+            ExpiryPortion(isPaced: true, isTick: false, isBehind: $0).certainHolds(linesMax: lines)
+        }
+        #expect(ended(by: "rr", &scene) == certain)
+    }
+
     @Test func `short holds wait behind a long one, which is as good as expired`() throws {
         var scene = crowd([65, 65, 1])
         #expect(ended(by: "rr", &scene) == [1, 0])

@@ -13,7 +13,7 @@ package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
         case snapshots = "a fetched state is the one that was offered"
         case durableQuorum = "what is committed is durable on a quorum"
         case oneChange = "one configuration change at a time"
-        case levels = "entries hold only what the committed level allows, and it never falls"
+        case levels = "no entry is paced below its level, which never falls"
         case equalDigests = "equal position, equal ledger digest"
         case ledger = "the ledger's own invariants"
         case recovery = "what was durable is there after a restart"
