@@ -1,9 +1,10 @@
 /// A place in the replicated log (its Raft index); 0 is before the first entry.
-public struct Position: Hashable, Comparable, Sendable {
+public struct Position: Hashable, Comparable, Sendable, CustomStringConvertible {
     /// The number itself.
     public let rawValue: UInt64
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
+    public var description: String { String(rawValue) }
 }
 
 /// The ledger's own time: microseconds since the Unix epoch, strictly rising from entry to entry.

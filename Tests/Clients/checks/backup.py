@@ -242,8 +242,10 @@ def a_survivor_goes_on_when_the_others_are_lost(cluster):
             assert "another process uses" in recover(new, code=1)
             for node in own.nodes:
                 kill(node)
-            assert "Nothing was changed" in recover(new, code=1)
+            refusal = recover(new, code=1)
+            assert "Nothing was changed" in refusal
             told = recover(new, "--accept-loss")
+            assert f"up to position {told['knownPosition']}." in refusal, refusal
             assert told["knownPosition"] >= known, told
             return told
 
