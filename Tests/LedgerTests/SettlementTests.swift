@@ -77,6 +77,46 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
+    /// Three units of each are left to everybody; the newest hold gives back an apple and two pears.
+    @Test(arguments: [(5, [.third]), (6, [.third, .second])] as [(Quantity, [ReservationID])])
+    func `what a hold gives back at one level of a fact counts at the next`(
+        pears: Quantity,
+        released: [ReservationID]
+    ) throws {
+        var scene = Scene.withStore()
+        var chain = Chain()
+        scene.run(
+            .receive(.line(10, .pear)),
+            .reserve(.first, .line(6), .line(4, .pear)),
+            .reserve(.second, .line(1, .pear)),
+            .reserve(.third, .line(1), .line(2, .pear))
+        )
+        let sale = Sell(lines: [.line(4), .line(pears, .pear)], sale: SaleID(unchecked: "a"))
+        scene.run(chain.submit(.told(.sell(sale))))
+        let cures = scene.state.journal.filter { $0.kind == .release }
+        #expect(cures.map(\.reservation?.id) == released)
+        #expect(scene.level().available == 0 && scene.level(.pear).available == 0)
+        #expect(LedgerAudit.check(scene.state) == [])
+    }
+
+    @Test func `one fact releases only so many holds, of all its levels together`() throws {
+        var scene = Scene.withStore()
+        var chain = Chain()
+        for sku in [SKU.apple, .pear] {
+            scene.run(.receive(.line(200 - scene.level(sku).onHand, sku)))
+            for number in 0..<200 {
+                scene.run(
+                    .reserve(ReservationID(unchecked: "\(sku.text)-\(number)"), .line(1, sku))
+                )
+            }
+        }
+        let sale = Sell(lines: [.line(200), .line(200, .pear)], sale: SaleID(unchecked: "a"))
+        scene.run(chain.submit(.told(.sell(sale))))
+        #expect(scene.level().reserved == 0)
+        #expect(scene.level(.pear).reserved == 400 - Quantity(LedgerLimits.curedHoldsMax))
+        #expect(LedgerAudit.check(scene.state) == [])
+    }
+
     @Test func `orders are never released by themselves: they are named as at risk`() throws {
         var scene = Scene.withStore()
         var chain = Chain()

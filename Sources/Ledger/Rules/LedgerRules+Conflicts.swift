@@ -57,34 +57,27 @@ extension LedgerRules {
         _ state: inout State
     ) throws(State.Failure) -> [Reservation] {
         var chosen: [Reservation] = []
+        // What an earlier level's cures give back at a later one counts.
+        var givenBack: [LevelKey: Quantity] = [:]
         for key in levels {
             let level = try state.level(key)
-            var missing = level.shortfall
-            // What an earlier level's cures give back here counts.
-            for reservation in chosen { missing -= try open(reservation, at: key, &state) }
-            guard missing > 0, level.reserved > 0 else { continue }
-            // Each gives a unit at least, unless it is chosen already.
-            let limit = min(Int(missing), LedgerLimits.curedHoldsMax) + chosen.count
+            var isWanting: Bool {
+                givenBack[key, default: 0] < level.shortfall
+                    && chosen.count < LedgerLimits.curedHoldsMax
+            }
+            guard isWanting, level.reserved > 0 else { continue }
+            // Each gives a unit at least, also one that is chosen already.
+            let limit = min(Int(level.shortfall), LedgerLimits.curedHoldsMax)
             for promise in try promises(at: key, in: .held, limit: limit, &state) {
-                guard missing > 0, chosen.count < LedgerLimits.curedHoldsMax else { break }
+                guard isWanting else { break }
                 guard !chosen.contains(where: { $0.id == promise.id }) else { continue }
                 chosen.append(promise)
-                missing -= try open(promise, at: key, &state)
+                for line in promise.lines where line.open > 0 {
+                    givenBack[try levelKey(line, &state), default: 0] += line.open
+                }
             }
         }
         return chosen
-    }
-
-    private static func open<State: LedgerRows>(
-        _ reservation: Reservation,
-        at key: LevelKey,
-        _ state: inout State
-    ) throws(State.Failure) -> Quantity {
-        var sum: Quantity = 0
-        for line in reservation.lines where line.open > 0 {
-            if try levelKey(line, &state) == key { sum += line.open }
-        }
-        return sum
     }
 
     /// Releases holds, each with its row, and names in the conflicts what is still at risk.
