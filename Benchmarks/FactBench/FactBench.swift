@@ -34,6 +34,8 @@ struct FactBench: AsyncParsableCommand {
     var seconds = 10
     @Option(help: "Orders that were promised all of each item at each store: every fact oversells.")
     var orders = 0
+    @Option(help: "Holds on the last units of each item at each store, which facts take and end.")
+    var holds = 0
     @Option(help: "Sales that are made elsewhere before the stores come back.")
     var salesBefore = 0
 
@@ -45,15 +47,17 @@ struct FactBench: AsyncParsableCommand {
         guard (1...1_000).contains(stores), (stores...100_000_000).contains(facts),
             (1...100_000).contains(skus), (1...50_000).contains(rate), (1...600).contains(seconds),
             (1...LedgerLimits.factsMax).contains(atOnce), (1...1_000_000).contains(perSecond ?? 1),
-            (0...1_000).contains(orders), (0...1_000_000).contains(salesBefore)
+            (0...1_000).contains(orders), (0...1_000_000).contains(salesBefore),
+            (0...10_000).contains(holds)
         else { throw ValidationError("a number is out of bounds") }
+        guard holds == 0 || orders > 0 else { throw ValidationError("--holds needs --orders") }
     }
 
     func run() async throws {
         let addresses = node.split(separator: ",").compactMap { NodeAddress(String($0)) }
         let client = EstoqueClient(nodes: addresses, actor: Ledger.Actor(unchecked: "fact-bench"))
         try await setUp(client)
-        try await send(promises + (0..<salesBefore).map(saleElsewhere), client)
+        try await send(promises + lastHolds + (0..<salesBefore).map(saleElsewhere), client)
         let chains = try await (0..<stores).concurrently { try await chain($0, client) }
         let owns = try await chains.indices.concurrently { try await connect($0, to: addresses) }
         let stock = (0..<skus).map { (sku: Self.sku($0), location: Self.other) }
@@ -145,22 +149,30 @@ struct FactBench: AsyncParsableCommand {
     }
 
     private var promises: [Command] {
-        let owner = Owner(kind: .customer, reference: Reference(unchecked: "bench"))
-        return (0..<stores * skus * orders).flatMap { number -> [Command] in
-            let id = ReservationID(unchecked: "order-\(number)")
-            let line = StockLine(
-                sku: Self.sku(number % skus),
-                location: Self.store(number / skus % stores),
-                quantity: Self.stockEach / Quantity(orders)
-            )
-            let hold = Reserve(
-                reservation: id,
-                owner: owner,
-                lines: [line],
-                ttl: LedgerLimits.ttlMax
-            )
-            return [.reserve(hold), .confirm(Confirm(reservation: id))]
+        (0..<stores * skus * orders).flatMap { number -> [Command] in
+            let units = (Self.stockEach - Quantity(holds)) / Quantity(orders)
+            let order = hold("order", number, units: units)
+            return [.reserve(order), .confirm(Confirm(reservation: order.reservation))]
         }
+    }
+
+    private var lastHolds: [Command] {
+        (0..<stores * skus * holds).map { .reserve(hold("hold", $0, units: 1)) }
+    }
+
+    /// By its number, one level has its turn after the other.
+    private func hold(_ kind: String, _ number: Int, units: Quantity) -> Reserve {
+        let line = StockLine(
+            sku: Self.sku(number % skus),
+            location: Self.store(number / skus % stores),
+            quantity: units
+        )
+        return Reserve(
+            reservation: ReservationID(unchecked: "\(kind)-\(number)"),
+            owner: Owner(kind: .customer, reference: Reference(unchecked: kind)),
+            lines: [line],
+            ttl: LedgerLimits.ttlMax
+        )
     }
 
     private func saleElsewhere(_ number: Int) -> Command {

@@ -134,6 +134,53 @@ struct TraceCostTests {
         #expect(try shop.promises(2, in: .held) == [newest, holds[2]])
     }
 
+    @Test func `of many holds the newest are read, and those that ended are passed once`() throws {
+        let directory = try TemporaryDirectory()
+        var shop = try Shop(directory)
+        try shop.receive(2, times: 600)
+        let holds = try (0..<600).map { _ in try shop.hold(2) }
+        try shop.twin.settle()
+        try shop.twin.crash()
+        #expect(try shop.promises(2, in: .held) == holds.suffix(9).reversed())
+        #expect(shop.twin.state.keysInUse.count < 100)
+        for hold in holds[20...] { try shop.twin.run(.confirm(Confirm(reservation: hold))) }
+        for hold in holds[40...] { try shop.twin.run(.release(Release(reservation: hold))) }
+        #expect(try shop.promises(2, in: .held) == holds[11..<20].reversed())
+        for hold in holds[30..<40] { try shop.twin.run(.release(Release(reservation: hold))) }
+        #expect(try shop.promises(2, in: .confirmed) == holds[21..<30].reversed())
+        let searched = try #require(shop.twin.state.searchedLevels[shop.key(2)])
+        #expect(searched.keys.mapValues(\.count) == [.held: 20, .confirmed: 30])
+    }
+
+    @Test(arguments: 1...3 as ClosedRange<UInt64>)
+    func `what is kept of searches gives what a whole search does`(seed: UInt64) throws {
+        let directory = try TemporaryDirectory()
+        var shop = try Shop(directory)
+        var random = SplitMix(seed: seed)
+        try shop.receive(2, times: 700)
+        var holds = try (0..<560).map { _ in try shop.hold(2) }
+        let key = try shop.key(2)
+        for _ in 0..<60 {
+            for _ in 0..<Int.random(in: 0...30, using: &random) {
+                // Mostly the newest, so that what a short search has found runs out.
+                let reach = min(holds.count, Int.random(in: 0..<4, using: &random) == 0 ? .max : 20)
+                guard let hold = holds.suffix(reach).randomElement(using: &random) else { break }
+                if Int.random(in: 0..<3, using: &random) == 0 {
+                    try shop.twin.run(.confirm(Confirm(reservation: hold)))
+                } else {
+                    try shop.twin.run(.release(Release(reservation: hold)))
+                    holds.removeAll { $0 == hold }
+                }
+            }
+            if Int.random(in: 0..<8, using: &random) == 0 { holds.append(try shop.hold(2)) }
+            if Int.random(in: 0..<8, using: &random) == 0 { try shop.twin.settle() }
+            let state: Reservation.State = Bool.random(using: &random) ? .held : .confirmed
+            let limit = try #require([1, 16, 16, 64, 256].randomElement(using: &random))
+            let found = try shop.twin.state.promises(at: key, in: state, limit: limit)
+            try #require(found == shop.twin.memory.promises(at: key, in: state, limit: limit))
+        }
+    }
+
     @Test func `an expired hold that is confirmed after a search is found by the next`() throws {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)

@@ -5,25 +5,32 @@ extension SQLiteLedgerState {
     /// Rows of the index that are read at once, at most.
     private static let promiseStrideMax = 512
     private static let searchedLevelsMax = 4_096
+    /// The first search of a level is for so many promises, and each further one for eight times more.
+    private static let promisesFirstSearched = 64
 
-    /// Each fact of an oversold level asks, so the level is searched once: until a reservation is taken there, its
+    /// Each fact of an oversold level asks, so what was found is kept: until a reservation is taken there, its
     /// promises can only become fewer.
     package mutating func promises(
         at level: LevelKey,
         in state: Reservation.State,
         limit: Int
     ) throws(StoreError) -> [Reservation] {
-        var found: [Reservation] = []
-        for key in try promiseKeys(at: level) where holds.state(of: key) == state {
-            guard found.count < limit else { break }
-            let promise = try openHold(key)
-            for line in promise.lines where line.open > 0 {
-                guard try levelKey(of: line) == level else { continue }
-                found.append(promise)
-                break
+        guard limit > 0 else { return [] }
+        var searched =
+            if let kept = searchedLevels.removeValue(forKey: level) {
+                kept
+            } else {
+                try search(level, limit: Self.promisesFirstSearched)
             }
+        while true {
+            let found = try newest(limit, of: &searched.keys[state, default: []], state, at: level)
+            if found.count == limit || searched.isWhole {
+                if searchedLevels.count == Self.searchedLevelsMax { searchedLevels = [:] }
+                searchedLevels[level] = searched
+                return found
+            }
+            searched = try search(level, limit: 8 * searched.limit)
         }
-        return found
     }
 
     /// To be told of every row that is appended.
@@ -36,15 +43,48 @@ extension SQLiteLedgerState {
         }
     }
 
-    private mutating func promiseKeys(at level: LevelKey) throws(StoreError) -> [UInt64] {
-        if let keys = searchedLevels[level] { return keys }
-        let keys = try allPromises(at: level).map { promise in
+    private mutating func search(
+        _ level: LevelKey,
+        limit: Int
+    ) throws(StoreError) -> SearchedPromises {
+        let found = try promises(at: level, reserved: try self.level(level).reserved, limit: limit)
+        let keys = found.map { promise in
             guard let key = keysInUse[promise.id] else { preconditionFailure("it was just read") }
             return key
         }
-        if searchedLevels.count == Self.searchedLevelsMax { searchedLevels = [:] }
-        searchedLevels[level] = keys
-        return keys
+        return SearchedPromises(newestFirst: keys, limit: limit)
+    }
+
+    /// Drops the keys that it passes and that can never be in that state again, so that no fact passes them twice.
+    private mutating func newest(
+        _ limit: Int,
+        of keys: inout [UInt64],
+        _ wanted: Reservation.State,
+        at level: LevelKey
+    ) throws(StoreError) -> [Reservation] {
+        var found: [Reservation] = []
+        var kept: [UInt64] = []
+        while found.count < limit, let key = keys.popLast() {
+            let state = holds.state(of: key)
+            if state == wanted {
+                let promise = try openHold(key)
+                guard try hasUnits(promise, at: level) else { continue }
+                found.append(promise)
+            }
+            if state == wanted || state == .held { kept.append(key) }
+        }
+        keys += kept.reversed()
+        return found
+    }
+
+    private mutating func hasUnits(
+        _ reservation: Reservation,
+        at level: LevelKey
+    ) throws(StoreError) -> Bool {
+        for line in reservation.lines where line.open > 0 {
+            if try levelKey(of: line) == level { return true }
+        }
+        return false
     }
 
     /// Found by the journal's index: in memory first, and then in SQLite's.
@@ -136,6 +176,23 @@ extension SQLiteLedgerState {
     private func journalKind(_ sequence: UInt64) throws(StoreError) -> JournalRow.Kind? {
         guard let arena = arena(of: sequence) else { return try reader.journalKind(sequence) }
         return arena.rows[Int(sequence - arena.firstSequence)].kind
+    }
+}
+
+/// The newest promises of a level, as a search has found them; some may have ended since.
+struct SearchedPromises {
+    /// How many the search was for.
+    let limit: Int
+    /// Whether a search for more would find no more.
+    let isWhole: Bool
+    /// Of those that are in a state or may yet come to it, the oldest first: cures take from the end.
+    var keys: [Reservation.State: [UInt64]]
+
+    init(newestFirst found: [UInt64], limit: Int) {
+        self.limit = limit
+        isWhole = found.count < limit || limit >= LedgerLimits.promiseRowsMax
+        let oldestFirst = Array(found.reversed())
+        keys = [.held: oldestFirst, .confirmed: oldestFirst]
     }
 }
 

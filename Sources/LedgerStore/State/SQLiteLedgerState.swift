@@ -79,8 +79,7 @@ package struct SQLiteLedgerState: LedgerState {
     var open: OpenGeneration
     /// The journal's index; made at its first use, which is rare.
     var traceIndex: TraceIndex?
-    /// The keys of the promises that were found at a level, the newest first; some may have ended since.
-    var searchedLevels: [LevelKey: [UInt64]] = [:]
+    var searchedLevels: [LevelKey: SearchedPromises] = [:]
     /// In order, the oldest first.
     var sealed: [SealedGeneration] = []
     var backlogSize = GenerationSize()
