@@ -20,9 +20,10 @@ struct NodeStart: AsyncParsableCommand {
             Every setting can come from a flag, from the environment (ESTOQUE_ID, ESTOQUE_DATA, \
             ESTOQUE_PEER_ADDRESS, …) or from a JSON file given with --config, in falling \
             precedence. The file is one object with the keys id, data, peerAddress, peerListen, rpcAddress, \
-            httpAddress, members, cluster, clusterID, join, watchersMax, changesKept, readMemory, bufferMemory, \
-            factsShare, staffAddress, certificates, allowPlaintext, access, visitorHolds, visitorShare, visitorHoldsAll, \
-            trustedProxies, storefront, archive, archiveCommand, archiveSeconds, logLevel, logFormat.
+            httpAddress, members, cluster, clusterID, join, watchersMax, connectionsMax, changesKept, readMemory, \
+            bufferMemory, factsShare, staffAddress, certificates, allowPlaintext, access, visitorHolds, visitorShare, \
+            visitorHoldsAll, trustedProxies, storefront, archive, archiveCommand, archiveSeconds, volumes, \
+            volumesDays, logLevel, logFormat.
 
             All nodes of a new cluster are started with the same --members and --cluster; \
             afterwards their data directories remember which cluster they belong to.

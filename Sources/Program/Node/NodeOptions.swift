@@ -255,7 +255,7 @@ struct NodeOptions: ParsableArguments {
     var logFormat: String?
 
     /// The settings by their names in file and environment.
-    private var flags: [String: String?] {
+    var flags: [String: String?] {
         [
             "id": id, "data": data, "peerAddress": peerAddress, "rpcAddress": rpcAddress,
             "httpAddress": httpAddress, "members": members, "cluster": cluster,

@@ -7,11 +7,11 @@ import NIOPosix
 struct ImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Bring in items, locations and stock from CSV files.",
+        abstract: "Bring in items, locations and stock from CSV files or workbooks.",
         discussion: """
-            Files are as spreadsheets save them: with commas, semicolons or tabs, in UTF-8, UTF-16 \
-            or Windows-1252, with decimal points or commas, packed by gzip or xz or not. One of the \
-            first lines names the columns, in any order, in English or Portuguese. How a file was \
+            Files are as spreadsheets save them: workbooks (.xlsx), or text with commas, semicolons or \
+            tabs, in UTF-8, UTF-16 or Windows-1252, with decimal points or commas, packed by gzip or xz or \
+            not. One of the first lines names the columns, in any order, in English or Portuguese. How a file was \
             understood is said; where it may mean two things, nothing is imported, and the message \
             names the option that says which. Every line is imported, or named with its number and \
             the reason why not. What a file has no column for stays as it is.
@@ -38,8 +38,8 @@ struct ImportItems: AsyncParsableCommand {
         abstract: "Create items, or change what a file says of them.",
         discussion: """
             Columns: sku; also title, which new items need, price with currency, state (active, \
-            archived), and attribute:NAME for each property. What there is no column for, and what is \
-            empty, stays as it is; --clear-empty takes away what is empty.
+            archived), barcodes, case_codes, image_url, and attribute:NAME for each property. What there \
+            is no column for, and what is empty, stays as it is; --clear-empty takes away what is empty.
 
             Example: estoque import items catalogue.csv --dry-run
             """

@@ -7,7 +7,7 @@ struct StoreSettingsEdit: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "settings",
         abstract: "Change a store's settings; what isn't given stays as it is.",
-        discussion: "Example: estoque store settings store-7 --online-share 20 --keep-holds"
+        discussion: "Example: estoque store settings store-7 --online-share 20 --no-release-holds"
     )
 
     @OptionGroup var target: StoreTarget

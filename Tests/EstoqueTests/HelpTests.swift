@@ -1,0 +1,54 @@
+import ArgumentParser
+import Foundation
+import Testing
+
+@testable import Lab
+@testable import Program
+
+@Suite struct `What the help says` {
+    private static func discussions(_ command: any ParsableCommand.Type) -> [String] {
+        [command.configuration.discussion] + command.configuration.subcommands.flatMap(discussions)
+    }
+
+    /// The words after `estoque`, as a shell splits them, of each line that shows a command.
+    private static func examples(_ root: any ParsableCommand.Type) -> [[String]] {
+        let lines = discussions(root).flatMap {
+            $0.replacing("\\\n", with: " ").split(separator: "\n")
+        }
+        return lines.compactMap { $0.wholeMatch(of: /(?:Examples?:)? *estoque(?:-lab)? (.*)/)?.1 }
+            .map { $0.matches(of: /'([^']*)'|(\S+)/).map { String($0.1 ?? $0.2 ?? "") } }
+    }
+
+    /// By the subcommand alone: a debug build checks all commands below the one that parses, each time.
+    private static func parse(
+        _ words: ArraySlice<String>,
+        _ command: any ParsableCommand.Type
+    ) throws {
+        let named = command.configuration.subcommands.first {
+            $0.configuration.commandName == words.first
+        }
+        if let named { return try parse(words.dropFirst(), named) }
+        _ = try command.parseAsRoot(Array(words))
+    }
+
+    @Test func `each example is a command that the program takes`() {
+        let roots: [(any ParsableCommand.Type, atLeast: Int)] = [
+            (Estoque.self, 80), (Laboratory.self, 10),
+        ]
+        for (root, atLeast) in roots {
+            let examples = Self.examples(root)
+            #expect(examples.count >= atLeast)
+            for words in examples {
+                #expect(throws: Never.self, "\(words)") { try Self.parse(words[...], root) }
+            }
+        }
+    }
+
+    @Test func `it names the keys of a node's file, and no others`() throws {
+        let list = try #require(
+            NodeStart.configuration.discussion.firstMatch(of: /with the keys ([^.]*)\./)
+        )
+        let keys = try NodeOptions.parse([]).flags.keys
+        #expect(Set(list.1.components(separatedBy: ", ")) == Set(keys))
+    }
+}
