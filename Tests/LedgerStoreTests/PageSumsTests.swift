@@ -104,11 +104,39 @@ import Threads
         // The sum of the items' page has come to the disk, and the page hasn't.
         try [UInt8](repeating: 7, count: 4_096).withUnsafeBytes {
             try file.pageGuard?.sums?.writing($0, at: 8_192) { true }
+            // One that is no neighbour sends it there.
+            try file.pageGuard?.sums?.writing($0, at: 20_480) { true }
         }
         if isFinishedByAnother { try unguarded.settle() }
         try file.beginChecking()
         #expect(try patrol() == nil)
         #expect(try file.openReader().digest() == digest)
+    }
+
+    @Test(arguments: [false, true])
+    func `pages that were copied before their sums were written are no damage`(
+        isFinishedByAnother: Bool
+    ) throws {
+        try file.prepare()
+        try file.settle()
+        let digest = try fill(file)
+        do {
+            // A reader behind the last commit keeps the checkpoint from its end.
+            let reader = try file.openReader()
+            _ = try reader.pin()
+            try file.openForWriting().execute("CREATE TABLE later (value)")
+            #expect(try !Checkpoint(file).copy(holding: .writer).isComplete)
+            try reader.unpin()
+        }
+        let stored = try SumsFile(StoreFile.sumsPath(of: file.path))
+        let length = try bytes(file.path).count
+        try #require(stored[length / 4_096] == nil)
+        if isFinishedByAnother { try unguarded.settle() }
+        try file.beginChecking()
+        #expect(try patrol() == nil)
+        #expect(try file.openReader().digest() == digest)
+        try flip(file.path, at: length - 1)
+        #expect(try patrol()?.isDamage == true)
     }
 
     @Test func `a damaged sum accuses no page`() throws {

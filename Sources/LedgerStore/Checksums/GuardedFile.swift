@@ -2,9 +2,15 @@ import CSQLite
 import Glibc
 import Synchronization
 
-/// An open file of SQLite's with four of its methods replaced.
+/// An open file of SQLite's with five of its methods replaced.
 struct GuardedFile {
     typealias Handle = UnsafeMutablePointer<sqlite3_file>
+
+    /// What a write-ahead log can be told; SQLite leaves the numbers above 100 to others.
+    enum Control: Int32 {
+        case beginGathering = 1_000
+        case endGathering
+    }
 
     /// The file points at these, and so leads to the rest.
     private var methods: sqlite3_io_methods
@@ -13,6 +19,8 @@ struct GuardedFile {
     private let sums: PageSums
     private let isLog: Bool
     private var unsyncedBytes = 0
+    /// During a commit.
+    private var gathered: GatheredFrames?
 
     /// A disk takes writes in turn, so each sync of Raft's log would wait for a whole checkpoint, tens of
     /// milliseconds, were that left to the sync at its end.
@@ -29,6 +37,7 @@ struct GuardedFile {
             GuardedFile.of($0).pointee.write(.init(start: $1, count: Int($2)), at: Int($3))
         }
         methods.xSync = { GuardedFile.of($0).pointee.sync($1) }
+        methods.xFileControl = { GuardedFile.of($0).pointee.control($1, $2) }
         methods.xClose = {
             let guarded = GuardedFile.of($0)
             defer { guarded.deinitialize(count: 1).deallocate() }
@@ -55,7 +64,11 @@ struct GuardedFile {
         plain.pointee.xRead(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))
     }
 
-    func read(_ bytes: UnsafeMutableRawBufferPointer, at offset: Int) -> Int32 {
+    mutating func read(_ bytes: UnsafeMutableRawBufferPointer, at offset: Int) -> Int32 {
+        if gathered?.extent.overlaps(offset..<offset + bytes.count) == true {
+            let code = flush()
+            guard code == SQLITE_OK else { return code }
+        }
         var code = readUnchecked(bytes, at: offset)
         // All else is a header. A page that can't be read is no more sound than one that has changed.
         guard bytes.count == sums.pageBytes else { return code }
@@ -68,7 +81,7 @@ struct GuardedFile {
     }
 
     private mutating func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
-        let code = writeWithSum(bytes, at: offset)
+        let code = isLog ? writeToLog(bytes, at: offset) : writePage(bytes, at: offset)
         guard code == SQLITE_OK else { return code }
         sums.writes.wrappingAdd(1, ordering: .relaxed)
         unsyncedBytes += bytes.count
@@ -78,18 +91,25 @@ struct GuardedFile {
         return plain.pointee.xSync(file, SQLITE_SYNC_NORMAL | SQLITE_SYNC_DATAONLY)
     }
 
-    private func writeWithSum(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
+    private mutating func writeToLog(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
+        let code =
+            gathered?.take(bytes, at: offset) { [plain, file] in plain.write($0, to: file, at: $1) }
+            ?? plain.write(bytes, to: file, at: offset)
+        if code == SQLITE_OK, bytes.count == sums.pageBytes { sums.wroteFrame(bytes, at: offset) }
+        return code
+    }
+
+    private mutating func flush() -> Int32 {
+        gathered?.flush { [plain, file] in plain.write($0, to: file, at: $1) } ?? SQLITE_OK
+    }
+
+    private func writePage(_ page: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
         var code = SQLITE_OK
-        func pass() -> Bool {
-            code = plain.pointee.xWrite(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))
-            return code == SQLITE_OK
-        }
-        guard !isLog else {
-            if pass(), bytes.count == sums.pageBytes { sums.wroteFrame(bytes, at: offset) }
-            return code
-        }
         do throws(StoreError) {
-            try sums.writing(bytes, at: offset, write: pass)
+            try sums.writing(page, at: offset) {
+                code = plain.write(page, to: file, at: offset)
+                return code == SQLITE_OK
+            }
             return code
         } catch {
             return switch error.code {
@@ -100,8 +120,18 @@ struct GuardedFile {
         }
     }
 
-    private func sync(_ flags: Int32) -> Int32 {
-        let code = plain.pointee.xSync(file, flags)
+    private mutating func control(_ number: Int32, _ argument: UnsafeMutableRawPointer?) -> Int32 {
+        switch Control(rawValue: number) {
+        case .beginGathering: gathered = GatheredFrames(pageBytes: sums.pageBytes)
+        case .endGathering: gathered = nil
+        case nil: return plain.pointee.xFileControl(file, number, argument)
+        }
+        return SQLITE_OK
+    }
+
+    private mutating func sync(_ flags: Int32) -> Int32 {
+        var code = flush()
+        if code == SQLITE_OK { code = plain.pointee.xSync(file, flags) }
         guard code == SQLITE_OK, !isLog else { return code }
         do throws(StoreError) {
             try sums.synced()
@@ -109,5 +139,15 @@ struct GuardedFile {
         } catch {
             return error.code == .full ? SQLITE_FULL : StoreError.syncCodes[0]
         }
+    }
+}
+
+extension UnsafePointer<sqlite3_io_methods> {
+    fileprivate func write(
+        _ bytes: UnsafeRawBufferPointer,
+        to file: GuardedFile.Handle,
+        at offset: Int
+    ) -> Int32 {
+        pointee.xWrite(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))
     }
 }

@@ -41,7 +41,7 @@ package final class PagePatrol: Sendable {
             defer { withExtendedLifetime(connection) {} }
             var handle: GuardedFile.Handle?
             sqlite3_file_control(connection.handle, "main", SQLITE_FCNTL_FILE_POINTER, &handle)
-            let pages = GuardedFile.of(handle).pointee
+            var pages = GuardedFile.of(handle).pointee
             let page = UnsafeMutableRawBufferPointer.allocate(
                 byteCount: sums.pageBytes,
                 alignment: 8

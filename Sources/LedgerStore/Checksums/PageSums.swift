@@ -111,8 +111,8 @@ final class PageSums: Sendable {
                 try sums.set(Self.unfinished, to: Self.name(of: LogBeginning(of: path + "-wal")))
                 isCopying = true
             }
-            try sums.set(number, to: Self.sum(page))
-            if !write() { try sums.set(number, to: nil) }
+            try sums.note(number, as: Self.sum(page))
+            if !write() { try sums.note(number, as: nil) }
         }
     }
 

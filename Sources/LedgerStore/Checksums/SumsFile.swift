@@ -1,9 +1,23 @@
 import Glibc
+import Synchronization
 
 /// Numbers of 32 bits in a file, each beside its complement: one that is damaged, or was never written, is unknown.
+///
+/// Any thread may read, and one at a time writes.
 final class SumsFile: Sendable {
+    /// Neighbouring numbers that the file doesn't have yet, as they will be stored.
+    private struct Run {
+        var first = 0
+        var numbers: [UInt64] = []
+
+        var places: Range<Int> { first..<first + numbers.count }
+    }
+
+    private static let runMax = 512
+
     private let descriptor: Int32
     private let path: String
+    private let noted = Mutex(Run())
 
     init(_ path: String) throws(StoreError) {
         let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
@@ -15,20 +29,64 @@ final class SumsFile: Sendable {
     deinit { close(descriptor) }
 
     subscript(place: Int) -> UInt32? {
-        var stored: UInt64 = 0
-        guard pread(descriptor, &stored, 8, 8 * place) == 8 else { return nil }
+        let known = noted.withLock { $0.places ~= place ? $0.numbers[place - $0.first] : nil }
+        var stored = known ?? 0
+        guard known != nil || pread(descriptor, &stored, 8, 8 * place) == 8 else { return nil }
         let number = UInt32(truncatingIfNeeded: UInt64(littleEndian: stored))
         return stored == Self.stored(number) ? number : nil
     }
 
+    /// The number is read from here on, and written with its neighbours: at the latest by the next `set`.
+    ///
+    /// It can't fail for the place that was noted last.
+    func note(_ place: Int, as number: UInt32?) throws(StoreError) {
+        let stored = number.map(Self.stored) ?? 0
+        let isTaken = noted.withLock { run in
+            if run.places ~= place {
+                run.numbers[place - run.first] = stored
+            } else {
+                guard place == run.places.upperBound, run.numbers.count < Self.runMax
+                else { return false }
+                run.numbers.append(stored)
+            }
+            return true
+        }
+        guard !isTaken else { return }
+        try writeNoted()
+        noted.withLock { $0 = Run(first: place, numbers: [stored]) }
+    }
+
+    /// Writes a number, after all that were noted.
     func set(_ place: Int, to number: UInt32?) throws(StoreError) {
-        var stored = number.map(Self.stored) ?? 0
-        guard pwrite(descriptor, &stored, 8, 8 * place) == 8 else {
-            throw Directory.failure("write", path)
+        try writeNoted()
+        try write(Run(first: place, numbers: [number.map(Self.stored) ?? 0]))
+    }
+
+    /// Outside of the lock, so that no reader waits for it.
+    private func writeNoted() throws(StoreError) {
+        try write(noted.withLock { $0 })
+        noted.withLock { $0.numbers = [] }
+    }
+
+    private func write(_ run: Run) throws(StoreError) {
+        var done = 0
+        // A disk that fills takes a part, and says why only when it is given the rest.
+        while done < 8 * run.numbers.count {
+            let taken = run.numbers.withUnsafeBytes {
+                pwrite(
+                    descriptor,
+                    $0.baseAddress?.advanced(by: done),
+                    $0.count - done,
+                    8 * run.first + done
+                )
+            }
+            guard taken > 0 else { throw Directory.failure("write", path) }
+            done += taken
         }
     }
 
     func removeAll() throws(StoreError) {
+        noted.withLock { $0.numbers = [] }
         guard ftruncate(descriptor, 0) == 0 else { throw Directory.failure("truncate", path) }
         try sync()
     }

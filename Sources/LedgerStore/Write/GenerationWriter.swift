@@ -69,7 +69,7 @@ package final class GenerationWriter {
         do throws(StoreError) {
             try writeRows(generations)
             try write(last.header)
-            try commit.run()
+            try connection.gatheringFrames(commit.run)
         } catch {
             // After some errors SQLite has rolled back already.
             if connection.isInTransaction { try? rollback.run() }
