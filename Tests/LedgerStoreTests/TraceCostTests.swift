@@ -25,10 +25,10 @@ struct TraceCostTests {
             )
         }
 
-        mutating func receive(_ item: Int, times: Int) throws {
+        mutating func receive(_ item: Int, times: Int, together: Int = 100) throws {
             for number in 1...times {
                 try twin.run(.receive(Receive(lines: lines(item))))
-                if number.isMultiple(of: 100) || number == times { try twin.settle() }
+                if number.isMultiple(of: together) || number == times { try twin.settle() }
             }
         }
 
@@ -58,10 +58,11 @@ struct TraceCostTests {
         }
     }
 
-    @Test func `later questions read little of what waits`() throws {
+    @Test(arguments: [100, 8_000])
+    func `later questions read little of what waits`(generationRows: Int) throws {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
-        try shop.receive(2, times: 8_000)
+        try shop.receive(2, times: 8_000, together: generationRows)
         let reader = try shop.twin.file.openReader()
         func pages(_ subject: HistoryQuery.Subject) throws -> Int {
             _ = try reader.history(HistoryQuery(subject))
@@ -70,6 +71,38 @@ struct TraceCostTests {
         #expect(try pages(.document(Reference(unchecked: "first"))) > 80)
         #expect(try pages(.document(Reference(unchecked: "second"))) < 40)
         #expect(try pages(.request(RequestID(unchecked: "request-4000"))) < 40)
+    }
+
+    @Test(arguments: [false, true])
+    func `each row of a long generation is found, also in the one block of earlier programs`(
+        isOneBlock: Bool
+    ) throws {
+        let directory = try TemporaryDirectory()
+        var shop = try Shop(directory)
+        try shop.twin.settle()
+        let first = shop.twin.state.header.journalSequence + 1
+        try shop.receive(2, times: 769, together: .max)
+        let term = TraceTerm(try shop.key(2))
+        if isOneBlock {
+            let connection = shop.twin.writer.connection
+            try connection.execute("DELETE FROM trace_pending WHERE first >= \(first)")
+            let insert = try connection.prepare("INSERT INTO trace_pending VALUES (\(first), ?1)")
+            let level = withUnsafeBytes(of: term.rawValue.littleEndian) { Array($0) }
+            let block = (0..<769 as Range<UInt32>).flatMap { distance in
+                withUnsafeBytes(of: distance.littleEndian) { level + $0 }
+            }
+            insert.bind(1, block)
+            try insert.run()
+        }
+        try shop.receive(2, times: 300, together: .max)
+        let index = try TraceIndex(shop.twin.writer.connection)
+        let location = TraceTerm(try #require(term.location))
+        for range in [TraceRange(term), TraceRange(term.item), TraceRange(location)] {
+            for row in first..<first + 1_068 {
+                let found = try index.find(range, in: row...row + 1, newestFirst: true, limit: 9)
+                try #require(found == [row + 1, row])
+            }
+        }
     }
 
     @Test func `a reader that stays finds each row, while stretches grow and become segments`()

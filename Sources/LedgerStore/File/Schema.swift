@@ -26,7 +26,7 @@ import Ledger
 /// trace             the index of the journal: which rows concern a level, a location or a name. Packed
 ///                   and sorted within a segment, a leaf a row
 /// trace_segment     the segments: the rows of the journal that each covers
-/// trace_pending     traces that are not in a segment yet, a generation a row
+/// trace_pending     traces that are not in a segment yet, a block a row
 /// volume, …         what has left the database: see ``VolumeTables``
 /// meta              one row: the position up to which everything here is, and the counters, with a
 ///                   checksum: they decide from where the log is replayed

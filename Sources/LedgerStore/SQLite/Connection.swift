@@ -24,6 +24,7 @@ package final class Connection {
     /// It must outlive the handle.
     private let pageGuard: PageGuard?
     private let walPagesSeen: UnsafeMutablePointer<Int32>
+    weak var slices: Slices?
 
     /// Opens a file; `user` is the name under which the connection is listed.
     package convenience init(

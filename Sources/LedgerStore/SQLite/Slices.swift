@@ -18,6 +18,7 @@ final class Slices {
         self.connection = connection
         self.length = length
         self.rest = rest
+        connection.slices = self
         sqlite3_progress_handler(
             connection.handle,
             Self.instructions,
@@ -33,9 +34,14 @@ final class Slices {
         sqlite3_progress_handler(connection.handle, 0, nil, nil)
     }
 
-    private func goOn() {
+    fileprivate func goOn() {
         guard begun.duration(to: .now) >= length else { return }
         rest()
         begun = .now
     }
+}
+
+extension Connection {
+    /// For long work between two statements, of which SQLite sees nothing.
+    func restIfDue() { slices?.goOn() }
 }

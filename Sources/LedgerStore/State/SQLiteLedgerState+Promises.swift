@@ -6,7 +6,7 @@ extension SQLiteLedgerState {
     private static let promiseStrideMax = 512
     private static let searchedLevelsMax = 4_096
     /// The first search of a level is for so many promises, and each further one for eight times more.
-    private static let promisesFirstSearched = 64
+    private static let promisesFirstSearched = 8
 
     /// Each fact of an oversold level asks, so what was found is kept: until a reservation is taken there, its
     /// promises can only become fewer.

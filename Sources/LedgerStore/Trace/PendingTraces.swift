@@ -9,7 +9,7 @@ final class PendingTraces {
         var sieve: TraceSieve
     }
 
-    private static let stretchRows: UInt64 = 256
+    private static let stretchRows = TraceBlock.rowsMax
 
     private let ends: Statement
     private let blocks: Statement
@@ -88,13 +88,5 @@ final class PendingTraces {
                 try TraceBlock.forEach(bytes, first: first, body)
             }
         }
-    }
-}
-
-extension TraceRange {
-    /// Traces that wait name levels only: those of a location are found among them.
-    @inline(__always)
-    fileprivate func isConcerned(by term: TraceTerm) -> Bool {
-        contains(term) || term.location.map { contains(TraceTerm($0)) } == true
     }
 }

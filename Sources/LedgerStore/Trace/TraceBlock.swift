@@ -1,36 +1,36 @@
-/// The traces of one generation as they wait to be sorted: 8 bytes of term and 4 of distance from the
-/// generation's first row each, little-endian, as they came.
+import Bytes
+
+/// The traces of neighbouring rows as they wait to be sorted: 8 bytes of term and 4 of distance from the
+/// block's first row each, little-endian, as they came.
 enum TraceBlock {
     static let entryBytes = 12
+    /// A block is read whole for each question that it may concern. Earlier programs wrote longer ones.
+    static let rowsMax: UInt64 = 256
 
-    /// The traces that identities are, and others, of rows from `first` on.
+    /// The traces that identities are, and others, of some rows: a block for each ``rowsMax`` of them.
     static func pack(
         _ identities: [IdentityEntry],
         _ traces: [TraceEntry],
-        first: UInt64
-    ) -> [UInt8] {
-        let byteCount = (identities.count + traces.count) * entryBytes
-        return [UInt8](unsafeUninitializedCapacity: byteCount) { buffer, count in
-            let bytes = UnsafeMutableRawBufferPointer(buffer)
-            var offset = 0
-            func put(_ term: TraceTerm, _ sequence: UInt64) {
-                let distance = UInt32(truncatingIfNeeded: sequence - first)
-                bytes.storeBytes(
-                    of: term.rawValue.littleEndian,
-                    toByteOffset: offset,
-                    as: UInt64.self
-                )
-                bytes.storeBytes(
-                    of: distance.littleEndian,
-                    toByteOffset: offset + 8,
-                    as: UInt32.self
-                )
-                offset += entryBytes
-            }
-            for identity in identities { put(TraceTerm(hash: identity.hash), identity.sequence) }
-            for trace in traces { put(trace.term, trace.sequence) }
-            count = offset
+        of rows: Range<UInt64>
+    ) -> [(first: UInt64, bytes: [UInt8])] {
+        var blocks = stride(from: rows.lowerBound, to: rows.upperBound, by: Int(rowsMax)).map {
+            (first: $0, bytes: [UInt8]())
         }
+        let usualBytes = ((identities.count + traces.count) / rows.count + 1) * entryBytes
+        for index in blocks.indices {
+            blocks[index].bytes.reserveCapacity(usualBytes * min(rows.count, Int(rowsMax)))
+        }
+        func put(_ term: TraceTerm, _ sequence: UInt64) {
+            let index = min(Int((sequence - rows.lowerBound) / rowsMax), blocks.count - 1)
+            let distance = UInt32(sequence - blocks[index].first)
+            blocks[index].bytes.append(addingCapacity: entryBytes) {
+                $0.append(littleEndian: term.rawValue)
+                $0.append(littleEndian: distance)
+            }
+        }
+        for identity in identities { put(TraceTerm(hash: identity.hash), identity.sequence) }
+        for trace in traces { put(trace.term, trace.sequence) }
+        return blocks
     }
 
     /// Shows each entry.

@@ -12,8 +12,8 @@ import Ledger
 struct TraceTerm: Hashable, Comparable, Sendable {
     /// Bits that decide which leaf a term is in.
     static let prefixBits: UInt64 = 40
-    private static let shift: UInt64 = 64 - prefixBits
-    private static let locationMark: UInt64 = 1 << 62
+    fileprivate static let shift: UInt64 = 64 - prefixBits
+    fileprivate static let locationMark: UInt64 = 1 << 62
     private static let hashMark: UInt64 = 1 << 63
 
     let rawValue: UInt64
@@ -73,4 +73,15 @@ struct TraceRange: Equatable, Sendable {
     }
 
     func contains(_ term: TraceTerm) -> Bool { terms.contains(term) }
+
+    /// Of a trace that waits. Those name levels only, so a location's are found among them.
+    ///
+    /// Levels and hashes come in no order: each comparison here is nearly always false, which the processor foresees.
+    @inline(__always)
+    func isConcerned(by term: TraceTerm) -> Bool {
+        let (first, last) = (terms.lowerBound.rawValue, terms.upperBound.rawValue)
+        if term.rawValue &- first <= last - first { return true }
+        let asLocation = TraceTerm.locationMark | (term.rawValue & 0xFFFF_FFFF) << TraceTerm.shift
+        return asLocation == first && term.location != nil
+    }
 }

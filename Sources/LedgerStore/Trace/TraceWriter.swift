@@ -3,11 +3,12 @@ import Threads
 /// Writes the index of the journal, as a part of the writer's transactions.
 ///
 /// Traces are not put into a sorted table one by one: most rows touch names and levels that no other
-/// row near them does, so each would cost a page. A generation's wait as they came, one appended row of
+/// row near them does, so each would cost a page. A generation's wait as they came, in appended rows of
 /// `trace_pending`; once enough rows of the journal wait, all their traces are sorted and written
 /// as one *segment*, a run of full pages at the table's end, which is never written again. A question looks
 /// at what waits and into each segment, the newest first: the price of cheap writes.
 final class TraceWriter {
+    private let connection: Connection
     private let appendPending: Statement
     private let readPending: Statement
     private let dropPending: Statement
@@ -22,6 +23,7 @@ final class TraceWriter {
     private var waitingBytes: Int
 
     init(_ connection: Connection, _ limits: StoreLimits) throws(StoreError) {
+        self.connection = connection
         appendPending = try connection.prepare("INSERT INTO trace_pending VALUES (?1, ?2)")
         readPending = try connection.prepare(
             "SELECT first, entries FROM trace_pending ORDER BY first"
@@ -51,16 +53,15 @@ final class TraceWriter {
 
     /// Notes what a generation's journal rows concern.
     func note(_ generation: Generation) throws(StoreError) {
-        let journal = generation.journal
-        guard !journal.rows.isEmpty else { return }
-        let first = journal.firstSequence
-        precondition(journal.rows.count < 1 << 32, "a generation has less than 2³² rows")
-        let packed = TraceBlock.pack(generation.identities, generation.traces, first: first)
-        waitingBytes += packed.count
-        appendPending.bind(1, first)
-        try packed.span.bytes.withUnsafeBytes { bytes throws(StoreError) in
-            appendPending.bind(2, borrowing: bytes)
-            try appendPending.run()
+        let rows = generation.journal.sequences
+        guard !rows.isEmpty else { return }
+        for (first, packed) in TraceBlock.pack(generation.identities, generation.traces, of: rows) {
+            waitingBytes += packed.count
+            appendPending.bind(1, first)
+            try packed.span.bytes.withUnsafeBytes { bytes throws(StoreError) in
+                appendPending.bind(2, borrowing: bytes)
+                try appendPending.run()
+            }
         }
     }
 
@@ -68,7 +69,7 @@ final class TraceWriter {
     func settle(through last: UInt64) throws(StoreError) {
         guard last - covered >= segmentRows || waitingBytes > segmentBytes else { return }
         var entries = try waiting()
-        IndexSort.sort(&entries)
+        IndexSort.sort(&entries, pausing: connection.restIfDue)
         segment += 1
         guard segment < 1 << (63 - TraceTerm.prefixBits) else {
             throw StoreError(.corrupt, "the journal's index has no room for another segment")
@@ -97,6 +98,7 @@ final class TraceWriter {
         entries.reserveCapacity(waitingBytes / TraceBlock.entryBytes * 2)
         defer { readPending.reset() }
         while try readPending.step() {
+            connection.restIfDue()
             let first = readPending.unsigned(0)
             try readPending.withBytes(1) { bytes throws(StoreError) in
                 try TraceBlock.forEach(bytes, first: first) { term, sequence in
