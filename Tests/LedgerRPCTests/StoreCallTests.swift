@@ -80,6 +80,28 @@ import Testing
         }
     }
 
+    @Test func `a store gets less credit for as long as its facts end holds`() async throws {
+        try await withShop { client, _ in
+            _ = try await client.send(StoreShop.register(Shop.store))
+            let there = try await client.stockLevel(Shop.tea, at: Shop.store, .linearizable)
+            for units in [there.value.level.available - 1, 1] {
+                let hold = Reserve(
+                    reservation: .mint(),
+                    owner: Owner(kind: .customer, reference: Reference(unchecked: "somebody")),
+                    lines: [StockLine(sku: Shop.tea, location: Shop.store, quantity: units)],
+                    ttl: LedgerLimits.ttlMax
+                )
+                _ = try await client.send(.reserve(hold))
+            }
+            var outbox = Outbox(Shop.store)
+            // The first two sales end a hold each.
+            for (sales, credit) in [(["s-1"], 16), (["s-2", "s-3", "s-4"], 32), (["s-5"], 64)] {
+                let facts = outbox.write(sales.map { .sale($0, Shop.tea, 1, at: Shop.store) })
+                #expect(try await client.submitFacts(facts).value.credit == credit)
+            }
+        }
+    }
+
     @Test func `a fork freezes the store, until an operator lets an agent take over`() async throws
     {
         try await withShop { client, node in

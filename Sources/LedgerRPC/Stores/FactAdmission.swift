@@ -30,6 +30,8 @@ package struct FactAdmissionLimits: Sendable {
     /// Whatever is written meanwhile waits for all of a submission to be applied, so this is what one of
     /// them may cost everybody else. With fewer, calls take the time that facts should have.
     package var credit = 64
+    /// A fact that ends holds counts as so many: they are searched for, and each gets a row.
+    package var curingFactWeight = 4
     /// Who is refused comes again after this at the earliest.
     package var retryDelayMin = Milliseconds(250)
     /// And at the latest.
@@ -41,6 +43,15 @@ package struct FactAdmissionLimits: Sendable {
     package var share: Int {
         get { Int((100 / (1 + restFactor)).rounded()) }
         set { restFactor = 100 / Double(newValue) - 1 }
+    }
+
+    /// What a store is told with an answer: its next facts are likely to cost what its last did.
+    func credit(after outcome: Outcome) -> Int {
+        guard case .facts(let receipt) = outcome, !receipt.fates.isEmpty else { return credit }
+        let weight = receipt.fates.reduce(0) {
+            $0 + ($1.contains(.curedHolds) ? curingFactWeight : 1)
+        }
+        return max(1, credit * receipt.fates.count / weight)
     }
 }
 

@@ -37,7 +37,7 @@ extension LedgerServices {
         node.hear(incoming.request, deadline: deadline) { [self] answer in
             handle.run { call in
                 if let answer {
-                    call.end(with: .answered(answer)) { $0.messageBytes(credit: gate.credit) }
+                    end(call, withCredit: .answered(answer))
                 } else {
                     submitFacts(incoming, bytes: bytes, for: call)
                 }
@@ -75,10 +75,7 @@ extension LedgerServices {
                 let begun = NIODeadline.now()
                 let done: @Sendable (Int, CommandResult) -> Void = { _, result in
                     gate.leave(bytes: bytes, after: .now() - begun, on: loop)
-                    let credit = gate.credit
-                    handle.run { call in
-                        call.end(with: result) { $0.messageBytes(credit: credit) }
-                    }
+                    handle.run { end($0, withCredit: result) }
                 }
                 do throws(Problem) {
                     let asker = asker(of: handle.onLoop)
@@ -93,6 +90,10 @@ extension LedgerServices {
         // A caller whose time runs out takes the node for dead, and connects to the next.
         let latest = earlyDeadline(of: call)
         gate.enter(store, bytes: bytes, deadline: latest, on: call.channel.eventLoop, job)
+    }
+
+    private func end(_ call: GRPCServerCall, withCredit result: CommandResult) {
+        call.end(with: result) { $0.messageBytes(credit: limits.facts.credit(after: $0.outcome)) }
     }
 }
 

@@ -47,9 +47,6 @@ final class FactGate: Sendable {
         state = Mutex(State(admission: FactAdmission(limits: limits)))
     }
 
-    /// How many facts a store may have under way.
-    var credit: Int { limits.credit }
-
     /// What it has done, how many wait, and the bytes that are under way.
     var standing: (counts: Counts, waiting: Int, bytesUnderWay: Int) {
         state.withLock { ($0.counts, $0.admission.waitingCount, $0.admission.bytesUnderWay) }
