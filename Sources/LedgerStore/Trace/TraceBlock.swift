@@ -4,7 +4,7 @@ import Bytes
 /// block's first row each, little-endian, as they came.
 enum TraceBlock {
     static let entryBytes = 12
-    /// A block is read whole for each question that it may concern. Earlier programs wrote longer ones.
+    /// A block is read whole for each question that it may concern; earlier programs wrote longer ones.
     static let rowsMax: UInt64 = 256
 
     /// The traces that identities are, and others, of some rows: a block for each ``rowsMax`` of them.

@@ -74,7 +74,7 @@ struct TraceRange: Equatable, Sendable {
 
     func contains(_ term: TraceTerm) -> Bool { terms.contains(term) }
 
-    /// Of a trace that waits. Those name levels only, so a location's are found among them.
+    /// Of a trace that waits: those name levels only, so a location's are found among them.
     ///
     /// Levels and hashes come in no order: each comparison here is nearly always false, which the processor foresees.
     @inline(__always)
