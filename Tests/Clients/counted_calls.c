@@ -34,13 +34,13 @@ void *malloc(size_t bytes) {
     return __libc_malloc(bytes);
 }
 
-// SQLite writes by this name, a page at a time.
+// SQLite writes by this name: a page, or the gathered frames of several.
 ssize_t pwrite64(int file, const void *bytes, size_t length, off64_t offset) {
     static ssize_t (*plain)(int, const void *, size_t, off64_t);
     if (!plain) plain = dlsym(RTLD_NEXT, "pwrite64");
-    if (length == PAGE && file >= 0 && file < FILES) {
-        count(PAGES);
-        if (++unsynced[file] > counts[UNSYNCED_PAGES_MAX]) counts[UNSYNCED_PAGES_MAX] = unsynced[file];
+    if (length >= PAGE && file >= 0 && file < FILES) {
+        __atomic_add_fetch(&counts[PAGES], length / PAGE, __ATOMIC_RELAXED);
+        if ((unsynced[file] += length / PAGE) > counts[UNSYNCED_PAGES_MAX]) counts[UNSYNCED_PAGES_MAX] = unsynced[file];
     }
     return plain(file, bytes, length, offset);
 }
