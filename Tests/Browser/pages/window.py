@@ -101,7 +101,12 @@ def shelves_are_filtered_and_sorted_and_back_returns_to_the_place(shop):
         assert page.evaluate(SHIFT) < 0.1
         page.get_by_role("link", name="Sewing").click()
         expect(page.locator(".chip[aria-current]")).to_have_text("Sewing")
-        page.get_by_text("Filter and sort").click()
+        # In one go, so that the choice comes before the browser has told that the filters are open.
+        page.get_by_text("Filter and sort").evaluate("""summary => {
+            summary.click();
+            Object.assign(document.getElementById("sort"), { value: "price" }).dispatchEvent(new Event("change"));
+        }""")
+        expect(page.get_by_label("Sort by")).to_be_focused()
         page.get_by_label("Sort by").select_option(label="Highest price")
         expect(titles.first).to_have_text("Thimble 35")
         expect(page.get_by_label("Sort by")).to_be_focused()

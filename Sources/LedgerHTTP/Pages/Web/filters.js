@@ -59,6 +59,8 @@ export async function filters(wish, go) {
   const names = settings.filters?.filter(hasChoice)
     ?? [...within.keys()].filter((name) => ![settings.category, "restock"].includes(name) && hasChoice(name)).slice(0, FILTERS);
   const inUse = wish.attributes.length - category.length;
+  // The browser tells of a toggle late, maybe after a choice that followed it.
+  isOpen = document.querySelector(".filters details")?.open ?? isOpen;
   return h("div", { class: "filters" },
     all.has(settings.category) && h("nav", { class: "chips", "aria-label": t("categories") },
       chip(t("allCategories")), all.get(settings.category).map((value) => chip(value, `${settings.category}:${value}`))),
