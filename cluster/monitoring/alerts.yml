@@ -169,13 +169,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value | humanize }} stores of {{ $labels.job }} are not heard of"
-          action: "`/ops` says which ones. They go on selling what is allotted to them; look at their line and their agent. Rights are never taken back by the passing of time."
+          action: "`/ops` names them. Check each store's link and agent; its allotted units can't be reserved online until it is back. See docs/runbooks.md#a-store-is-silent."
       - alert: EstoqueStoreForked
         expr: max by (job) (estoque_store_conflicts{kind="fork"}) > 0
         labels: {severity: critical}
         annotations:
           summary: "two databases speak for one store of {{ $labels.job }}: the store is frozen"
-          action: "A copy or an old backup of its database has spoken. Find out which one is true, and let that agent take over with a new epoch."
+          action: "A copy or an old backup of its database has spoken. Find out which one is true, and let that agent take over with a new epoch. See docs/runbooks.md#a-store-is-frozen."
+      - alert: EstoqueConflictsOpen
+        # Every node reports the same conflicts. Forks have an alert of their own.
+        expr: sum by (job) (max by (job, kind) (estoque_store_conflicts{kind!="fork"})) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value | humanize }} conflicts are open in {{ $labels.job }}"
+          action: "`estoque conflict list` shows them. Stock figures may be wrong until each is resolved. See docs/runbooks.md#conflicts-are-open."
       - alert: EstoqueStoreQuarantine
         expr: max by (job) (estoque_store_quarantined) > 0
         for: 15m

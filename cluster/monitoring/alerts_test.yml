@@ -35,13 +35,15 @@ tests:
       - {series: 'estoque_feed_resets_total{job="estoque",instance="n1",reason="slow"}', values: '0+1x80'}
       - {series: 'estoque_store_silent{job="estoque",instance="n1"}', values: '0x20 1x4 0x56'}
       - {series: 'estoque_store_conflicts{job="estoque",instance="n1",kind="fork"}', values: '0x80'}
-      - {series: 'estoque_store_conflicts{job="estoque",instance="n1",kind="oversold"}', values: '5x80'}
+      - {series: 'estoque_store_conflicts{job="estoque",instance="n1",kind="oversold"}', values: '0x20 5x8 0x50'}
       - {series: 'estoque_store_quarantined{job="estoque",instance="n1"}', values: '0x80'}
       - {series: 'estoque_fact_submissions_refused_total{job="estoque",instance="n1"}', values: '0x20 40x60'}
     alert_rule_test:
       - {alertname: EstoqueStoreSilent, eval_time: 6m}
       - {alertname: EstoqueStoreSilent, eval_time: 20m}
       - {alertname: EstoqueStoreForked, eval_time: 20m}
+      - {alertname: EstoqueConflictsOpen, eval_time: 7m}
+      - {alertname: EstoqueConflictsOpen, eval_time: 20m}
       - {alertname: EstoqueStoreQuarantine, eval_time: 20m}
       - {alertname: EstoqueFactsRefused, eval_time: 20m}
       - {alertname: EstoqueCertificateEnds, eval_time: 20m}
@@ -484,7 +486,7 @@ tests:
           - exp_labels: {job: estoque, severity: warning}
             exp_annotations:
               summary: "2 stores of estoque are not heard of"
-              action: "`/ops` says which ones. They go on selling what is allotted to them; look at their line and their agent. Rights are never taken back by the passing of time."
+              action: "`/ops` names them. Check each store's link and agent; its allotted units can't be reserved online until it is back. See docs/runbooks.md#a-store-is-silent."
 
   - name: EstoqueStoreForked fires at once, and for forks alone
     interval: 15s
@@ -501,7 +503,23 @@ tests:
           - exp_labels: {job: estoque, severity: critical}
             exp_annotations:
               summary: "two databases speak for one store of estoque: the store is frozen"
-              action: "A copy or an old backup of its database has spoken. Find out which one is true, and let that agent take over with a new epoch."
+              action: "A copy or an old backup of its database has spoken. Find out which one is true, and let that agent take over with a new epoch. See docs/runbooks.md#a-store-is-frozen."
+
+  - name: EstoqueConflictsOpen fires, and counts each conflict once
+    interval: 15s
+    input_series:
+      - {series: 'estoque_store_conflicts{job="estoque",instance="n1",kind="oversold"}', values: '2x80'}
+      - {series: 'estoque_store_conflicts{job="estoque",instance="n2",kind="oversold"}', values: '2x80'}
+      - {series: 'estoque_store_conflicts{job="estoque",instance="n1",kind="fact"}', values: '4x80'}
+      - {series: 'estoque_store_conflicts{job="estoque",instance="n1",kind="fork"}', values: '1x80'}
+    alert_rule_test:
+      - alertname: EstoqueConflictsOpen
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning}
+            exp_annotations:
+              summary: "6 conflicts are open in estoque"
+              action: "`estoque conflict list` shows them. Stock figures may be wrong until each is resolved. See docs/runbooks.md#conflicts-are-open."
 
   - name: EstoqueStoreQuarantine fires
     interval: 15s
