@@ -38,6 +38,8 @@ package struct AgentSettings: Equatable, Sendable {
     package var reviewEvery = Milliseconds(300_000)
     /// After the ledger had nothing of an item to grant, it isn't asked again for so long, but for a sale.
     package var dryFor = Milliseconds(15_000)
+    /// How long an item's allotment isn't refilled after a recall: twice the time that a node waits for the units.
+    package var refillDelay = Milliseconds(3_000)
     /// How often a full disk is tried again.
     package var roomEvery = Milliseconds(1_000)
     /// A later time of the ledger is a reason to write only when it is so much later.
@@ -62,6 +64,11 @@ package struct AgentSettings: Equatable, Sendable {
     package var factsKeptFor = Milliseconds(604_800_000)
     /// Those with a payment are kept for so long, since goods come back with their receipts.
     package var receiptsKeptFor = Milliseconds(100 * 86_400_000)
+
+    #if KNOWN_BUGS
+    /// The mistake that a test has switched on.
+    package var knownBug: AgentBug?
+    #endif
 
     /// The usual ones.
     package init() {}

@@ -36,7 +36,7 @@ package protocol StoreDesk: Sendable {
     /// What the receipts of a day, YYMMDD, add up to.
     func takings(of day: String) async throws(DeskClosed) -> Takings
     /// What has been counted and isn't booked yet, by SKU after one.
-    func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine]
+    func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [OpenCountLine]
     /// How it stands with the agent.
     func status() async throws(DeskClosed) -> AgentStatus
     /// Units that may be sold without asking, of all items; looks at every one of them.

@@ -10,6 +10,8 @@ public struct Request: Equatable, Sendable {
     ///
     /// Promises are found by their movements. Entries without it must go on being applied as earlier programs do.
     package var movesKeptLines: Bool
+    /// Set by that node once the request has waited long enough for stores to return their allotments.
+    package var skipsRecall = false
     public init(id: RequestID, actor: Actor, command: Command) {
         self.init(id: id, actor: actor, command: command, copies: [], movesKeptLines: false)
     }
@@ -60,6 +62,8 @@ public indirect enum Command: Equatable, Sendable {
     case replayFact(ReplayFact)
     case setAccess(SetAccess)
     case setRetention(SetRetention)
+    /// Submitted by nodes, never by clients.
+    case disconnectStore(DisconnectStore)
     /// Only as what a fact tells: nobody asks for it.
     case returnAllotment(ReturnAllotment)
 }

@@ -19,6 +19,8 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
     case keptLines = 7
     /// Entries that end holds by small portions.
     case pacedExpiry = 8
+    /// The ledger knows which stores are connected, and recalls their allotments on demand.
+    case storeLinks = 9
 
     /// The greatest that this program understands.
     public static let newest = allCases[allCases.count - 1]
@@ -29,6 +31,7 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
 extension Request {
     /// What a node must understand to read it.
     public var level: EntryLevel {
+        if skipsRecall { return .storeLinks }
         if movesKeptLines { return .keptLines }
         return copies.isEmpty ? command.level : .retention
     }
@@ -58,6 +61,7 @@ extension Command {
         return switch self {
         case .setAccess: .access
         case .setRetention: .retention
+        case .disconnectStore: .storeLinks
         case .confirm(let command) where command.recipient != nil: .shops
         case .upsertItem(let edit): edit.addsCodes ? .shops : max(edit.level, ofNames)
         case .upsertLocation(let edit): edit.level
@@ -94,7 +98,7 @@ extension Command {
         case .revokeAllotment(let command): command.skus.contains { !$0.isPlain }
         case .returnAllotment(let command): command.lines.contains { !$0.sku.isPlain }
         case .upsertLocation, .extend, .confirm, .cancelTransfer, .registerStore, .resolveConflict,
-            .setAccess, .setRetention, .batch, .submitFacts, .replayFact:
+            .setAccess, .setRetention, .batch, .submitFacts, .replayFact, .disconnectStore:
             false
         }
     }

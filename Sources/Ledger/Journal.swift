@@ -73,6 +73,7 @@ public struct JournalRow: Equatable, Sendable {
         case setRetention = 33
         /// A retired sale or reservation is known again, since goods come back to it.
         case reopen = 34
+        case disconnectStore = 35
     }
 
     public init(

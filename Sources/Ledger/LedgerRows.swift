@@ -24,7 +24,7 @@ public protocol LedgerRows {
 
     /// A level that was never written is all zeros, version 0.
     mutating func level(_ key: LevelKey) throws(Failure) -> StockLevel
-    /// The level, unless nothing of it may be promised online, not even as a backorder.
+    /// The level, unless nothing of it may be promised online, not even as a backorder or after a recall.
     mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel?
     mutating func setLevel(_ level: StockLevel, key: LevelKey)
     /// Whether any level of the item (or of the location) has a bucket that is not zero, but for

@@ -35,8 +35,15 @@ public struct StockLevel: Equatable, Sendable {
     /// What the digital channel may sell.
     public var availableOnline: Quantity { available - safetyStock }
 
-    /// Nil where no line can be placed.
-    package var ifPlaceable: StockLevel? { room(backorders: true) > 0 ? self : nil }
+    /// Nil where no line can be placed, not even after a recall.
+    package var ifPlaceable: StockLevel? { room(backorders: true) > 0 || allotted > 0 ? self : nil }
+
+    /// The level as it would be after a store's agent has returned this many allotted units.
+    package func returning(_ units: Quantity) -> StockLevel {
+        var level = self
+        level.allotted -= units
+        return level
+    }
 
     /// Units that the ledger may place here.
     package func room(backorders: Bool) -> Quantity {

@@ -10,6 +10,11 @@ public struct Answer: Equatable, Sendable {
     public var replayed: Bool
     /// True when nothing was done: this is what the answer would have been at the position.
     public var validated: Bool
+    /// The levels whose allotments the request needs, as they were when it was applied.
+    ///
+    /// If there are any, the refusal is provisional: it is neither journaled nor remembered. The node recalls
+    /// these allotments and submits the request again.
+    package var levelsToRecall: [LevelView] = []
     public init(
         position: Position,
         logTime: LogTime,
@@ -75,6 +80,8 @@ public struct Shortage: Equatable, Sendable {
     public var requested: Quantity
     /// How many could be had.
     public var available: Quantity
+    /// Further units that are allotted to a store that can't be reached.
+    public var unreachable: Quantity = 0
     public init(sku: SKU, location: LocationID?, requested: Quantity, available: Quantity) {
         self.sku = sku
         self.location = location

@@ -27,11 +27,14 @@ extension ProtoNodeRole {
 }
 
 extension ProtoAvailability {
-    init(_ sku: SKU, _ view: ItemView?, at location: LocationID?) {
+    init(_ sku: SKU, _ view: ItemView?, at location: LocationID?, watermark: SalesWatermark?) {
         self.init()
-        let availability = Availability(view, at: location)
+        let availability = Availability(view, at: location, watermark: watermark)
         self.sku = sku.text
         available = availability.available
+        guaranteed = availability.guaranteed
+        connected = availability.isConnected
+        knownThroughUs = availability.knownThrough?.microseconds ?? 0
         switch availability.status {
         case .inStock: status = .inStock
         case .lowStock: status = .lowStock

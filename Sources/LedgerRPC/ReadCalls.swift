@@ -181,7 +181,7 @@ extension LedgerServices {
                 (read) -> Result<ProtoGetAvailabilityResponse, Problem> in
                 var response = ProtoGetAvailabilityResponse()
                 response.availabilities = zip(skus, read.value).map { sku, view in
-                    ProtoAvailability(sku, view, at: location)
+                    ProtoAvailability(sku, view, at: location, watermark: read.stamp.watermark)
                 }
                 response.stamp = ProtoReadStamp(read.stamp)
                 return .success(response)

@@ -14,7 +14,7 @@ final class AvailabilityView: Sendable {
         case level(SKU, LocatedLevel)
         case offer(SKU, LocatedOffer)
         /// It may stand in any entry.
-        case location(Location)
+        case location(Place)
     }
 
     private struct Content {
@@ -35,8 +35,8 @@ final class AvailabilityView: Sendable {
                 }
             case .level(let sku, let level): edit(sku) { $0.view?.set(level) }
             case .offer(let sku, let offer): edit(sku) { $0.view?.set(offer) }
-            case .location(let location):
-                places[location.id] = Place(location)
+            case .location(let place):
+                places[place.location] = place
                 placeChanges += 1
                 placesSince = position
             }

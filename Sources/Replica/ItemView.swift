@@ -6,6 +6,8 @@ package struct ItemView: Equatable, Sendable {
     /// Sorted by location id; locations where the item never had stock are absent.
     package private(set) var levels: [LocatedLevel]
     private(set) var totals = LevelTotals()
+    /// The latest entry that connected or disconnected one of the levels' stores.
+    private(set) var lastLinkChange = Position(0)
     /// Sorted by location id.
     ///
     /// Where nothing is different, there is none; where there is one, there need be no level.
@@ -15,7 +17,12 @@ package struct ItemView: Equatable, Sendable {
         self.item = item
         self.levels = levels
         self.offers = offers
-        for level in levels { totals.count(level) }
+        for level in levels { count(level) }
+    }
+
+    private mutating func count(_ level: LocatedLevel) {
+        totals.count(level)
+        if let agent = level.place.agent { lastLinkChange = max(lastLinkChange, agent.since) }
     }
 
     /// Rises with every change of the item, of a level, an offer or a location here; the same on
@@ -58,7 +65,7 @@ package struct ItemView: Equatable, Sendable {
 extension ItemView {
     /// Replaces the level at its location, or adds it in order.
     package mutating func set(_ level: LocatedLevel) {
-        totals.count(level)
+        count(level)
         let index = levels.place(of: level.place.location) { $0.place.location }
         if index < levels.count, levels[index].place.location == level.place.location {
             totals.count(levels[index], times: -1)
@@ -86,7 +93,9 @@ extension ItemView {
             guard let place = places[levels[index].place.location],
                 place.version > levels[index].place.version
             else { continue }
-            set(LocatedLevel(place: place, level: levels[index].level))
+            var level = levels[index]
+            level.place = place
+            set(level)
         }
     }
 }
@@ -98,14 +107,32 @@ package struct Place: Equatable, Sendable {
     package var kind: Location.Kind
     /// The location's `sells_online` and state ACTIVE: it counts for the digital channel.
     package var sellsOnline: Bool
+    /// Rises with every change of the location, and of its agent's epoch or connection.
     package var version: UInt64
+    /// Nil where the ledger itself keeps the books, so that they are never behind.
+    package var agent: Agent?
 
-    package init(_ location: Location) {
+    package struct Agent: Equatable, Sendable {
+        package var isConnected: Bool
+        /// The entry that last connected or disconnected it.
+        package var since: Position
+        /// As the log had it when the place was read; 0 if the agent has never reported.
+        package var knownThrough: LogTime
+    }
+
+    package init(_ location: Location, agent: StoreAgent? = nil) {
         self.location = location.id
         name = location.name
         kind = location.kind
         sellsOnline = location.sellsOnline && location.state == .active
         version = location.version
+        guard let agent else { return }
+        version += UInt64(agent.epoch) + agent.link.version
+        self.agent = Agent(
+            isConnected: agent.link.isConnected,
+            since: agent.link.since,
+            knownThrough: agent.knownThrough
+        )
     }
 }
 
@@ -114,10 +141,20 @@ package struct LocatedLevel: Equatable, Sendable {
     package var place: Place
     package var level: StockLevel
 
-    package init(place: Place, level: StockLevel) {
+    /// The part of `level.allotted` that the store's agent can return. The rest is held by tills, or frozen.
+    package var allotment: Quantity
+
+    package init(place: Place, level: StockLevel, allotment: Quantity = 0) {
         self.place = place
         self.level = level
+        self.allotment = allotment
     }
+
+    /// The level with the agent's allotment counted as available, since those units are on the shelf.
+    package var shelf: StockLevel { level.returning(allotment) }
+
+    /// The level as a request would find it now, after a recall if the store can be reached.
+    package var reachable: StockLevel { place.agent?.isConnected == true ? shelf : level }
 }
 
 /// An item's price at one location, where it has one of its own.

@@ -52,6 +52,8 @@ package struct ReadStamp: Equatable, Sendable {
     package var staleness: TimeAmount?
     package var node: NodeID
     package var role: NodeRole
+    /// Nil if no store is connected, and in reads that show no availability.
+    package var watermark: SalesWatermark?
 
     package init(position: Position, staleness: TimeAmount?, node: NodeID, role: NodeRole) {
         self.position = position

@@ -111,6 +111,10 @@ package struct NodeLimits: Sendable {
     /// That a store's agent has nothing to tell is written to the log so often at most.
     package var contactMilliseconds: UInt64 = 900_000
 
+    /// A store that has been silent for this long, three of its heartbeats, is marked as disconnected.
+    package var storeSilenceMilliseconds: UInt64 = 15_000
+    /// The timeout for stores to return the allotments that a request needs.
+    package var recallMilliseconds: Int64 = 1_500
     /// Sizes of the log's files and writes.
     package var log = LogLimits()
     /// The database's caches, backlog and checkpoints.

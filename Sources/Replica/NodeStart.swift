@@ -143,6 +143,7 @@ extension ReplicaNode {
         if settings.isArchived { loop.archivedThrough = 0 }
         if let damage = found.damage { loop.stateFailed(damage) }
         loop.loadAccess()
+        loop.loadStoreLinks()
         let bound = NIOLoopBound(loop, eventLoop: eventLoop)
         files.reports.connect(bound, on: eventLoop)
         let node = ReplicaNode(

@@ -28,7 +28,7 @@ package enum PeerMessage: Equatable, Sendable {
     case stateWanted(atLeast: LogIndex)
 
     /// The versions of the messages that a node understands; two nodes speak the highest that both know.
-    package static let versions: ClosedRange<UInt16> = 1...14
+    package static let versions: ClosedRange<UInt16> = 1...15
 
     /// The first version that comes with programs which read entries of a level.
     package static func version(of level: UInt8) -> UInt16 {
@@ -42,6 +42,7 @@ package enum PeerMessage: Equatable, Sendable {
         case .retention: 11
         case .keptLines: 12
         case .pacedExpiry: 14
+        case .storeLinks: 15
         case nil: versions.upperBound
         }
     }

@@ -26,7 +26,8 @@ extension ReplicaCore {
         isCrowded: (NodeID) -> Bool
     ) {
         var reply = PeerMessage.forwardReply(id: id, ForwardResult(.answered(answer)))
-        if case .forwardReply(_, .answered(let bytes)) = reply,
+        // A provisional answer isn't remembered, so the follower couldn't look it up.
+        if case .forwardReply(_, .answered(let bytes)) = reply, answer.levelsToRecall.isEmpty,
             bytes.count > settings.shortAnswerBytes,
             bytes.count > Self.sentAnswerBytesMax || isCrowded(peer),
             case .request(let request, _) = try? LedgerEntry.decode(entry.payload.span.bytes)

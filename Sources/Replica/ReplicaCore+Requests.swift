@@ -4,6 +4,9 @@ import Raft
 
 /// The way of a request: queue, proposal or forwarding, verdict.
 extension ReplicaCore {
+    /// Whether the entries that this node proposes follow the rules of ``EntryLevel/storeLinks``.
+    var usesStoreLinks: Bool { configuration.configuration.level >= EntryLevel.storeLinks.rawValue }
+
     mutating func enqueue(_ request: QueuedRequest) {
         guard queue.count < settings.queuedRequestsMax,
             queuedBytes + request.entry.count <= settings.queuedBytesMax
@@ -53,7 +56,8 @@ extension ReplicaCore {
             LedgerEntry.restamp(
                 &payloads[index],
                 with: LogTime(microseconds: wallMicroseconds),
-                pacingExpiry: pacesExpiry
+                pacingExpiry: pacesExpiry,
+                usingStoreLinks: usesStoreLinks
             )
         }
         lastProposal += 1

@@ -22,17 +22,14 @@ extension ReplicaLoop {
         do {
             let value = try read()
             let status = shared.status()
-            return .success(
-                Stamped(
-                    value: value,
-                    stamp: ReadStamp(
-                        position: Position(core.appliedIndex.rawValue),
-                        staleness: status.staleness,
-                        node: status.id,
-                        role: status.role
-                    )
-                )
+            var stamp = ReadStamp(
+                position: Position(core.appliedIndex.rawValue),
+                staleness: status.staleness,
+                node: status.id,
+                role: status.role
             )
+            stamp.watermark = shared.watermark
+            return .success(Stamped(value: value, stamp: stamp))
         } catch {
             stateFailed(error)
             return .failure(.notReady)

@@ -222,6 +222,7 @@ extension ReplicaLoop {
             metadata: ["snapshot.index": "\(last.index)"]
         )
         loadAccess()
+        loadStoreLinks()
         considerPause()
         if let ticket = exchange.durableTicket { step(.storageDone(ticket)) }
         scheduleTurn()

@@ -228,6 +228,7 @@ extension ReplicaLoop {
         }
         admit()
         failReaders()
+        endOverdueRecalls()
         let admins = self.admins
         self.admins = [:]
         for admin in admins.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {

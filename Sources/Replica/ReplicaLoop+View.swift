@@ -11,7 +11,7 @@ extension ReplicaLoop {
         var levels: [LocatedLevel] = []
         levels.reserveCapacity(stored.count)
         for (levelKey, level) in stored {
-            if let located = try locate(level, at: levelKey.location) { levels.append(located) }
+            if let located = try locate(level, at: levelKey) { levels.append(located) }
         }
         levels.sort { $0.place.location < $1.place.location }
         let offers = try core.state.offers(ofItem: key).map { LocatedOffer($0.offer) }
@@ -24,10 +24,19 @@ extension ReplicaLoop {
 
     private func locate(
         _ level: StockLevel,
-        at key: LocationKey
+        at key: LevelKey
     ) throws(SQLiteLedgerState.Failure) -> LocatedLevel? {
+        guard let place = try place(key.location) else { return nil }
+        var located = LocatedLevel(place: place, level: level)
+        if place.agent != nil, level.allotted > 0 {
+            located.allotment = try core.state.agentAllotment(key)?.allotment.open ?? 0
+        }
+        return located
+    }
+
+    private func place(_ key: LocationKey) throws(SQLiteLedgerState.Failure) -> Place? {
         guard let location = try core.state.location(key) else { return nil }
-        return LocatedLevel(place: Place(location), level: level)
+        return Place(location, agent: links.epochs[key] == nil ? nil : try agent(of: key))
     }
 
     /// Brings what changed since the last time into the readers' view, and lets them know how
@@ -36,6 +45,10 @@ extension ReplicaLoop {
         guard !isStateAway else { return }
         let position = Position(core.appliedIndex.rawValue)
         do {
+            // A new epoch freezes allotments without changing any level, so the items are read again.
+            for store in core.changes.stores where try noteLink(of: store) {
+                shared.view.removeAll(at: position)
+            }
             let changes = shared.view.count == 0 ? [] : try viewChanges()
             shared.view.advance(to: position, by: changes)
         } catch {
@@ -43,6 +56,7 @@ extension ReplicaLoop {
             return
         }
         for key in core.changes.access { publishAccess(key) }
+        recalls.note(changed: core.changes.levels)
         counters.tally.add(core.changes.tally)
         core.changes.removeAll()
         shared.publish(
@@ -70,17 +84,14 @@ extension ReplicaLoop {
         func skuInView(_ key: LevelKey) -> SKU? {
             shared.view.sku(of: key.item) ?? edited[key.item]
         }
-        for key in Set(core.changes.locations) {
+        for key in Set(core.changes.locations + core.changes.stores) {
             // Of a new one no item has a level, or the level is below.
-            guard let location = try core.state.location(key), location.version > 1 else {
-                continue
-            }
-            changes.append(.location(location))
+            if let place = try place(key), place.version > 1 { changes.append(.location(place)) }
         }
         var told = Set<LevelKey>()
         for key in core.changes.levels {
             guard let sku = skuInView(key), told.insert(key).inserted,
-                let level = try locate(core.state.level(key), at: key.location)
+                let level = try locate(core.state.level(key), at: key)
             else { continue }
             changes.append(.level(sku, level))
         }

@@ -54,6 +54,8 @@ final class ReplicaLoop {
     /// The last promotion that was given up here.
     var givenUp: GivenUpPromotion?
     var peersAsOf = PeersAsOf()
+    var links = StoreLinks()
+    var recalls = RecallWaiters()
     var contactsToldAt = NodeInstant(nanoseconds: 0)
     /// A peer has said that this node was removed.
     var isTurnedAway = false
@@ -176,6 +178,8 @@ final class ReplicaLoop {
         turn()
         tidySnapshots()
         tellContacts()
+        watchStoreLinks()
+        endOverdueRecalls()
         keepMarks()
         shared.changes.tick(now: .now())
         publishStatus()
@@ -215,6 +219,7 @@ final class ReplicaLoop {
         bringViewUpToDate()
         publishChanges(names)
         answer()
+        resumeRecalls()
         for event in effects.events { note(event) }
         moveSnapshots()
         for request in effects.load { load(request) }
@@ -257,6 +262,35 @@ final class ReplicaLoop {
     }
 
     // MARK: - Requests
+
+    func submit(
+        _ entries: [[UInt8]],
+        _ label: SubmittedCall.Label,
+        deadline: NIODeadline,
+        completion: @escaping (Int, SubmitResult) -> Void
+    ) {
+        let lines = withCore { $0.longDocuments.lines(of: label.documents) }
+        let submitted = SubmittedCall(entries, label, knownLines: lines, deadline: deadline) {
+            index,
+            verdict in
+            switch verdict {
+            case .result(let result): completion(index, result)
+            case .boundary: completion(index, .unknown)
+            }
+        }
+        submit(submitted)
+    }
+
+    /// Submits one request from the loop itself.
+    func submit(
+        _ request: Request,
+        deadline: NIODeadline,
+        completion: @escaping (SubmitResult) -> Void
+    ) {
+        submit([request.entry], SubmittedCall.Label([request]), deadline: deadline) {
+            completion($1)
+        }
+    }
 
     func submit(_ submitted: SubmittedCall) {
         if admission.takes(submitted) {

@@ -47,15 +47,23 @@ extension ReplicaNode {
         }
     }
 
-    /// Asks for the level that is best for holds, if these requests make some.
+    /// Asks for a level that these requests work without, but work better with. They don't wait for it.
     ///
-    /// Clients of the first release send such requests, so they neither wait for it nor end the way back to that release.
+    /// Holds never take a ledger off the first level, which would end the way back to the first release. A store's
+    /// agent does, because its allotments can't be reserved below ``EntryLevel/storeLinks``.
     /// Once a second at most: it is refused for as long as a member is behind, and takes an admin's place in the queue.
     func wishLevel(for requests: [Request], at level: UInt8, deadline: NIODeadline) {
-        let wanted = EntryLevel.pacedExpiry.rawValue
-        guard level > EntryLevel.first.rawValue, level < wanted,
+        guard level < EntryLevel.storeLinks.rawValue else { return }
+        let wanted: UInt8
+        if requests.contains(where: { [.registerStore, .submitFacts].contains($0.command.kind) }) {
+            wanted = EntryLevel.storeLinks.rawValue
+        } else if level > EntryLevel.first.rawValue, level < EntryLevel.pacedExpiry.rawValue,
             requests.contains(where: \.command.reserves)
-        else { return }
+        {
+            wanted = EntryLevel.pacedExpiry.rawValue
+        } else {
+            return
+        }
         let second = NIODeadline.now().uptimeNanoseconds / 1_000_000_000
         guard shared.levelWishedAt.exchange(second, ordering: .relaxed) != second else { return }
         let raise = AdminRequest.change(.raise(level: wanted), expecting: nil)

@@ -72,28 +72,19 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
-        let entries = requests.map(Self.entry)
-        let label = SubmittedCall.Label(requests)
+        let (entries, label) = (requests.map(\.entry), SubmittedCall.Label(requests))
         // A session's next message must not overtake a long one.
         onLoop(inOrder: true) { loop in
-            let lines = loop.withCore { $0.longDocuments.lines(of: label.documents) }
-            let submitted = SubmittedCall(entries, label, knownLines: lines, deadline: deadline) {
-                index,
-                verdict in
-                switch verdict {
-                case .result(let result): completion(index, result)
-                case .boundary: completion(index, .unknown)
+            loop.submit(entries, label, deadline: deadline) { index, result in
+                if case .answered(let answer) = result, !answer.levelsToRecall.isEmpty {
+                    loop.recall(for: requests[index], after: answer, deadline: deadline) {
+                        completion(index, $0)
+                    }
+                } else {
+                    completion(index, result)
                 }
             }
-            loop.submit(submitted)
         }
-    }
-
-    private static func entry(of request: Request) -> [UInt8] {
-        var entry: [UInt8] = []
-        entry.reserveCapacity(192)
-        LedgerEntry.encode(request, into: &entry)
-        return entry
     }
 
     package func validate(
@@ -101,7 +92,7 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Answer, ReadFailure>) -> Void
     ) {
-        let bytes = Self.entry(of: request).count
+        let bytes = request.entry.count
         onLoop { [self] loop in
             guard loop.trialBytes + bytes <= loop.limits.trialBytesMax else {
                 return completion(.failure(.overloaded))
@@ -138,6 +129,11 @@ package final class ReplicaNode: LedgerNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Answer?) -> Void
     ) {
+        wishLevel(
+            for: [request],
+            at: shared.entryLevel.load(ordering: .relaxed),
+            deadline: deadline
+        )
         onLoop { loop in
             let confirm = { loop.whenReadable(.linearizable, deadline: $0, $1) }
             loop.hearings.ask(until: deadline, by: confirm) { failure in

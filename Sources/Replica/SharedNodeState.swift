@@ -15,6 +15,7 @@ final class SharedNodeState: Sendable {
         /// What the database has was complete as of then.
         var storedCompleteAsOf: NodeInstant?
         var metrics = NodeMetrics(samples: [])
+        var watermark: SalesWatermark?
     }
 
     let inbox = Inbox()
@@ -80,6 +81,11 @@ final class SharedNodeState: Sendable {
         }
     }
 
+    /// The view must have reached the watermark's position.
+    func publish(watermark: SalesWatermark?) { published.withLock { $0.watermark = watermark } }
+
+    var watermark: SalesWatermark? { published.withLock { $0.watermark } }
+
     func publish(metrics: NodeMetrics) {
         published.withLock { $0.metrics = metrics }
     }
@@ -119,12 +125,13 @@ final class SharedNodeState: Sendable {
     private func stamped<Value>(_ read: () -> (Value, Position)?) -> Stamped<Value>? {
         let certificate = published.withLock { $0.status.isReady ? $0 : nil }
         guard let certificate, let (value, position) = read() else { return nil }
-        let stamp = ReadStamp(
+        var stamp = ReadStamp(
             position: position,
             staleness: Self.age(certificate),
             node: certificate.status.id,
             role: certificate.status.role
         )
+        stamp.watermark = certificate.watermark
         return Stamped(value: value, stamp: stamp)
     }
 

@@ -90,7 +90,11 @@ extension ReplicaLoop {
     ) {
         let read = SlicedReads.Read(deadline: deadline) { [unowned self] in
             let tried: ReadResult<Answer> = stamped { () throws(SQLiteLedgerState.Failure) in
-                try LedgerRules.validate(request, on: &core.state)
+                try LedgerRules.validate(
+                    request,
+                    usingStoreLinks: withCore { $0.usesStoreLinks },
+                    on: &core.state
+                )
             }
             done(tried.map(\.value))
             return true

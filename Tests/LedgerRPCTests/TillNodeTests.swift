@@ -47,7 +47,8 @@ import Testing
         func offer(_ sku: SKU) async throws(DeskClosed) -> Offer? { nil }
         func receipt(named name: SaleID) async throws(DeskClosed) -> TillReceipt? { nil }
         func takings(of day: String) async throws(DeskClosed) -> Takings { Takings() }
-        func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine] {
+        func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [OpenCountLine]
+        {
             []
         }
         func openUnits() async throws(DeskClosed) -> Quantity { 0 }

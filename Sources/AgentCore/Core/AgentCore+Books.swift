@@ -67,9 +67,34 @@ extension AgentCore {
         staged.set(.allotment(allotment), AgentKey(.allotment, sku.text))
     }
 
-    /// How many units may be sold without asking.
+    /// Promised to customers and not collected yet.
+    mutating func ownReserved(_ sku: SKU) throws(Rows.Failure) -> Quantity {
+        max(0, try level(sku).reserved - pending.handedOver(sku))
+    }
+
+    /// On the shelf, fit for sale and not reserved, by the store's own book.
+    mutating func ownFree(_ sku: SKU) throws(Rows.Failure) -> Quantity {
+        try ownOnHand(sku) - ownUnavailable(sku) - ownReserved(sku)
+    }
+
+    /// How many units may be sold without asking: the allotment, as far as the shelf covers it.
     mutating func rights(_ sku: SKU) throws(Rows.Failure) -> Quantity {
-        rights(in: try staged.record(AgentKey(.allotment, sku.text)))
+        let open = rights(in: try staged.record(AgentKey(.allotment, sku.text)))
+        guard open > 0, try unsellable(sku) == nil else { return 0 }
+        if settings.has(.keepsUncoveredAllotment) { return open }
+        // What the ledger will have available once it has all facts. Below zero, the allotment is too large.
+        let available =
+            try level(sku).available + pending.onHand(sku) - pending.unavailable(sku)
+            + pending.handedOver(sku) + pending.used(sku, in: head.epoch)
+        let covered = open + min(0, available)
+        // While connected, a grant may rest on a delivery that the copy is about to show. Offline, nothing more comes.
+        return max(0, link.isCutOff ? min(covered, try ownFree(sku)) : covered)
+    }
+
+    /// Why the ledger would refuse to sell an item here; nil if it wouldn't.
+    mutating func unsellable(_ sku: SKU) throws(Rows.Failure) -> Refusal? {
+        if try shop()?.state == .closed { return .locationClosed(head.location) }
+        return try item(sku)?.state == .archived ? .itemArchived(sku) : nil
     }
 
     func rights(in record: AgentRecord?) -> Quantity {

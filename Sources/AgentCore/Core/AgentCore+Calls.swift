@@ -21,6 +21,7 @@ extension AgentCore {
             return
         }
         try pumpCopy()
+        try answerRecalls()
         try giveBackAndAsk()
         try pumpFacts()
         try pumpItems()
@@ -112,7 +113,9 @@ extension AgentCore {
                 times.append((link.lastSubmission ?? clock.steady) + settings.headEvery)
             }
             if link.isUp, mayReview {
-                times.append(review.isReviewing ? clock.steady : review.nextReview)
+                let isDue = review.isReviewing || !review.isEmpty
+                times.append(isDue ? clock.steady : review.nextReview)
+                if let refill = review.nextRefill { times.append(refill) }
             }
         }
         return times.min()

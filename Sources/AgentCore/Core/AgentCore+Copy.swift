@@ -140,13 +140,13 @@ extension AgentCore {
             recall(quantity, of: sku)
         }
         review.nextReview = clock.steady
+        link.reportSoon()
     }
 
     /// What isn't on its way back already is to be given back.
     private mutating func recall(_ quantity: Quantity, of sku: SKU) {
         let wanted = quantity - pending.givenBack(sku)
         review.recalls[sku] = wanted > 0 ? wanted : nil
-        if wanted > 0 { review.add(sku) }
     }
 
     private mutating func apply(_ row: FeedRow) throws(Rows.Failure) {
@@ -168,6 +168,9 @@ extension AgentCore {
             )
             if !isNext { review.add(view.sku) }
         }
+        // Until the ledger knows that all earlier sales have arrived, it can't order later ones against the count.
+        if row.isCount, row.fact == nil { link.reportSoon() }
+        if let store = row.store { take(store.settings) }
         if let sku = row.editedItem { note(edited: sku, at: row.position) }
         if let offer = row.offer { try take(offer, isNext ? .nextOffer : .offer) }
         if let found = row.reservation { try take(found, isNext) }
@@ -186,6 +189,11 @@ extension AgentCore {
                 recall(view.allotment.recalled, of: view.sku)
             }
         }
+    }
+
+    mutating func take(_ settings: StoreSettings) {
+        if settings.onlineShare != storeSettings.onlineShare { review.nextReview = clock.steady }
+        storeSettings = settings
     }
 
     /// Own facts up to this one are in the levels that the feed tells of.

@@ -1,4 +1,4 @@
-package import Ledger
+import Ledger
 
 /// What a till does with the store's open count.
 package enum CountStep: UInt8, Sendable {
@@ -16,14 +16,14 @@ extension AgentCore {
     package mutating func openCount(
         after name: String?,
         limit: Int
-    ) throws(Rows.Failure) -> [CountLine] {
+    ) throws(Rows.Failure) -> [OpenCountLine] {
         try flush()
         return try staged.records(.counted, after: name, limit: limit).compactMap {
             if case .counted(let line) = $0.record { line } else { nil }
         }
     }
 
-    private mutating func counted(_ sku: SKU) throws(Rows.Failure) -> CountLine? {
+    private mutating func counted(_ sku: SKU) throws(Rows.Failure) -> OpenCountLine? {
         guard case .counted(let line)? = try staged.record(AgentKey(.counted, sku.text)) else {
             return nil
         }
@@ -33,7 +33,7 @@ extension AgentCore {
     /// Refuses lines that somebody else has added to or booked since they were shown.
     mutating func outdatedCount(_ request: TillRequest) throws(Rows.Failure) -> Refusal? {
         var moved: [LevelView] = []
-        for line in request.countLines where try counted(line.sku) != line {
+        for line in request.countLines where try counted(line.sku)?.total != line {
             moved.append(
                 LevelView(sku: line.sku, location: head.location, level: try level(line.sku))
             )
@@ -49,7 +49,7 @@ extension AgentCore {
     mutating func noteCount(_ asked: WaitingSale) throws(Rows.Failure) {
         if asked.request.countStep == .discard {
             dropCounted(asked.request)
-        } else if let refusal = try add(part: asked.request.countLines) {
+        } else if let refusal = try add(part: asked.request) {
             return try refuse(asked, refusal)
         }
         let answer = TillAnswer.done(
@@ -60,21 +60,58 @@ extension AgentCore {
     }
 
     /// An item keeps the book of its first part, so that what is sold afterwards stays sold.
-    private mutating func add(part lines: [CountLine]) throws(Rows.Failure) -> Refusal? {
-        var sums: [CountLine] = []
-        for var line in lines {
+    private mutating func add(part: TillRequest) throws(Rows.Failure) -> Refusal? {
+        var sums: [OpenCountLine] = []
+        for var line in part.countLines {
             guard try item(line.sku) != nil else { return .itemNotFound(line.sku) }
-            if let before = try counted(line.sku) {
-                line.counted += before.counted
-                line.book = before.book
+            let before = try counted(line.sku)
+            if let before {
+                line.counted += before.total.counted
+                line.book = before.total.book
+            }
+            var damage = before?.damage
+            if let entered = part.damaged.first(where: { $0.sku == line.sku }) {
+                if damage == nil {
+                    damage = OpenCountLine.Damage(counted: 0, book: try ownUnavailable(line.sku))
+                }
+                damage?.counted += entered.quantity
             }
             guard line.counted <= LedgerLimits.bucketMax else {
                 return .quantityOverflow(line.sku, head.location)
             }
-            sums.append(line)
+            sums.append(OpenCountLine(total: line, damage: damage))
         }
-        for sum in sums { staged.set(.counted(sum), AgentKey(.counted, sum.sku.text)) }
+        for sum in sums { staged.set(.counted(sum), AgentKey(.counted, sum.total.sku.text)) }
         return nil
+    }
+
+    /// By how much a count that is being booked changes the unavailable units of each item.
+    mutating func damageFound(by request: TillRequest) throws(Rows.Failure) -> [StockLine] {
+        var changes: [StockLine] = []
+        for line in request.countLines {
+            let unavailable = try ownUnavailable(line.sku)
+            let entered = request.damaged.first { $0.sku == line.sku }.map {
+                OpenCountLine.Damage(counted: $0.quantity, book: unavailable)
+            }
+            guard let damage = request.countStep == .book ? try counted(line.sku)?.damage : entered
+            else { continue }
+            // Some may have been written off since they were counted.
+            let change = max(damage.counted - damage.book, -unavailable)
+            if change != 0 {
+                changes.append(StockLine(sku: line.sku, location: head.location, quantity: change))
+            }
+        }
+        return changes
+    }
+
+    /// Books those changes as a fact of their own, in the same commit as the count.
+    mutating func correctUnavailable(by changes: [StockLine]) throws(Rows.Failure) {
+        guard !changes.isEmpty,
+            case .book(let plan) = try plan(
+                MarkUnavailable(lines: changes, reason: Reference(unchecked: "COUNT"))
+            )
+        else { return }
+        try book(plan, for: nil)
     }
 }
 

@@ -86,17 +86,21 @@ extension AgentCore {
         guard excesses.isEmpty, !merged.lines.isEmpty else {
             return .refuse(.exceedsRequested(excesses))
         }
-        var lines: [FactPlan.Line] = []
-        for (sku, quantity) in merged.lines {
-            let moved = try moving(sku, -quantity)
-            lines.append(FactPlan.Line(sku: sku, quantity: quantity, right: moved.right))
-        }
         let told = ShipTransfer(
             transfer: transfer.id,
             lines: merged.items,
             document: command.document
         )
-        return .book(FactPlan(command: .shipTransfer(told), lines: lines))
+        var plan = FactPlan(command: .shipTransfer(told), lines: [])
+        for (sku, quantity) in merged.lines {
+            let right = min(quantity, try rights(sku), LedgerLimits.quantityMax)
+            plan.lines.append(FactPlan.Line(sku: sku, quantity: quantity, right: right))
+            guard right < quantity else { continue }
+            plan.shortages.append(shortage(sku, quantity, of: right))
+            let free = try ownFree(sku)
+            if free < quantity { plan.missing.append(shortage(sku, quantity, of: free)) }
+        }
+        return .book(plan)
     }
 
     /// Goods may be here before the copy knows that they were shipped.

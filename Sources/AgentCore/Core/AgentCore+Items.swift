@@ -21,6 +21,7 @@ extension AgentCore {
 
     mutating func take(_ items: [Item], for edited: ArraySlice<EditedItem>) throws(Rows.Failure) {
         for item in items where try self.item(item.sku)?.version ?? 0 < item.version {
+            if try self.item(item.sku)?.state ?? .active != item.state { review.add(item.sku) }
             staged.set(.item(item), AgentKey(.item, item.sku.text))
         }
         for edit in edited {

@@ -82,6 +82,7 @@ extension AgentCore {
         var prices: [Money] = []
         for (sku, quantity) in merged.lines {
             guard try item(sku) != nil else { return .refuse(.itemNotFound(sku)) }
+            if !request.isInHand, let refusal = try unsellable(sku) { return .refuse(refusal) }
             let open = try rights(sku)
             let right = max(0, min(quantity, open))
             plan.lines.append(FactPlan.Line(sku: sku, quantity: quantity, right: right))
@@ -119,7 +120,13 @@ extension AgentCore {
         let merged = MergedItems(command.lines)
         if let sku = merged.overflow { return .refuse(.quantityOverflow(sku, head.location)) }
         var lines: [FactPlan.Line] = []
-        for (sku, quantity) in merged.lines { lines.append(try coming(sku, quantity)) }
+        if let shop = try shop(), shop.state != .active {
+            return .refuse(.locationClosed(head.location))
+        }
+        for (sku, quantity) in merged.lines {
+            if let refusal = try unsellable(sku) { return .refuse(refusal) }
+            lines.append(try coming(sku, quantity))
+        }
         let told = Receive(
             lines: merged.stock(at: head.location),
             document: command.document
@@ -163,7 +170,7 @@ extension AgentCore {
         return .book(FactPlan(command: .count(told), lines: lines))
     }
 
-    private mutating func plan(_ command: MarkUnavailable) throws(Rows.Failure) -> Planned {
+    mutating func plan(_ command: MarkUnavailable) throws(Rows.Failure) -> Planned {
         guard command.reason != nil else { return .refuse(.reasonRequired) }
         let merged = MergedItems(command.lines)
         if let sku = merged.overflow { return .refuse(.quantityOverflow(sku, head.location)) }

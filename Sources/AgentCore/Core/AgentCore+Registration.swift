@@ -61,6 +61,8 @@ extension AgentCore {
         }
         try acknowledge(through: agent.lastSequence)
         link.sentThrough = agent.lastSequence
+        take(agent.settings)
+        link.reportSoon()
         link.isUp = true
         link.isCutOff = false
         cutOffSince = nil

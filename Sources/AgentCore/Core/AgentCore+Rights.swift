@@ -4,9 +4,31 @@ import Ledger
 extension AgentCore {
     private static var linesMax: Int { LedgerLimits.factLinesMax }
 
+    /// Returns what the ledger has recalled. A customer is waiting, so this doesn't queue behind grants or reviews.
+    mutating func answerRecalls() throws(Rows.Failure) {
+        guard !review.recalls.isEmpty, head.rightsUnknownThrough == nil, trouble == nil else {
+            return
+        }
+        if settings.has(.ignoresRecalls) { review.recalls = [:] }
+        var given: [StockLine] = []
+        for (sku, wanted) in review.recalls.sorted(by: { $0.key < $1.key }) {
+            let quantity = min(wanted, try allotment(sku).open, LedgerLimits.quantityMax)
+            if quantity > 0 {
+                given.append(StockLine(sku: sku, location: head.location, quantity: quantity))
+            }
+            review.delayRefill(of: sku, until: clock.steady + settings.refillDelay)
+        }
+        review.recalls = [:]
+        for start in stride(from: 0, to: given.count, by: Self.linesMax) {
+            let lines = Array(given[start...].prefix(Self.linesMax))
+            try giveBack(lines, keepingThem: settings.has(.keepsRecalledUnits))
+        }
+    }
+
     /// One request at a time: what tills wait for first, then what is low.
     mutating func giveBackAndAsk() throws(Rows.Failure) {
         guard mayReview else { return }
+        review.endRefillDelays(at: clock.steady)
         if !waiting.isEmpty { try askForWaiting() }
         guard !link.isGranting else { return }
         try refillReview()
@@ -14,17 +36,16 @@ extension AgentCore {
         var asked: [ItemLine] = []
         var given: [StockLine] = []
         for sku in review.take(Self.linesMax) {
-            let open = try rights(sku)
+            let open = try allotment(sku).open
             let (low, high) = marks(sku)
-            let recalled = min(review.recalls[sku] ?? 0, open)
-            review.recalls[sku] = nil
-            let excess = max(recalled, open - high)
+            let excess = min(open - min(high, try allotmentToKeep(sku)), LedgerLimits.quantityMax)
             if excess > 0 {
                 given.append(
                     StockLine(sku: sku, location: head.location, quantity: excess)
                 )
             } else if open < low, try level(sku).available > 0,
-                !review.isDry(sku, at: clock.steady)
+                !review.isRefillDelayed(sku), !review.isDry(sku, at: clock.steady),
+                try unsellable(sku) == nil
             {
                 asked.append(ItemLine(sku: sku, quantity: high - open))
             }
@@ -33,12 +54,28 @@ extension AgentCore {
         ask(asked)
     }
 
-    private mutating func giveBack(_ lines: [StockLine]) throws(Rows.Failure) {
+    /// The most that the agent should hold of an item, whatever the demand.
+    private mutating func allotmentToKeep(_ sku: SKU) throws(Rows.Failure) -> Quantity {
+        let usable = try rights(sku)
+        // A copy that lacks the last grant may also lack the stock that justified it.
+        guard try level(sku).allotted >= allotment(sku).open + pending.used(sku, in: head.epoch)
+        else { return usable }
+        return max(0, min(usable, storeSettings.allotmentMax(onHand: try ownOnHand(sku))))
+    }
+
+    private mutating func giveBack(
+        _ lines: [StockLine],
+        keepingThem: Bool = false
+    ) throws(Rows.Failure) {
         guard !lines.isEmpty else { return }
         let plan = FactPlan(
             command: .returnAllotment(ReturnAllotment(lines: lines)),
             lines: lines.map {
-                FactPlan.Line(sku: $0.sku, quantity: $0.quantity, right: $0.quantity)
+                FactPlan.Line(
+                    sku: $0.sku,
+                    quantity: $0.quantity,
+                    right: keepingThem ? 0 : $0.quantity
+                )
             }
         )
         try book(plan, for: nil)
@@ -73,8 +110,8 @@ extension AgentCore {
         var places: [SKU: Int] = [:]
         var included: [Int] = []
         for index in waiting.indices {
-            guard case .sell(let command) = waiting[index].request.command else { continue }
-            let lines = MergedItems(command.lines).lines
+            guard case .book(let plan) = try plan(waiting[index].request) else { continue }
+            let lines = plan.lines.map { (sku: $0.sku, quantity: $0.quantity) }
             let new = lines.count { places[$0.sku] == nil }
             guard wanted.count + new <= Self.linesMax else { break }
             for (sku, quantity) in lines {
@@ -92,7 +129,8 @@ extension AgentCore {
         for (sku, quantity) in wanted {
             let open = try rights(sku)
             guard open < quantity else { continue }
-            lines.append(ItemLine(sku: sku, quantity: quantity - open + marks(sku).high))
+            let refill = review.isRefillDelayed(sku) ? 0 : marks(sku).high
+            lines.append(ItemLine(sku: sku, quantity: quantity - open + refill))
         }
         ask(lines)
         guard let call = link.calls.last, link.isGranting else { return }

@@ -78,7 +78,7 @@ extension AgentCore {
         if sale.request.countStep == .part || sale.request.countStep == .discard {
             return try noteCount(sale)
         }
-        guard plan.isSale, !plan.shortages.isEmpty else { return try book(plan, for: sale) }
+        guard !plan.shortages.isEmpty else { return try book(plan, for: sale) }
         switch stage {
         case .first:
             guard waiting.count < settings.waitingMax else {
@@ -88,8 +88,11 @@ extension AgentCore {
                 return
             }
             waiting.append(sale)
-        case .cutOff where settings.policy == .overdraw: try book(plan, for: sale)
         case _ where sale.request.isInHand: try book(plan, for: sale)
+        case _ where !plan.missing.isEmpty: try refuse(sale, .insufficientStock(plan.missing))
+        case .cutOff where settings.policy == .overdraw || !plan.isSale: try book(plan, for: sale)
+        // The online share limits what tills sell, not what the store ships.
+        case .granted where !plan.isSale && storeSettings.onlineShare > 0: try book(plan, for: sale)
         case .granted, .cutOff: try refuse(sale, .insufficientStock(plan.shortages))
         }
     }
@@ -158,7 +161,7 @@ extension AgentCore {
             return
         }
         if head.outboxDepth == 0 { link.progressAt = clock.steady }
-        pending.add(FactEffect(plan.command))
+        pending.add(FactEffect(fact))
         for line in plan.lines where line.right != 0 {
             var allotment = try allotment(line.sku)
             allotment.used += line.right
@@ -167,6 +170,8 @@ extension AgentCore {
         for line in plan.lines { review.add(line.sku) }
         if let sale = plan.returnedSale { try noteReturn(plan, of: sale) }
         if let day = sale?.request.payment?.receipt { try takeReceiptNumber(of: day.text) }
+        let damage =
+            try sale.map { sale throws(Rows.Failure) in try damageFound(by: sale.request) } ?? []
         if let request = sale?.request, request.countStep == .book { dropCounted(request) }
         let receipt = try receipt(plan, fact.payment)
         let till = sale.map { sale in
@@ -178,6 +183,7 @@ extension AgentCore {
         }
         append(encoded, till)
         count(plan)
+        try correctUnavailable(by: damage)
         for ticket in sale?.tickets ?? [] {
             effects.append(.answer(ticket: ticket, .done(receipt)))
         }

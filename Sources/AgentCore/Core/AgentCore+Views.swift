@@ -16,7 +16,7 @@ extension AgentCore {
             price: try price(sku),
             onHand: level.onHand + pending.onHand(sku),
             unavailable: level.unavailable + pending.unavailable(sku),
-            reserved: level.reserved,
+            reserved: try ownReserved(sku),
             incoming: level.incoming,
             rights: try rights(sku)
         )

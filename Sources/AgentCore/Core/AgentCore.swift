@@ -43,6 +43,8 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var editCount = 0
     var demand: DemandMeter
     var review = ReviewQueue()
+    /// What the ledger last reported of the store's settings; the usual ones until the agent has registered.
+    var storeSettings = StoreSettings()
     var effects: [AgentEffect] = []
     /// Why the ledger didn't register it, the last time; nil: it did, or wasn't asked.
     var registrationRefusal: Refusal?
@@ -152,6 +154,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         case .feedLost(let loss): lose(loss)
         case .described(let location):
             if fullDisk == nil, try shop() != location {
+                if try shop()?.state != location.state { review.nextReview = clock.steady }
                 staged.set(.location(location), .location)
             }
         case .tick: break
@@ -195,7 +198,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
             for row in rows {
                 if row.sequence > head.copy?.known ?? 0 {
                     let fact = codec.decode(row.fact, at: head.location)
-                    pending.add(fact.map { FactEffect($0.command) })
+                    pending.add(fact.map { FactEffect($0) })
                 }
                 if row.sequence > head.acknowledged { outbox.add(row.fact.bytes.count) }
             }
@@ -268,42 +271,4 @@ struct OutboxSizes: Sendable {
 
     /// The ledger wants facts again that it had acknowledged.
     mutating func restart() { self = OutboxSizes() }
-}
-
-/// Items whose rights are to be held against their marks, each once, in the order they came.
-struct ReviewQueue: Sendable {
-    private var order: [SKU] = []
-    private var members: Set<SKU> = []
-    private var dryUntil: [SKU: Milliseconds] = [:]
-    /// Units that the ledger wants back.
-    var recalls: [SKU: Quantity] = [:]
-    /// Behind which item of the copy the review of all goes on; nil: it isn't going on.
-    var cursor: String?
-    var isReviewing = false
-    var nextReview = Milliseconds(0)
-
-    var isEmpty: Bool { order.isEmpty }
-
-    mutating func add(_ sku: SKU) {
-        if members.insert(sku).inserted { order.append(sku) }
-    }
-
-    mutating func take(_ limit: Int) -> [SKU] {
-        let taken = Array(order.prefix(limit))
-        order.removeFirst(taken.count)
-        for sku in taken { members.remove(sku) }
-        return taken
-    }
-
-    mutating func note(dry sku: SKU, until time: Milliseconds) {
-        guard dryUntil.count < DemandMeter.itemsMax else { return }
-        dryUntil[sku] = time
-    }
-
-    mutating func isDry(_ sku: SKU, at time: Milliseconds) -> Bool {
-        guard let until = dryUntil[sku] else { return false }
-        if until > time { return true }
-        dryUntil[sku] = nil
-        return false
-    }
 }

@@ -77,6 +77,9 @@ struct CentreLink: Sendable {
 
     var isGranting: Bool { has { if case .grant = $0 { true } else { false } } }
 
+    /// Has the next heartbeat sent as soon as the outbox is empty.
+    mutating func reportSoon() { lastSubmission = nil }
+
     /// The agent has to register before anything else; answers that are still to come mean nothing.
     mutating func renew() {
         isUp = false

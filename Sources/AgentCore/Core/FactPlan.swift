@@ -17,8 +17,11 @@ struct FactPlan: Sendable {
     var sale: SaleID?
     /// The own sale of which something comes back.
     var returnedSale: SaleID?
-    /// Of a sale: what the rights don't cover.
+    /// Of a sale or a shipment: what the rights don't cover.
     var shortages: [Shortage] = []
+
+    /// Of a shipment: what the store's own book doesn't cover.
+    var missing: [Shortage] = []
 
     var isSale: Bool { if case .sell = command { true } else { false } }
     /// Such a fact says in its lines what it gives back.

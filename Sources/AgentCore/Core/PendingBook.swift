@@ -10,6 +10,8 @@ struct FactEffect: Equatable, Sendable {
         var unavailable: Quantity = 0
         /// Rights that were given back.
         var givenBack: Quantity = 0
+        /// Units of the allotment that were used or given back; below zero if they were gained.
+        var used: Quantity = 0
         /// Units of the reservation, or of the transfer, that went or came.
         var ofDocument: Quantity = 0
     }
@@ -22,6 +24,17 @@ struct FactEffect: Equatable, Sendable {
 
     var lines: [Line] = []
     var document: Document?
+    /// The epoch of the allotments that the lines used.
+    var epoch: UInt32 = 0
+
+    init(_ fact: Fact) {
+        self.init(fact.command)
+        epoch = fact.rightsEpoch
+        for index in lines.indices {
+            lines[index].used =
+                fact.rights.indices.contains(index) ? fact.rights[index] : lines[index].givenBack
+        }
+    }
 
     init(_ command: Command) {
         switch command {
@@ -87,6 +100,11 @@ struct PendingBook: Sendable {
         let sku: SKU
     }
 
+    private struct AllotmentLine: Hashable {
+        let epoch: UInt32
+        let sku: SKU
+    }
+
     private var effects: [FactEffect] = []
     /// The sequence of the first of them.
     private var first: UInt64
@@ -95,6 +113,8 @@ struct PendingBook: Sendable {
     private var onHand: [SKU: Quantity] = [:]
     private var unavailable: [SKU: Quantity] = [:]
     private var givenBack: [SKU: Quantity] = [:]
+    private var used: [AllotmentLine: Quantity] = [:]
+    private var handedOver: [SKU: Quantity] = [:]
     private var ofDocuments: [DocumentLine: Quantity] = [:]
 
     /// Nothing yet after a fact.
@@ -103,6 +123,13 @@ struct PendingBook: Sendable {
     func onHand(_ sku: SKU) -> Quantity { onHand[sku] ?? 0 }
     func unavailable(_ sku: SKU) -> Quantity { unavailable[sku] ?? 0 }
     func givenBack(_ sku: SKU) -> Quantity { givenBack[sku] ?? 0 }
+    func used(_ sku: SKU, in epoch: UInt32) -> Quantity {
+        used[AllotmentLine(epoch: epoch, sku: sku)] ?? 0
+    }
+
+    /// Reserved units that customers have collected.
+    func handedOver(_ sku: SKU) -> Quantity { handedOver[sku] ?? 0 }
+
     func moved(_ document: FactEffect.Document, _ sku: SKU) -> Quantity {
         ofDocuments[DocumentLine(document: document, sku: sku)] ?? 0
     }
@@ -133,7 +160,11 @@ struct PendingBook: Sendable {
             Self.add(sign * line.onHand, to: &onHand, line.sku)
             Self.add(sign * line.unavailable, to: &unavailable, line.sku)
             Self.add(sign * line.givenBack, to: &givenBack, line.sku)
+            Self.add(sign * line.used, to: &used, AllotmentLine(epoch: effect.epoch, sku: line.sku))
             guard let document = effect.document else { continue }
+            if case .reservation = document {
+                Self.add(sign * line.ofDocument, to: &handedOver, line.sku)
+            }
             let key = DocumentLine(document: document, sku: line.sku)
             Self.add(sign * line.ofDocument, to: &ofDocuments, key)
         }

@@ -13,10 +13,12 @@ package struct TillRequest: Equatable, Sendable {
     package var countsAgainstBook: Bool
     /// Of a sale or a return; its `receipt` is only the day, as YYMMDD, until the agent has numbered it.
     package var payment: Payment?
-    /// Of a sale: the customer has the goods in hand, so they are sold beyond the rights, and marked.
+    /// Of a sale or a shipment: somebody has the goods in hand, so they leave whatever the books say.
     package var isInHand = false
     /// Of a count that several people make.
     package var countStep: CountStep?
+    /// Of a count: how many of the counted units are damaged or set aside, for the items where that was entered.
+    package var damaged: [ItemLine] = []
 
     package init(
         id: RequestID,
@@ -41,6 +43,7 @@ package struct TillRequest: Equatable, Sendable {
         }
         var rest: [UInt8] = isInHand ? [0] : []
         if let countStep { rest.append(countStep.rawValue) }
+        for line in damaged { rest += "\(line.sku.text)=\(line.quantity);".utf8 }
         payment?.encode(into: &rest)
         for byte in rest { digest = (digest ^ UInt64(byte)) &* 0x100_0000_01B3 }
         return digest

@@ -21,10 +21,14 @@ extension AgentRecord {
             writer.add(ifAny: edit.base) { $0.add($1) }
         case .location(let location): writer.add(location)
         case .counted(let line):
-            writer.add(line.sku)
-            writer.add(line.location)
-            writer.add(line.counted)
-            writer.add(line.book)
+            writer.add(line.total.sku)
+            writer.add(line.total.location)
+            writer.add(line.total.counted)
+            writer.add(line.total.book)
+            if let damage = line.damage {
+                writer.add(damage.counted)
+                writer.add(damage.book)
+            }
         case .number(let number): writer.add(number)
         case .name(let name): writer.add(name)
         }
@@ -63,14 +67,18 @@ extension AgentRecord {
             )
         case .location: self = .location(try reader.record())
         case .counted:
-            self = .counted(
-                CountLine(
-                    sku: try reader.identifier(),
-                    location: try reader.identifier(),
-                    counted: try reader.signed(),
-                    book: try reader.signed()
-                )
+            let total = CountLine(
+                sku: try reader.identifier(),
+                location: try reader.identifier(),
+                counted: try reader.signed(),
+                book: try reader.signed()
             )
+            // Earlier releases stored no damaged units.
+            let damage =
+                reader.isAtEnd
+                ? nil
+                : OpenCountLine.Damage(counted: try reader.signed(), book: try reader.signed())
+            self = .counted(OpenCountLine(total: total, damage: damage))
         case .returned, .stale, .receipt: self = .number(try reader.signed())
         }
         try reader.end()

@@ -12,7 +12,7 @@ package enum AgentRecord: Equatable, Sendable {
     indirect case answer(AnsweredTill)
     case edit(PriceEdit)
     indirect case location(Location)
-    case counted(CountLine)
+    case counted(OpenCountLine)
     /// Units of a sale that came back; the position at which an item was edited; and the like.
     case number(Int64)
     /// The name of another row.

@@ -9,6 +9,8 @@ package struct FeedRow: Equatable, Sendable {
     package var fact: FactMark?
     /// The location's levels that moved, as they were afterwards.
     package var levels: [LevelView] = []
+    /// Whether a count moved them.
+    package var isCount = false
     /// The item that was created or edited.
     package var editedItem: SKU?
     /// The offer of the location as the row left it.
@@ -71,6 +73,7 @@ extension FeedRow {
                 LevelView(sku: place.sku, location: location, level: movement.after)
             )
         }
+        isCount = row.kind == .count && !levels.isEmpty
         if row.outcome?.isRefusal == false, row.kind == .upsertItem, let document = row.document {
             editedItem = SKU(document.text)
         }

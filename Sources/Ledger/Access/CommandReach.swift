@@ -42,7 +42,7 @@ extension Command {
         // Unknown codes turn up at tills; nothing that is there can be changed this way.
         case .upsertItem(let edit): edit.onlyAddsCodes ? [] : nil
         case .upsertLocation, .recallAllotment, .revokeAllotment, .resolveConflict,
-            .replayFact, .setAccess, .setRetention, .returnAllotment:
+            .replayFact, .setAccess, .setRetention, .returnAllotment, .disconnectStore:
             nil
         }
     }

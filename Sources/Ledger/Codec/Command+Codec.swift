@@ -34,6 +34,7 @@ extension Command {
         case .replayFact: .replayFact
         case .setAccess: .setAccess
         case .setRetention: .setRetention
+        case .disconnectStore: .disconnectStore
         case .returnAllotment: .returnAllotment
         }
     }
@@ -117,6 +118,7 @@ extension Command {
         case .resolveConflict(let command): command.write(to: &bytes)
         case .replayFact(let command): command.write(to: &bytes)
         case .setAccess(let command): command.write(to: &bytes)
+        case .disconnectStore(let command): command.write(to: &bytes)
         case .setRetention(let command): bytes.append(varint: UInt64(command.days))
         case .returnAllotment(let command): bytes.append(stockLines: command.lines)
         }
@@ -164,7 +166,7 @@ extension Command {
             // A row of the journal only: nobody can ask for it.
             throw .unknownKind(tag)
         case .batch where inBatch, .submitFacts where inBatch, .replayFact where inBatch,
-            .setAccess where inBatch, .setRetention where inBatch:
+            .setAccess where inBatch, .setRetention where inBatch, .disconnectStore where inBatch:
             throw .unknownKind(tag)
         case _ where options: throw .unknownKind(tag)
         default: return try read(kind, &cursor, bytes)
@@ -198,6 +200,7 @@ extension Command {
         case .resolveConflict: .resolveConflict(try .read(&cursor, bytes))
         case .replayFact: .replayFact(try .read(&cursor, bytes))
         case .setAccess: .setAccess(try .read(&cursor, bytes))
+        case .disconnectStore: .disconnectStore(try .read(&cursor, bytes))
         case .setRetention: .setRetention(SetRetention(days: try cursor.narrow(bytes)))
         case .returnAllotment:
             .returnAllotment(ReturnAllotment(lines: try cursor.stockLines(bytes)))

@@ -96,6 +96,25 @@ extension RecallAllotment {
     }
 }
 
+extension DisconnectStore {
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: location)
+        bytes.append(varint: expectedVersion)
+        bytes.append(varint: knownThrough.microseconds)
+    }
+
+    static func read(
+        _ cursor: inout ByteCursor,
+        _ bytes: RawSpan
+    ) throws(LedgerCodecError) -> DisconnectStore {
+        DisconnectStore(
+            location: try cursor.identifier(bytes),
+            expectedVersion: try cursor.varint(bytes),
+            knownThrough: try cursor.logTime(bytes)
+        )
+    }
+}
+
 extension RevokeAllotment {
     func write(to bytes: inout [UInt8]) {
         bytes.append(identifier: location)

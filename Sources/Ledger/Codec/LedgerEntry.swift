@@ -18,12 +18,20 @@ public struct LedgerEntry: Equatable, Sendable {
     public var content: Content
     /// It ends few of the holds that are due; the leader says so from ``EntryLevel/pacedExpiry`` on.
     public var pacesExpiry: Bool
+    /// The rules of ``EntryLevel/storeLinks`` apply to it; the leader says so from that level on.
+    public var usesStoreLinks: Bool
 
     /// An entry of known content; `request(_:stamp:)` finds a request's digest.
-    public init(stamp: LogTime, content: Content, pacesExpiry: Bool = false) {
+    public init(
+        stamp: LogTime,
+        content: Content,
+        pacesExpiry: Bool = false,
+        usesStoreLinks: Bool = false
+    ) {
         self.stamp = stamp
         self.content = content
         self.pacesExpiry = pacesExpiry
+        self.usesStoreLinks = usesStoreLinks
     }
 
     /// An entry for a request, as decoding its bytes would give it.
@@ -40,7 +48,8 @@ public struct LedgerEntry: Equatable, Sendable {
 /// ```
 /// 0      version
 /// 1      kind: 1 request, 2 tick, 3 boundary, 4 request with copies of documents;
-///        5 and 6: as 1 and 4, and it moves kept lines; 128 more: it paces expiry
+///        5 and 6: as 1 and 4, and it moves kept lines;
+///        flags: 128 it paces expiry, 64 it uses store links, 32 its request skips the recall
 /// 2…3    group, always 0
 /// 4…11   stamp: microseconds, little-endian
 /// 12…    request: id, actor, (copies,) command;  boundary: token;  tick: nothing
@@ -57,14 +66,19 @@ extension LedgerEntry {
         static let moving: UInt8 = 5
         static let movingWithCopies: UInt8 = 6
         static let pacing: UInt8 = 128
+        static let linking: UInt8 = 64
+        static let skippingRecall: UInt8 = 32
         static let group: UInt16 = 0
         static let kindOffset = 1
         static let stampOffset = 4
         static let headBytes = 12
 
         static func kind(of asked: Request) -> UInt8 {
-            if asked.movesKeptLines { return asked.copies.isEmpty ? moving : movingWithCopies }
-            return asked.copies.isEmpty ? request : requestWithCopies
+            let flags = asked.skipsRecall ? skippingRecall : 0
+            if asked.movesKeptLines {
+                return flags | (asked.copies.isEmpty ? moving : movingWithCopies)
+            }
+            return flags | (asked.copies.isEmpty ? request : requestWithCopies)
         }
     }
 
@@ -82,6 +96,7 @@ extension LedgerEntry {
             }
         }
         if pacesExpiry { bytes[start + Layout.kindOffset] |= Layout.pacing }
+        if usesStoreLinks { bytes[start + Layout.kindOffset] |= Layout.linking }
     }
 
     /// Appends the bytes of an entry for a request; the leader stamps it later.
@@ -108,10 +123,12 @@ extension LedgerEntry {
         _ bytes: inout [UInt8],
         at start: Int = 0,
         with stamp: LogTime,
-        pacingExpiry: Bool = false
+        pacingExpiry: Bool = false,
+        usingStoreLinks: Bool = false
     ) {
         precondition(bytes.count - start >= Layout.headBytes, "an encoded entry has a head")
         if pacingExpiry { bytes[start + Layout.kindOffset] |= Layout.pacing }
+        if usingStoreLinks { bytes[start + Layout.kindOffset] |= Layout.linking }
         for index in 0..<8 {
             bytes[start + Layout.stampOffset + index] =
                 UInt8(truncatingIfNeeded: stamp.microseconds >> UInt64(8 * index))
@@ -123,7 +140,8 @@ extension LedgerEntry {
         let version = try cursor.byte(bytes)
         guard version == Layout.version else { throw .unknownVersion(version) }
         let marked = try cursor.byte(bytes)
-        let kind = marked & ~Layout.pacing
+        let kind = marked & ~(Layout.pacing | Layout.linking | Layout.skippingRecall)
+        let skipsRecall = marked & Layout.skippingRecall != 0
         guard Layout.request...Layout.movingWithCopies ~= kind else { throw .unknownKind(marked) }
         let group = try cursor.fixed16(bytes)
         guard group == Layout.group else { throw .unknownGroup(group) }
@@ -139,21 +157,29 @@ extension LedgerEntry {
             let command = try Command.read(&cursor, bytes)
             var hash = MixHash()
             hash.add(bytes, from: start)
-            let request = Request(
+            var request = Request(
                 id: id,
                 actor: actor,
                 command: command,
                 copies: copies,
                 movesKeptLines: kind >= Layout.moving
             )
+            request.skipsRecall = skipsRecall
             content = .request(request, digest: hash.value)
+        case _ where skipsRecall:
+            throw .unknownKind(marked)
         case Layout.tick:
             content = .tick
         default:
             content = .boundary(token: try cursor.varint(bytes))
         }
         try cursor.expectEnd(bytes)
-        return LedgerEntry(stamp: stamp, content: content, pacesExpiry: marked != kind)
+        return LedgerEntry(
+            stamp: stamp,
+            content: content,
+            pacesExpiry: marked & Layout.pacing != 0,
+            usesStoreLinks: marked & Layout.linking != 0
+        )
     }
 }
 

@@ -198,13 +198,18 @@ extension Outcome: LedgerRecord {
 extension Answer: LedgerRecord {
     private static let replayedFlag: UInt8 = 1
     private static let validatedFlag: UInt8 = 2
+    private static let recallFlag: UInt8 = 4
 
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(Self.newestFormat)
         bytes.append(varint: position.rawValue)
         bytes.append(varint: logTime.microseconds)
-        bytes.append((replayed ? Self.replayedFlag : 0) | (validated ? Self.validatedFlag : 0))
+        bytes.append(
+            (replayed ? Self.replayedFlag : 0) | (validated ? Self.validatedFlag : 0)
+                | (levelsToRecall.isEmpty ? 0 : Self.recallFlag)
+        )
         bytes.append(outcome: outcome, in: OutcomeContext(time: logTime, movements: []))
+        if !levelsToRecall.isEmpty { bytes.append(views: levelsToRecall) }
     }
 
     public static func decode(_ bytes: RawSpan) throws(LedgerCodecError) -> Answer {
@@ -212,15 +217,20 @@ extension Answer: LedgerRecord {
         let position = Position(try cursor.varint(bytes))
         let time = LogTime(microseconds: try cursor.varint(bytes))
         let flags = try cursor.byte(bytes)
-        guard flags & ~(replayedFlag | validatedFlag) == 0 else { throw .outOfRange }
+        guard flags & ~(replayedFlag | validatedFlag | recallFlag) == 0 else { throw .outOfRange }
         let outcome = try cursor.outcome(bytes, in: OutcomeContext(time: time, movements: []))
-        try cursor.expectEnd(bytes)
-        return Answer(
+        var answer = Answer(
             position: position,
             logTime: time,
             outcome: outcome,
             replayed: flags & replayedFlag != 0,
             validated: flags & validatedFlag != 0
         )
+        if flags & recallFlag != 0 {
+            answer.levelsToRecall = try cursor.levelViews(bytes)
+            guard !answer.levelsToRecall.isEmpty else { throw .notCanonical }
+        }
+        try cursor.expectEnd(bytes)
+        return answer
     }
 }

@@ -43,11 +43,16 @@ private enum RefusalTag: UInt8 {
     case factNotFound = 39
     case barcodeTaken = 40
     case quantityUnusual = 41
+    /// As `insufficientStock`, followed by the unreachable units of each line.
+    case unreachableStock = 42
 }
 
 extension [UInt8] {
     mutating func append(refusal: Refusal, at time: LogTime) {
         switch refusal {
+        case .insufficientStock(let shortages) where shortages.contains { $0.unreachable != 0 }:
+            append(.unreachableStock, shortages)
+            for shortage in shortages { append(signed: shortage.unreachable) }
         case .insufficientStock(let shortages): append(.insufficientStock, shortages)
         case .itemNotFound(let sku): append(.itemNotFound, sku)
         case .itemArchived(let sku): append(.itemArchived, sku)
@@ -167,6 +172,11 @@ extension ByteCursor {
         let tag: RefusalTag = try enumeration(bytes)
         switch tag {
         case .insufficientStock: return .insufficientStock(try shortages(bytes))
+        case .unreachableStock:
+            var lines = try shortages(bytes)
+            for index in lines.indices { lines[index].unreachable = try signed(bytes) }
+            guard lines.contains(where: { $0.unreachable != 0 }) else { throw .notCanonical }
+            return .insufficientStock(lines)
         case .itemNotFound: return .itemNotFound(try identifier(bytes))
         case .itemArchived: return .itemArchived(try identifier(bytes))
         case .locationNotFound: return .locationNotFound(try identifier(bytes))

@@ -11,6 +11,7 @@ extension StoreRecord: LedgerRecord {
         case quarantined = 6
         case access = 7
         case retention = 8
+        case lastCount = 9
     }
 
     public func encode(into bytes: inout [UInt8]) {
@@ -46,6 +47,9 @@ extension StoreRecord: LedgerRecord {
             bytes.append(Tag.retention.rawValue)
             bytes.append(varint: UInt64(retention.days))
             bytes.append(varint: retention.horizon.microseconds)
+        case .lastCount(let time):
+            bytes.append(Tag.lastCount.rawValue)
+            bytes.append(varint: time.microseconds)
         }
     }
 
@@ -74,6 +78,7 @@ extension StoreRecord: LedgerRecord {
         case .fact: return .fact(hash: try cursor.hash(bytes), fate: try cursor.fate(bytes))
         case .conflict: return .conflict(try cursor.conflict(bytes))
         case .access: return .access(try cursor.grants(bytes))
+        case .lastCount: return .lastCount(try cursor.logTime(bytes))
         case .retention:
             return .retention(
                 Retention(days: try cursor.narrow(bytes), horizon: try cursor.logTime(bytes))
@@ -90,12 +95,20 @@ extension StoreRecord: LedgerRecord {
     }
 }
 
+extension StoreAgent {
+    /// Set in the byte of the state when the link and the time of the last count follow the other fields.
+    fileprivate static let linkFlag: UInt8 = 0x40
+
+    /// An agent without either has the bytes that earlier releases read.
+    fileprivate var hasLinkFields: Bool { link != StoreLink() || lastCountTime.microseconds > 0 }
+}
+
 extension [UInt8] {
     mutating func append(agent: StoreAgent) {
         append(identifier: agent.location)
         append(varint: UInt64(agent.epoch))
         append(identifier: agent.instance)
-        append(agent.state.rawValue)
+        append(agent.state.rawValue | (agent.hasLinkFields ? StoreAgent.linkFlag : 0))
         append(settings: agent.settings)
         append(varint: agent.lastSequence)
         append(hash: agent.lastHash)
@@ -106,6 +119,11 @@ extension [UInt8] {
         append(varint: agent.conflictCount)
         append(varint: agent.quarantineCount)
         append(varint: agent.version)
+        guard agent.hasLinkFields else { return }
+        append(bool: agent.link.isConnected)
+        append(varint: agent.link.since.rawValue)
+        append(varint: agent.link.version)
+        append(varint: agent.lastCountTime.microseconds)
     }
 
     mutating func append(allotment: Allotment) {
@@ -153,7 +171,10 @@ extension ByteCursor {
         let location: LocationID = try identifier(bytes)
         let epoch: UInt32 = try narrow(bytes)
         let instance: Reference = try identifier(bytes)
-        let state: StoreAgent.State = try enumeration(bytes)
+        let flagged = try byte(bytes)
+        guard let state = StoreAgent.State(rawValue: flagged & ~StoreAgent.linkFlag) else {
+            throw .unknownKind(flagged)
+        }
         var agent = StoreAgent(
             location: location,
             epoch: epoch,
@@ -171,6 +192,14 @@ extension ByteCursor {
         agent.conflictCount = try varint(bytes)
         agent.quarantineCount = try varint(bytes)
         agent.version = try varint(bytes)
+        guard flagged & StoreAgent.linkFlag != 0 else { return agent }
+        agent.link = StoreLink(
+            isConnected: try bool(bytes),
+            since: Position(try varint(bytes)),
+            version: try varint(bytes)
+        )
+        agent.lastCountTime = try logTime(bytes)
+        guard agent.hasLinkFields else { throw .notCanonical }
         return agent
     }
 

@@ -9,12 +9,15 @@ struct CommandOrigin {
     let id: RequestID
     let actor: Actor
     let movesKeptLines: Bool
+    /// See ``LedgerEntry/usesStoreLinks``.
+    let usesStoreLinks: Bool
     private(set) var place: Place
 
-    init(_ request: Request, _ place: Place) {
+    init(_ request: Request, _ place: Place, usesStoreLinks: Bool) {
         id = request.id
         actor = request.actor
         movesKeptLines = request.movesKeptLines
+        self.usesStoreLinks = usesStoreLinks
         self.place = place
     }
 

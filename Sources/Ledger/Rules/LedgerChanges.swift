@@ -11,6 +11,8 @@ public struct LedgerChanges: Equatable, Sendable {
     public var locations: [LocationKey] = []
     /// Offers that were created or replaced.
     public var offers: [LevelKey] = []
+    /// Stores whose agent is new, has another epoch, or was connected or disconnected.
+    public var stores: [LocationKey] = []
     /// Rows of grants with another in them.
     public var access: [StoreRecordKey] = []
     /// What the entries came to, counted; refusals too, which change nothing.
@@ -22,6 +24,7 @@ public struct LedgerChanges: Equatable, Sendable {
     /// Whether nothing changed, whatever was counted.
     public var isEmpty: Bool {
         levels.isEmpty && items.isEmpty && locations.isEmpty && offers.isEmpty && access.isEmpty
+            && stores.isEmpty
     }
 
     /// Forgets the keys, not the room for them.
@@ -31,6 +34,7 @@ public struct LedgerChanges: Equatable, Sendable {
         locations.removeAll(keepingCapacity: true)
         offers.removeAll(keepingCapacity: true)
         access.removeAll(keepingCapacity: true)
+        stores.removeAll(keepingCapacity: true)
         tally.clear()
     }
 
@@ -41,6 +45,7 @@ public struct LedgerChanges: Equatable, Sendable {
         locations += later.locations
         offers += later.offers
         access += later.access
+        stores += later.stores
         tally.add(later.tally)
     }
 }

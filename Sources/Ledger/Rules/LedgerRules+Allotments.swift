@@ -23,6 +23,7 @@ extension LedgerRules {
     /// a refusal.
     static func grant<State: LedgerRows>(
         _ command: GrantAllotment,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ sheet: inout LevelSheet
     ) throws(State.Failure) -> Outcome {
@@ -40,7 +41,8 @@ extension LedgerRules {
         let asked = command.lines.map {
             StockLine(sku: $0.sku, location: command.location, quantity: $0.quantity)
         }
-        switch try resolve(asked, to: .promise, &state) {
+        // A draining store takes no new holds, but its tills sell what is left.
+        switch try resolve(asked, to: origin.usesStoreLinks ? .take : .promise, &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }
@@ -105,7 +107,8 @@ extension LedgerRules {
     static func revoke<State: LedgerRows>(
         _ command: RevokeAllotment,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ sheet: inout LevelSheet,
+        _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         guard command.reason != nil else { return .refused(.reasonRequired) }
         var agent: StoreAgent
@@ -132,6 +135,7 @@ extension LedgerRules {
             // The same agent goes on in the next epoch where it was; only its rights are gone.
             closeEpoch(agent, key, &state)
             agent.epoch += 1
+            changes.stores.append(key)
         }
         var views: [AllotmentView] = []
         views.reserveCapacity(lines.count)
@@ -173,9 +177,6 @@ extension LedgerRules {
 extension StockLevel {
     /// How many of so many units can be allotted: what is available, within the share of the store.
     func grantable(_ asked: Quantity, _ settings: StoreSettings) -> Quantity {
-        let share =
-            onHand / 100 * Quantity(100 - settings.onlineShare)
-            + onHand % 100 * Quantity(100 - settings.onlineShare) / 100
-        return max(0, min(asked, available, share - allotted))
+        max(0, min(asked, available, settings.allotmentMax(onHand: onHand) - allotted))
     }
 }

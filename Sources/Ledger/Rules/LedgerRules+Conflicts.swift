@@ -35,10 +35,22 @@ extension LedgerRules {
             state.setStoreRecord(.conflict(conflict), key: key)
             return
         }
-        guard let location = try state.location(level.location)?.id,
-            let sku = try state.item(level.item)?.sku
-        else { preconditionFailure("items and locations are never forgotten") }
-        let conflict = Conflict(
+        state.setStoreRecord(
+            .conflict(try conflict(kind, quantity, level, cause, &state)),
+            key: key
+        )
+    }
+
+    /// A conflict about a level that opens with this entry.
+    static func conflict<State: LedgerRows>(
+        _ kind: Conflict.Kind,
+        _ quantity: Quantity,
+        _ level: LevelKey,
+        _ cause: FactMark?,
+        _ state: inout State
+    ) throws(State.Failure) -> Conflict {
+        let (sku, location) = try names(of: level, &state)
+        return Conflict(
             kind: kind,
             location: location,
             sku: sku,
@@ -47,27 +59,29 @@ extension LedgerRules {
             cause: cause,
             quantity: quantity
         )
-        state.setStoreRecord(.conflict(conflict), key: key)
     }
+
+    /// The number of units by which the promises at a level exceed its stock.
+    typealias Shortfall = (level: LevelKey, units: Quantity)
 
     /// The holds to be released so that no more is promised than there is: the newest first, as many
     /// as it takes.
     static func holdsToRelease<State: LedgerRows>(
-        _ levels: [LevelKey],
+        _ shortfalls: [Shortfall],
         _ state: inout State
     ) throws(State.Failure) -> [Reservation] {
         var chosen: [Reservation] = []
         // What an earlier level's cures give back at a later one counts.
         var givenBack: [LevelKey: Quantity] = [:]
-        for key in levels {
+        for (key, shortfall) in shortfalls {
             let level = try state.level(key)
             var isWanting: Bool {
-                givenBack[key, default: 0] < level.shortfall
+                givenBack[key, default: 0] < shortfall
                     && chosen.count < LedgerLimits.curedHoldsMax
             }
             guard isWanting, level.reserved > 0 else { continue }
             // Each gives a unit at least, also one that is chosen already.
-            let limit = min(Int(level.shortfall), LedgerLimits.curedHoldsMax)
+            let limit = min(Int(shortfall), LedgerLimits.curedHoldsMax)
             for promise in try promises(at: key, in: .held, limit: limit, &state) {
                 guard isWanting else { break }
                 guard !chosen.contains(where: { $0.id == promise.id }) else { continue }
@@ -133,11 +147,13 @@ extension LedgerRules {
             return .refused(.conflictNotFound(command.conflict))
         }
         switch (conflict.kind, command.decision) {
-        case (.oversold, _), (.negativeOnHand, _), (.fork, _), (.unmatched, .apply):
+        case (.oversold, _), (.negativeOnHand, _), (.fork, _):
+            return .refused(.conflictStands(command.conflict))
+        case (.unmatched, .apply) where !conflict.isAboutCount:
             return .refused(.conflictStands(command.conflict))
         case (.unmatched, .dismiss), (.unknownItem, .dismiss), (.edit, .dismiss):
             break
-        case (.unknownItem, .apply):
+        case (.unknownItem, .apply), (.unmatched, .apply):
             guard let sku = conflict.sku else { return .refused(.conflictStands(command.conflict)) }
             let line = StockLine(
                 sku: sku,

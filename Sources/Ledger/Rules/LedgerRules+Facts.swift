@@ -11,6 +11,7 @@ extension LedgerRules {
         _ command: SubmitFacts,
         _ origin: CommandOrigin,
         _ state: inout State,
+        _ sheet: inout LevelSheet,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         guard let key = try state.locationKey(command.location) else {
@@ -53,7 +54,13 @@ extension LedgerRules {
             }
             previous = fact.hash
         }
-        hear(command, &agent, now: state.header.logTime)
+        let isCaughtUp = hear(command, &agent, now: state.header.logTime)
+        if isCaughtUp, origin.usesStoreLinks,
+            agent.link.set(isConnected: true, at: state.header.position)
+        {
+            sheet.reason = .storeConnected
+            changes.stores.append(key)
+        }
         state.setStoreRecord(.agent(agent), key: .agent(key))
         return .facts(
             FactsReceipt(
@@ -67,12 +74,21 @@ extension LedgerRules {
     }
 
     /// Notes that the agent was heard of, and until when all is known of its store.
-    private static func hear(_ command: SubmitFacts, _ agent: inout StoreAgent, now: LogTime) {
+    ///
+    /// Returns true if the agent has no further facts to send.
+    private static func hear(
+        _ command: SubmitFacts,
+        _ agent: inout StoreAgent,
+        now: LogTime
+    ) -> Bool {
         agent.lastSeen = now
         agent.version += 1
         let end = command.firstSequence + UInt64(command.facts.count)
-        guard let through = command.completeThrough, end == agent.lastSequence + 1 else { return }
+        guard let through = command.completeThrough, end == agent.lastSequence + 1 else {
+            return false
+        }
         agent.knownThrough = max(agent.knownThrough, min(through, now))
+        return true
     }
 
     /// Whether the fact is the next one, one that was taken in, or one of another chain.
@@ -122,7 +138,16 @@ extension LedgerRules {
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> FactFate {
-        let fate = try settle(fact, mark, origin, &agent, key, &state, &changes)
+        let fate = try settle(
+            fact,
+            mark,
+            after: agent.knownThrough,
+            origin,
+            &agent,
+            key,
+            &state,
+            &changes
+        )
         agent.lastSequence = mark.sequence
         agent.lastHash = fact.hash
         agent.factCount += 1
@@ -284,7 +309,17 @@ extension LedgerRules {
         if let known = command.fact {
             var fact = aside.fact
             fact.content = .known(known)
-            let fate = try settle(fact, mark, origin, &agent, key, &state, &changes)
+            // A fact that was put aside may be older than any count.
+            let fate = try settle(
+                fact,
+                mark,
+                after: LogTime(microseconds: 0),
+                origin,
+                &agent,
+                key,
+                &state,
+                &changes
+            )
             if fate.isConflict { agent.conflictCount += 1 }
             state.setStoreRecord(
                 .fact(hash: fact.hash, fate: fate),

@@ -6,6 +6,7 @@ extension LedgerRules {
         _ origin: CommandOrigin,
         _ outcome: Outcome,
         movements: consuming [Movement],
+        reason: Reference? = nil,
         _ state: inout State
     ) throws(State.Failure) {
         var document = command.document
@@ -16,7 +17,7 @@ extension LedgerRules {
             kind: command.kind,
             cause: origin.cause(outcome),
             movements: movements,
-            reason: command.reason,
+            reason: reason ?? command.reason,
             document: document,
             sale: outcome.isRefusal ? nil : command.sale,
             &state
@@ -104,6 +105,7 @@ extension Command {
         case .grantAllotment(let command): Reference(unchecked: command.location.text)
         case .recallAllotment(let command): Reference(unchecked: command.location.text)
         case .revokeAllotment(let command): Reference(unchecked: command.location.text)
+        case .disconnectStore(let command): Reference(unchecked: command.location.text)
         case .replayFact(let command): Reference(unchecked: command.mark.location.text)
         case .resolveConflict(let command): Reference(unchecked: command.conflict.description)
         case .setAccess(let command): Reference(unchecked: command.name.text)

@@ -56,6 +56,7 @@ extension LedgerRules {
     /// What was counted, as a difference to the book; never refused for lack of stock.
     static func count<State: LedgerRows>(
         _ command: Count,
+        _ origin: CommandOrigin,
         _ state: inout State,
         _ sheet: inout LevelSheet
     ) throws(State.Failure) -> Outcome {
@@ -81,6 +82,15 @@ extension LedgerRules {
             }
             guard sheet.add(line.quantity, to: .onHand, slot) else {
                 return .refused(.quantityOverflow(line.sku, line.location))
+            }
+            if origin.usesStoreLinks, !sheet.isFact {
+                // The sheet has the difference already.
+                try noteCount(
+                    asked,
+                    at: line.key,
+                    onHandBefore: sheet.level(slot).onHand - line.quantity,
+                    &state
+                )
             }
             // What is there is known now, whatever an agent that is gone may have sold of it.
             if !sheet.isFact, sheet.level(slot).allotted > 0 {

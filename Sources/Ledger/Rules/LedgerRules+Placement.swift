@@ -58,15 +58,16 @@ extension LedgerRules {
         _ state: inout State,
         _ sheet: inout LevelSheet
     ) throws(State.Failure) -> LineResolution {
-        let limit = min(
-            LedgerLimits.placementLocationsMax,
-            LedgerLimits.placementLevelsMax / lines.count
-        )
-        let locations = try state.onlineLocations(limit: limit)
+        let locations = try state.onlineLocations(limit: placementLimit(lines: lines.count))
         switch placement {
         case .whole: return try placeWhole(lines, at: locations, &state, &sheet)
         case .split: return try placeSplit(lines, at: locations, &state, &sheet)
         }
+    }
+
+    /// The number of locations that are tried for this many lines.
+    static func placementLimit(lines: Int) -> Int {
+        min(LedgerLimits.placementLocationsMax, LedgerLimits.placementLevelsMax / max(1, lines))
     }
 
     /// The first location that has all lines, without backorders if there is one.

@@ -18,9 +18,12 @@ extension LedgerRules {
     }
 
     /// Books a fact with its row, and opens the conflicts that it leaves.
+    ///
+    /// The fact is known to have happened after `earliest`, by the ledger's time.
     static func settle<State: LedgerRows>(
         _ submitted: SubmittedFact,
         _ mark: FactMark,
+        after earliest: LogTime,
         _ origin: CommandOrigin,
         _ agent: inout StoreAgent,
         _ key: LocationKey,
@@ -57,14 +60,38 @@ extension LedgerRules {
         }
         for line in known { try use(line, of: fact, &agent, &fate, &state, &sheet) }
         try sheet.write(to: &state, &changes)
-        let amiss = sheet.movements.filter { $0.after.isAmiss }
-        if amiss.contains(where: { $0.after.isOversold }) { fate.insert(.oversold) }
+        if agent.lastCountTime.microseconds > 0 {
+            for line in known {
+                try orderAgainstCount(
+                    line.change,
+                    at: line.level,
+                    isCount: fact.isCount,
+                    mark,
+                    after: earliest,
+                    agent,
+                    &state
+                )
+            }
+        }
+        // Returning an allotment takes nothing from the shelf, so it causes no conflict.
+        let isHarmless = origin.usesStoreLinks && fact.isReturnOfRights
+        let amiss = isHarmless ? [] : sheet.movements.filter { $0.after.isAmiss }
         if amiss.contains(where: { $0.after.onHand < 0 }) { fate.insert(.negativeOnHand) }
-        let oversold = amiss.filter { $0.after.isOversold }.map { $0.key }
+        var shortfalls: [Shortfall] = []
+        for movement in amiss {
+            // The agent returns the units that its shelf can't cover, so no customer loses a hold to them.
+            let unused =
+                origin.usesStoreLinks
+                ? try allotment(movement.key, epoch: agent.epoch, &state).open : 0
+            let units = movement.after.shortfall - unused
+            if units > 0 { shortfalls.append((movement.key, units)) }
+        }
+        let oversold = shortfalls.map { $0.level }
+        if !oversold.isEmpty { fate.insert(.oversold) }
         // What is to be cured is told in rows after this one, but this one says that it is.
         var cures: [Reservation] = []
         if agent.settings.releasesHolds, !oversold.isEmpty {
-            cures = try holdsToRelease(oversold, &state)
+            cures = try holdsToRelease(shortfalls, &state)
             if !cures.isEmpty { fate.insert(.curedHolds) }
         }
         try append(
@@ -201,7 +228,7 @@ extension LedgerRules {
         case .markUnavailable(let command): return try markUnavailable(command, &state, &sheet)
         case .writeOff(let command): return try writeOff(command, &state, &sheet)
         case .returnGoods(let command): return try returnGoods(command, &state, &sheet, &changes)
-        case .count(let command): return try count(command, &state, &sheet)
+        case .count(let command): return try count(command, origin, &state, &sheet)
         case .shipTransfer(let command):
             let transfer = try state.transfer(command.transfer)
             guard transfer?.from == location else {

@@ -3,7 +3,8 @@ extension LedgerRules {
     /// Makes an agent known, renews what is known of it, or hands the store to another.
     static func register<State: LedgerRows>(
         _ command: RegisterStore,
-        _ state: inout State
+        _ state: inout State,
+        _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         guard let key = try state.locationKey(command.location) else {
             return .refused(.locationNotFound(command.location))
@@ -20,6 +21,7 @@ extension LedgerRules {
                 settings: command.settings ?? StoreSettings(),
                 lastSeen: now
             )
+            changes.stores.append(key)
             state.setStoreRecord(.agent(agent), key: .agent(key))
             return .store(agent)
         }
@@ -39,6 +41,8 @@ extension LedgerRules {
             agent.lastSequence = 0
             agent.lastHash = .start
             agent.knownThrough = LogTime(microseconds: 0)
+            agent.link.set(isConnected: false, at: state.header.position)
+            changes.stores.append(key)
             state.setStoreRecord(nil, key: .fork(key))
         } else if agent.state == .frozen {
             // Of the two that share this name nobody knows which one it is.
@@ -48,6 +52,32 @@ extension LedgerRules {
         agent.lastSeen = now
         agent.version += 1
         state.setStoreRecord(.agent(agent), key: .agent(key))
+        return .store(agent)
+    }
+
+    /// Marks a store as unreachable, unless its agent has been active since it was found silent.
+    static func disconnect<State: LedgerRows>(
+        _ command: DisconnectStore,
+        _ state: inout State,
+        _ changes: inout LedgerChanges
+    ) throws(State.Failure) -> Outcome {
+        guard let key = try state.locationKey(command.location) else {
+            return .refused(.locationNotFound(command.location))
+        }
+        guard var agent = try agent(key, &state) else {
+            return .refused(.storeNotRegistered(command.location))
+        }
+        guard agent.version == command.expectedVersion, agent.link.isConnected else {
+            return .refused(.versionMismatch(current: agent.version))
+        }
+        agent.link.set(isConnected: false, at: state.header.position)
+        agent.knownThrough = max(
+            agent.knownThrough,
+            min(command.knownThrough, state.header.logTime)
+        )
+        agent.version += 1
+        state.setStoreRecord(.agent(agent), key: .agent(key))
+        changes.stores.append(key)
         return .store(agent)
     }
 

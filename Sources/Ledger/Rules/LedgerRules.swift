@@ -27,7 +27,7 @@ public enum LedgerRules {
         try expireDue(with: entry, after: previous, &state, &changes)
         switch entry.content {
         case .request(let request, let digest):
-            let answer = try answer(request, digest, &state, &changes)
+            let answer = try answer(request, digest, entry.usesStoreLinks, &state, &changes)
             return Applied(answer: answer, boundary: nil)
         case .tick:
             return Applied(answer: nil, boundary: nil)
@@ -38,9 +38,11 @@ public enum LedgerRules {
 
     /// What the answer to a request would be, if it were applied now; nothing is done or remembered.
     ///
-    /// It holds at the state's position and time: what would expire meanwhile has not.
+    /// It holds at the state's position and time: what would expire meanwhile has not. With `usingStoreLinks` it
+    /// assumes that connected stores return what is recalled from them.
     public static func validate<State: LedgerState>(
         _ request: Request,
+        usingStoreLinks: Bool = false,
         on state: inout State
     ) throws(State.Failure) -> Answer {
         let digest = request.command.payloadDigest()
@@ -53,7 +55,13 @@ public enum LedgerRules {
             if let violation = request.firstViolation() {
                 outcome = .refused(.malformed(violation))
             } else {
-                outcome = try dryRun(request, digest, &state)
+                let origin = CommandOrigin(
+                    request,
+                    .alone(digest: digest),
+                    usesStoreLinks: usingStoreLinks
+                )
+                let tried = try dryRun(request, origin, &state).outcome
+                outcome = try reviewShortage(tried, of: request, origin, &state)?.outcome ?? tried
             }
             answer = Answer(position: header.position, logTime: header.logTime, outcome: outcome)
         }
@@ -61,26 +69,35 @@ public enum LedgerRules {
         return answer
     }
 
-    private static func dryRun<State: LedgerState>(
+    /// Executes a request on staged rows, which are dropped.
+    ///
+    /// With `recalling` it runs as if all connected stores had returned their allotments, and also returns the
+    /// levels at which it needed them.
+    static func dryRun<State: LedgerState>(
         _ request: Request,
-        _ digest: UInt64,
+        _ origin: CommandOrigin,
+        recalling: Bool = false,
         _ state: inout State
-    ) throws(State.Failure) -> Outcome {
-        let origin = CommandOrigin(request, .alone(digest: digest))
-        return try staging(&state) { staged, _ throws(State.Failure) in
+    ) throws(State.Failure) -> (outcome: Outcome, needed: [LevelKey]) {
+        var needed: [LevelKey] = []
+        let outcome = try staging(&state) { staged, _ throws(State.Failure) in
             var changes = LedgerChanges()
+            staged.assumesRecalls = recalling
+            defer { needed = staged.levelsNeedingRecall }
             try reopen(for: request, &staged)
             if case .batch(let batch) = request.command {
                 return try perform(batch, origin, &staged, &changes)
             }
             return try perform(request.command, origin, &staged, &changes)
         }
+        return (outcome, needed)
     }
 
     /// Gives the remembered answer to a repeated request; executes, journals and remembers a new one.
     private static func answer<State: LedgerState>(
         _ request: Request,
         _ digest: UInt64,
+        _ usesStoreLinks: Bool,
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Answer {
@@ -88,21 +105,28 @@ public enum LedgerRules {
             return replay(remembered, of: request.id, digest, header: state.header)
         }
         if !request.copies.isEmpty { try reopen(for: request, &state) }
-        let outcome: Outcome
-        let origin = CommandOrigin(request, .alone(digest: digest))
+        let origin = CommandOrigin(request, .alone(digest: digest), usesStoreLinks: usesStoreLinks)
+        var sheet = LevelSheet()
+        var outcome: Outcome
         if let violation = request.firstViolation() {
             outcome = .refused(.malformed(violation))
-            try append(request.command, origin, outcome, movements: [], &state)
-            changes.tally.count(request.command.kind, outcome)
         } else if case .batch(let batch) = request.command {
             outcome = try answer(batch, origin, &state, &changes)
-            try append(request.command, origin, outcome, movements: [], &state)
-            changes.tally.count(request.command.kind, outcome)
         } else {
-            outcome = try perform(request.command, origin, &state, &changes)
+            outcome = try decide(request.command, origin, &state, &sheet, &changes)
         }
-        let header = state.header
-        return Answer(position: header.position, logTime: header.logTime, outcome: outcome)
+        let (position, logTime) = (state.header.position, state.header.logTime)
+        if outcome.isRefusal, let review = try reviewShortage(outcome, of: request, origin, &state)
+        {
+            if !review.levelsToRecall.isEmpty {
+                var provisional = Answer(position: position, logTime: logTime, outcome: outcome)
+                provisional.levelsToRecall = review.levelsToRecall
+                return provisional
+            }
+            if review.outcome.isRefusal { outcome = review.outcome }
+        }
+        try record(request.command, origin, outcome, sheet, &state, &changes)
+        return Answer(position: position, logTime: logTime, outcome: outcome)
     }
 
     /// An answer as old as the horizon is forgotten, whether or not the state still has it.
@@ -143,20 +167,41 @@ public enum LedgerRules {
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         var sheet = LevelSheet()
+        let outcome = try decide(command, origin, &state, &sheet, &changes)
+        try record(command, origin, outcome, sheet, &state, &changes)
+        return outcome
+    }
+
+    /// Executes a command; the levels that it changes stay in the sheet.
+    private static func decide<State: LedgerRows>(
+        _ command: Command,
+        _ origin: CommandOrigin,
+        _ state: inout State,
+        _ sheet: inout LevelSheet,
+        _ changes: inout LedgerChanges
+    ) throws(State.Failure) -> Outcome {
         let unusual = try command.unusualQuantity { id throws(State.Failure) in
             guard let key = try state.locationKey(id) else { return 0 }
             return try state.location(key)?.quantityBound ?? 0
         }
-        let outcome: Outcome =
-            if let unusual { .refused(unusual) } else {
-                try execute(command, origin, &state, &sheet, &changes)
-            }
+        if let unusual { return .refused(unusual) }
+        return try execute(command, origin, &state, &sheet, &changes)
+    }
+
+    /// Writes the levels of a command that was done, and the journal row in any case.
+    private static func record<State: LedgerRows>(
+        _ command: Command,
+        _ origin: CommandOrigin,
+        _ outcome: Outcome,
+        _ sheet: LevelSheet,
+        _ state: inout State,
+        _ changes: inout LedgerChanges
+    ) throws(State.Failure) {
         let refused = outcome.isRefusal
         if !refused { try sheet.write(to: &state, &changes) }
         changes.tally.count(command.kind, outcome)
         let movements = refused ? [] : sheet.changedMovements
-        try append(command, origin, outcome, movements: movements, &state)
-        return outcome
+        try append(command, origin, outcome, movements: movements, reason: sheet.reason, &state)
     }
 
     /// Every command finds all its refusals before its first write, so a refusal has no effect.
@@ -168,12 +213,13 @@ public enum LedgerRules {
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         switch command {
-        case .registerStore(let command): try register(command, &state)
+        case .registerStore(let command): try register(command, &state, &changes)
+        case .disconnectStore(let command): try disconnect(command, &state, &changes)
         case .submitFacts(let command):
-            try submit(command, origin, &state, &changes)
-        case .grantAllotment(let command): try grant(command, &state, &sheet)
+            try submit(command, origin, &state, &sheet, &changes)
+        case .grantAllotment(let command): try grant(command, origin, &state, &sheet)
         case .recallAllotment(let command): try recall(command, &state)
-        case .revokeAllotment(let command): try revoke(command, &state, &sheet)
+        case .revokeAllotment(let command): try revoke(command, &state, &sheet, &changes)
         case .resolveConflict(let command): try resolve(command, &state, &sheet, &changes)
         case .replayFact(let command): try replay(command, origin, &state, &changes)
         case .setAccess(let command): try setAccess(command, &state, &changes)
@@ -192,7 +238,7 @@ public enum LedgerRules {
         case .writeOff(let command): try writeOff(command, &state, &sheet)
         case .setStockPolicy(let command): try setStockPolicy(command, &state, &sheet)
         case .returnGoods(let command): try returnGoods(command, &state, &sheet, &changes)
-        case .count(let command): try count(command, &state, &sheet)
+        case .count(let command): try count(command, origin, &state, &sheet)
         case .createTransfer(let command): try createTransfer(command, &state)
         case .shipTransfer(let command): try shipTransfer(command, &state, &sheet)
         case .receiveTransfer(let command): try receiveTransfer(command, &state, &sheet)

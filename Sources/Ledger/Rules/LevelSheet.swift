@@ -16,6 +16,8 @@ struct LevelSheet {
     /// place.
     let cause: FactMark?
 
+    /// A reason for the journal row, in place of the command's own.
+    var reason: Reference?
     private(set) var movements: [Movement] = []
     private var table = SlotTable<LevelKey>()
     /// Whether every level in the sheet counts as changed, though none of its buckets has.

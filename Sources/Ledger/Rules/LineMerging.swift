@@ -87,6 +87,17 @@ extension LedgerRules {
         try levelKey(line.sku, line.location, &state)
     }
 
+    /// The item and the location of a level that exists.
+    static func names<State: LedgerRows>(
+        of key: LevelKey,
+        _ state: inout State
+    ) throws(State.Failure) -> (sku: SKU, location: LocationID) {
+        guard let location = try state.location(key.location)?.id,
+            let sku = try state.item(key.item)?.sku
+        else { preconditionFailure("items and locations are never forgotten") }
+        return (sku, location)
+    }
+
     /// The level of an item at a location that are known.
     static func levelKey<State: LedgerRows>(
         _ sku: SKU,

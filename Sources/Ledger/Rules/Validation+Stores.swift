@@ -138,7 +138,8 @@ extension Command {
     var standsAlone: Bool {
         switch self {
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
-            .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention:
+            .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
+            .disconnectStore:
             true
         default: false
         }

@@ -54,7 +54,7 @@ struct Validation {
         case .reserve(let command): check(command)
         case .extend(let command): check(ttl: command.ttl)
         case .confirm(let command): if let recipient = command.recipient { check(recipient) }
-        case .cancelTransfer: break
+        case .cancelTransfer, .disconnectStore: break
         case .fulfill(let command): check(any: command.lines)
         case .release(let command): check(any: command.lines)
         case .markUnavailable(let command): check(adjustments: command.lines)

@@ -346,7 +346,7 @@ extension InMemoryLedgerState {
         var changes = LedgerChanges()
         return LedgerRules.perform(
             command,
-            CommandOrigin(request, .alone(digest: 0)),
+            CommandOrigin(request, .alone(digest: 0), usesStoreLinks: false),
             &self,
             &changes
         )

@@ -75,7 +75,7 @@ extension Movement {
             onHand | reserved | unavailable | incoming == 0 && allotted < 0
         case .upsertItem, .upsertLocation, .extend, .createTransfer, .setOffer, .batch,
             .registerStore, .submitFacts, .recallAllotment, .replayFact, .returnAllotment,
-            .setAsideFact, .setAccess, .setRetention, .reopen:
+            .setAsideFact, .setAccess, .setRetention, .reopen, .disconnectStore:
             false
         }
     }

@@ -7,6 +7,12 @@ struct StagedState<Base: LedgerState>: LedgerRows {
 
     /// The ledger, as it was but for what was committed.
     private(set) var base: Base
+    /// Whether levels read as if connected stores had returned their allotments. Such rows are never committed.
+    var assumesRecalls = false
+    /// The units that were assumed to be returned, and what was available with them.
+    private var assumed: [LevelKey: (units: Quantity, available: Quantity)] = [:]
+    /// The levels that were left with too few units to do without the assumed ones, in the order of their writes.
+    private(set) var levelsNeedingRecall: [LevelKey] = []
     private var writes = StagedWrites()
 
     private var stagedHeader: LedgerHeader
@@ -32,6 +38,7 @@ struct StagedState<Base: LedgerState>: LedgerRows {
 
     /// Does to the ledger what was done here.
     mutating func commit() throws(Failure) {
+        precondition(!assumesRecalls, "only an agent returns its allotment")
         for write in writes.all { try commit(write) }
         writes = StagedWrites()
     }
@@ -149,16 +156,35 @@ extension StagedState {
 extension StagedState {
     mutating func level(_ key: LevelKey) throws(Failure) -> StockLevel {
         if let level = writes.level(key) { return level }
-        return try base.level(key)
+        return try assumingRecall(of: base.level(key), key)
     }
 
     mutating func levelToPlace(_ key: LevelKey) throws(Failure) -> StockLevel? {
         if let level = writes.level(key) { return level.ifPlaceable }
-        return try base.levelToPlace(key)
+        guard let level = try base.levelToPlace(key) else { return nil }
+        return try assumingRecall(of: level, key)
+    }
+
+    private mutating func assumingRecall(
+        of level: StockLevel,
+        _ key: LevelKey
+    ) throws(Failure) -> StockLevel {
+        guard assumesRecalls, level.allotted > 0,
+            let (agent, allotment) = try base.agentAllotment(key), agent.answersRecalls,
+            allotment.open > 0
+        else { return level }
+        let returned = level.returning(allotment.open)
+        assumed[key] = (allotment.open, returned.available)
+        return returned
     }
 
     mutating func setLevel(_ level: StockLevel, key: LevelKey) {
         writes.append(.level(level, key))
+        guard assumesRecalls, let (units, available) = assumed[key], level.available < available,
+            level.availableOnline < units
+        else { return }
+        assumed[key] = nil
+        levelsNeedingRecall.append(key)
     }
 
     mutating func holdsStock(

@@ -24,7 +24,7 @@ struct StoreAudit {
         case (.closedEpoch(let epoch), .closedEpoch): closed[key] = epoch
         case (.fact(hash: _, let fate), .fact): facts[key] = fate
         case (.quarantined, .quarantined): quarantined.insert(key)
-        case (.access, .access), (.retention, .retention): break
+        case (.access, .access), (.retention, .retention), (.lastCount, .lastCount): break
         default: report(10, "a row of another kind is kept as \(key)")
         }
     }

@@ -8,6 +8,8 @@ public struct Conflict: Equatable, Sendable {
         /// A fact names an item that is not in the catalogue; its units wait here.
         case unknownItem = 3
         /// A fact names a document that is not as it says; what moved was booked as a correction.
+        ///
+        /// With the mismatch `countOutdated` the document is a count, which may include what moved already.
         case unmatched = 4
         /// The same price was changed on both sides; the ledger's stands.
         case edit = 5

@@ -23,6 +23,10 @@ public struct StoreAgent: Equatable, Sendable {
     public var lastSeen: LogTime
     /// Everything that happened at the store until then is known here.
     public var knownThrough = LogTime(microseconds: 0)
+    /// Whether the cluster can reach the agent.
+    package var link = StoreLink()
+    /// When somebody other than the agent last counted at the store and found a difference.
+    package var lastCountTime = LogTime(microseconds: 0)
     /// Units that are allotted to it, those of earlier epochs too.
     public var allottedUnits: Quantity = 0
     /// Facts taken in.
@@ -63,6 +67,12 @@ public struct StoreSettings: Equatable, Sendable {
     public init(onlineShare: UInt8 = 0, releasesHolds: Bool = true) {
         self.onlineShare = onlineShare
         self.releasesHolds = releasesHolds
+    }
+
+    /// The most that may be allotted of a level, so that the online share stays free.
+    package func allotmentMax(onHand: Quantity) -> Quantity {
+        let percent = Quantity(100 - min(onlineShare, 100))
+        return onHand / 100 * percent + onHand % 100 * percent / 100
     }
 }
 

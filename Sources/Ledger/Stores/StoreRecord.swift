@@ -13,6 +13,8 @@ public enum StoreRecord: Equatable, Sendable {
     /// Some of the grants; this and the next are of no store.
     case access([AccessGrant])
     case retention(Retention)
+    /// When somebody other than the store's agent last counted a level and found a difference.
+    case lastCount(LogTime)
 }
 
 /// Where a `StoreRecord` is kept: a kind and two numbers, in an order in which those of a store are
@@ -32,6 +34,7 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
         case quarantined = 10
         case access = 11
         case retention = 12
+        case lastCount = 13
     }
 
     /// What is kept there.
@@ -95,6 +98,18 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
     ) -> Self {
         Self(.factConflict, location, epoch, sequence, line: line)
     }
+    /// Of the last count of a level.
+    static func lastCount(_ level: LevelKey) -> Self {
+        Self(.lastCount, level.location, level.item.rawValue)
+    }
+
+    /// Of a level whose count can't be ordered against its movements.
+    ///
+    /// It is filed with the conflicts about facts, which clients of every release can read. No fact has sequence 0.
+    package static func countConflict(_ level: LevelKey) -> Self {
+        Self(.factConflict, level.location, level.item.rawValue)
+    }
+
     /// Of a price that was changed on both sides.
     public static func editConflict(_ level: LevelKey) -> Self {
         Self(.editConflict, level.location, level.item.rawValue)
@@ -116,7 +131,8 @@ public struct StoreRecordKey: Hashable, Comparable, Sendable {
     public var isConflict: Bool {
         switch kind {
         case .oversold, .negativeOnHand, .factConflict, .editConflict, .fork: true
-        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention: false
+        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount:
+            false
         }
     }
 

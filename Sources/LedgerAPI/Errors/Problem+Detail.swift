@@ -122,6 +122,7 @@ extension ProtoShortage {
         locationID = shortage.location?.text ?? ""
         requested = shortage.requested
         available = shortage.available
+        unreachable = shortage.unreachable
     }
 }
 
@@ -138,5 +139,6 @@ extension Shortage {
             requested: proto.requested,
             available: proto.available
         )
+        unreachable = proto.unreachable
     }
 }

@@ -153,7 +153,15 @@ extension Problem {
         let place = first.location.map { " at \($0)" } ?? ""
         message +=
             ": \(first.requested) of \(first.sku)\(place) asked for, \(first.available) \(left)"
+        if let note = first.unreachableNote { message += "; \(note)" }
         if lines.count > 1 { message += " (and \(lines.count - 1) more)" }
+    }
+}
+
+extension Shortage {
+    /// Says where further units are; nil if there are none.
+    package var unreachableNote: String? {
+        unreachable > 0 ? "\(unreachable) more in a store that can't be reached" : nil
     }
 }
 

@@ -86,6 +86,7 @@ extension JournalRow.Kind {
         case .setAccess: "SET_ACCESS"
         case .setRetention: "SET_RETENTION"
         case .reopen: "REOPEN"
+        case .disconnectStore: "DISCONNECT_STORE"
         }
     }
 }

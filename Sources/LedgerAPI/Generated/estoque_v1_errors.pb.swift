@@ -35,6 +35,9 @@ package nonisolated struct ProtoShortage: Sendable {
 
   package var available: Int64 = 0
 
+  /// With INSUFFICIENT_STOCK: further units that are allotted to a store that can't be reached.
+  package var unreachable: Int64 = 0
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -361,7 +364,7 @@ fileprivate nonisolated let _protobuf_package = "estoque.v1"
 
 nonisolated extension ProtoShortage: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Shortage"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}available\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{3}location_id\0\u{1}requested\0\u{1}available\0\u{1}unreachable\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -373,6 +376,7 @@ nonisolated extension ProtoShortage: SwiftProtobuf.Message, SwiftProtobuf._Messa
       case 2: try { try decoder.decodeSingularStringField(value: &self.locationID) }()
       case 3: try { try decoder.decodeSingularInt64Field(value: &self.requested) }()
       case 4: try { try decoder.decodeSingularInt64Field(value: &self.available) }()
+      case 5: try { try decoder.decodeSingularInt64Field(value: &self.unreachable) }()
       default: break
       }
     }
@@ -391,6 +395,9 @@ nonisolated extension ProtoShortage: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if self.available != 0 {
       try visitor.visitSingularInt64Field(value: self.available, fieldNumber: 4)
     }
+    if self.unreachable != 0 {
+      try visitor.visitSingularInt64Field(value: self.unreachable, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -399,6 +406,7 @@ nonisolated extension ProtoShortage: SwiftProtobuf.Message, SwiftProtobuf._Messa
     if lhs.locationID != rhs.locationID {return false}
     if lhs.requested != rhs.requested {return false}
     if lhs.available != rhs.available {return false}
+    if lhs.unreachable != rhs.unreachable {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -420,6 +420,7 @@ package nonisolated struct ProtoAvailability: Sendable {
 
   package var status: ProtoAvailability.Status = .unspecified
 
+  /// The units on the shelf as the ledger last knew it, including those allotted to stores; at most 100.
   package var available: Int64 = 0
 
   package var price: Int64 = 0
@@ -428,6 +429,23 @@ package nonisolated struct ProtoAvailability: Sendable {
 
   /// Of the item.
   package var version: UInt64 = 0
+
+  /// The part of `available` that the cluster can promise without asking any store.
+  package var guaranteed: Int64 = 0
+
+  /// False if a store with some of the units is offline: then only `guaranteed` units are sure to be reservable.
+  /// Nodes of releases up to 0.2.0 leave it out.
+  package var connected: Bool {
+    get {_connected ?? false}
+    set {_connected = newValue}
+  }
+  /// Returns true if `connected` has been explicitly set.
+  package var hasConnected: Bool {self._connected != nil}
+  /// Clears the value of `connected`. Subsequent reads from it will return its default value.
+  package mutating func clearConnected() {self._connected = nil}
+
+  /// The stores' sales up to this time are included. 0: no store's agent is involved, or one has never reported.
+  package var knownThroughUs: UInt64 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -484,6 +502,8 @@ package nonisolated struct ProtoAvailability: Sendable {
   }
 
   package init() {}
+
+  fileprivate var _connected: Bool? = nil
 }
 
 package nonisolated struct ProtoGetAvailabilityResponse: Sendable {
@@ -1197,7 +1217,7 @@ nonisolated extension ProtoGetAvailabilityRequest: SwiftProtobuf.Message, SwiftP
 
 nonisolated extension ProtoAvailability: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Availability"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}status\0\u{1}available\0\u{1}price\0\u{1}currency\0\u{1}version\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}sku\0\u{1}status\0\u{1}available\0\u{1}price\0\u{1}currency\0\u{1}version\0\u{1}guaranteed\0\u{1}connected\0\u{3}known_through_us\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -1211,12 +1231,19 @@ nonisolated extension ProtoAvailability: SwiftProtobuf.Message, SwiftProtobuf._M
       case 4: try { try decoder.decodeSingularInt64Field(value: &self.price) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.currency) }()
       case 6: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 7: try { try decoder.decodeSingularInt64Field(value: &self.guaranteed) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self._connected) }()
+      case 9: try { try decoder.decodeSingularUInt64Field(value: &self.knownThroughUs) }()
       default: break
       }
     }
   }
 
   package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
     if !self.sku.isEmpty {
       try visitor.visitSingularStringField(value: self.sku, fieldNumber: 1)
     }
@@ -1235,6 +1262,15 @@ nonisolated extension ProtoAvailability: SwiftProtobuf.Message, SwiftProtobuf._M
     if self.version != 0 {
       try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 6)
     }
+    if self.guaranteed != 0 {
+      try visitor.visitSingularInt64Field(value: self.guaranteed, fieldNumber: 7)
+    }
+    try { if let v = self._connected {
+      try visitor.visitSingularBoolField(value: v, fieldNumber: 8)
+    } }()
+    if self.knownThroughUs != 0 {
+      try visitor.visitSingularUInt64Field(value: self.knownThroughUs, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -1245,6 +1281,9 @@ nonisolated extension ProtoAvailability: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.price != rhs.price {return false}
     if lhs.currency != rhs.currency {return false}
     if lhs.version != rhs.version {return false}
+    if lhs.guaranteed != rhs.guaranteed {return false}
+    if lhs._connected != rhs._connected {return false}
+    if lhs.knownThroughUs != rhs.knownThroughUs {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -385,6 +385,7 @@ package nonisolated struct ProtoConflict: Sendable {
     case unknownItem // = 3
 
     /// A fact names a document that is not as it says; what moved was booked as a correction.
+    /// With the mismatch COUNT_OUTDATED the document is a count, which may include what moved already.
     case unmatched // = 4
 
     /// The same price was changed on both sides; the ledger's stands.

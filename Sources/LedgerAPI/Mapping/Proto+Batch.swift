@@ -68,7 +68,8 @@ extension ProtoCommand {
         case .setOffer(let inner): setOffer = stamped(.init(inner))
         case .batch(let inner): atomicBatch = stamped(.init(inner))
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
-            .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention:
+            .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
+            .disconnectStore:
             break
         }
     }

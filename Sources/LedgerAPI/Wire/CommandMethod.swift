@@ -74,6 +74,7 @@ package enum CommandMethod: UInt8, CaseIterable, Sendable {
             case .setAccess: .setAccess
             case .setRetention: .setRetention
             case .returnAllotment: preconditionFailure("rights are given back in a fact")
+            case .disconnectStore: preconditionFailure("only nodes disconnect stores")
             }
     }
 

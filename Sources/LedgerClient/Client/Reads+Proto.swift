@@ -62,6 +62,10 @@ extension ItemAvailability {
             currency: proto.currency,
             version: proto.version
         )
+        // Nodes of earlier releases show only guaranteed units, and have none of these fields.
+        guaranteed = proto.hasConnected ? proto.guaranteed : proto.available
+        isConnected = proto.connected || !proto.hasConnected
+        if proto.knownThroughUs > 0 { knownThrough = LogTime(microseconds: proto.knownThroughUs) }
     }
 }
 

@@ -16,10 +16,17 @@ extension OpenAPI {
     ]
 
     /// What was asked for and what there is, line by line.
-    static let shortage: JSONValue = closed([
-        "sku": ref("SKU"), "location": optionalText, "requested": ref("Quantity"),
-        "available": ref("Quantity"),
-    ])
+    static let shortage: JSONValue = closed(
+        [
+            "sku": ref("SKU"), "location": optionalText, "requested": ref("Quantity"),
+            "available": ref("Quantity"),
+            "unreachable": [
+                "type": "integer", "minimum": 1,
+                "description": "Further units that are allotted to a store that can't be reached.",
+            ],
+        ],
+        optional: ["unreachable"]
+    )
 
     private static let uuid: JSONValue = [
         "type": "string", "format": "uuid", "description": "In lower case.",

@@ -45,12 +45,36 @@ extension OpenAPI {
             name: "available",
             value: [
                 "type": "integer", "minimum": 0, "maximum": 100,
-                "description": "Units that can be sold, as far as customers are told.",
+                "description": "Units on the shelf as the ledger last knew it, up to 100.",
             ]
         ),
         .init(
             name: "availableCapped",
             value: ["type": "boolean", "description": "There may be more than `available`."]
+        ),
+        .init(
+            name: "guaranteed",
+            value: [
+                "type": "integer", "minimum": 0, "maximum": 100,
+                "description":
+                    "The part of `available` that can be promised without asking any store.",
+            ]
+        ),
+        .init(
+            name: "connected",
+            value: [
+                "type": "boolean",
+                "description":
+                    "False if a store is offline. Then only `guaranteed` units are sure to be reservable.",
+            ]
+        ),
+        .init(
+            name: "knownThrough",
+            value: [
+                "type": ["string", "null"], "format": "date-time",
+                "description":
+                    "The stores' sales up to this time are included. Null without an agent, or before its first report.",
+            ]
         ),
         .init(name: "price", value: ref("Price")),
         .init(name: "version", value: ref("Version")),

@@ -52,7 +52,8 @@ struct FeedItems {
 
     /// Tells a movement; false when the item isn't known so well.
     mutating func apply(
-        _ level: StockLevel,
+        _ movement: Movement,
+        movesHold: Bool,
         of sku: SKU,
         at location: LocationID,
         _ position: Position
@@ -60,9 +61,15 @@ struct FeedItems {
         guard let index = promote(sku) else { return false }
         // It had that already when it was read.
         if young.values[index].asOf >= position { return true }
-        guard let place = young.values[index].view?.level(at: location)?.place else { return false }
+        guard var located = young.values[index].view?.level(at: location) else { return false }
+        if located.place.agent != nil, movement.allotted != 0 {
+            // The bucket also counts tills' holds and frozen units, and a movement doesn't say which part it changed.
+            guard !movesHold, located.allotment == located.level.allotted else { return false }
+            located.allotment = movement.after.allotted
+        }
+        located.level = movement.after
         // In place: the levels must not be copied for each change.
-        young.values[index].view?.set(LocatedLevel(place: place, level: level))
+        young.values[index].view?.set(located)
         return true
     }
 

@@ -110,12 +110,18 @@ struct StockFacts: Equatable, Sendable {
     var placed: Placed?
 
     /// The facts of an item, over all locations when `whole` is set, and at a location when one is named.
-    init(_ sku: SKU, _ view: ItemView?, whole: Bool, at location: LocationID?) {
+    init(
+        _ sku: SKU,
+        _ view: ItemView?,
+        whole: Bool,
+        at location: LocationID?,
+        watermark: SalesWatermark? = nil
+    ) {
         self.sku = sku
         version = view?.version ?? 0
-        self.whole = whole ? Availability(view) : nil
+        self.whole = whole ? Availability(view, watermark: watermark) : nil
         placed = location.map {
-            Placed(location: $0, availability: Availability(view, at: $0))
+            Placed(location: $0, availability: Availability(view, at: $0, watermark: watermark))
         }
     }
 }

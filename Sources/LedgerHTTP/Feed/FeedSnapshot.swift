@@ -39,10 +39,32 @@ struct FeedSnapshot: Sendable {
         freshness = Freshness(stamp: found.stamp, since: asked)
         for (sku, view) in zip(filter.skus, found.value) {
             if filter.places.isEmpty {
-                add(.stock(StockFacts(sku, view, whole: true, at: nil)), .whole)
+                add(
+                    .stock(
+                        StockFacts(
+                            sku,
+                            view,
+                            whole: true,
+                            at: nil,
+                            watermark: found.stamp.watermark
+                        )
+                    ),
+                    .whole
+                )
             }
             for place in filter.places {
-                add(.stock(StockFacts(sku, view, whole: false, at: place)), .placed)
+                add(
+                    .stock(
+                        StockFacts(
+                            sku,
+                            view,
+                            whole: false,
+                            at: place,
+                            watermark: found.stamp.watermark
+                        )
+                    ),
+                    .placed
+                )
             }
         }
     }

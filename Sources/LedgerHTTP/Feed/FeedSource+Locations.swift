@@ -8,13 +8,18 @@ import Replica
 /// They are looked for in the table of levels, and told of part by part, as there may be more than the feed
 /// keeps.
 extension FeedSource {
-    func convert(edited id: LocationID, at position: Position) -> Conversion {
+    /// With `isLinkOnly` the location itself is as it was, and only its agent has changed.
+    func convert(
+        edited id: LocationID,
+        isLinkOnly: Bool = false,
+        at position: Position
+    ) -> Conversion {
         guard let location = fetched else {
             fetch(id)
             return .waits
         }
         // A new one has no stock yet.
-        guard location.version > 1 else {
+        guard location.version > 1 || isLinkOnly else {
             records.append(FeedRecord(.location(location), at: position))
             fetched = nil
             return .done
@@ -74,7 +79,9 @@ extension FeedSource {
     }
 
     private func tell(of skus: [SKU], at location: Location, _ position: Position) {
-        records.append(FeedRecord(.location(location), at: position))
+        if rows.first?.entry.row.relinkedStore == nil {
+            records.append(FeedRecord(.location(location), at: position))
+        }
         untold = skus[...]
         goOn()
     }

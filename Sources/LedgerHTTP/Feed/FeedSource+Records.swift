@@ -66,12 +66,23 @@ extension FeedSource {
         guard entry.skus.allSatisfy(items.contains) else { return fetch(unknownAhead()) }
         if let sku = entry.editedItem { return convert(edited: sku, at: position) }
         if let id = entry.editedLocation { return convert(edited: id, at: position) }
+        if let id = entry.row.relinkedStore {
+            return convert(edited: id, isLinkOnly: true, at: position)
+        }
         if let offer = entry.row.offer { return convert(offer, at: position) }
         // First all, then the records: such an entry is converted whole or not at all.
         for named in entry.movements {
-            let after = named.movement.after
-            guard items.apply(after, of: named.sku, at: named.location, position) else {
-                // Its first stock at this location: the item is read anew.
+            let movesHold = entry.row.reservation != nil
+            guard
+                items.apply(
+                    named.movement,
+                    movesHold: movesHold,
+                    of: named.sku,
+                    at: named.location,
+                    position
+                )
+            else {
+                // Its first stock at this location, or a change that the row doesn't explain: the item is read anew.
                 return fetch([named.sku])
             }
         }
@@ -87,7 +98,13 @@ extension FeedSource {
         at location: LocationID?,
         _ position: Position
     ) {
-        let facts = StockFacts(sku, items[sku]?.view, whole: whole, at: location)
+        let facts = StockFacts(
+            sku,
+            items[sku]?.view,
+            whole: whole,
+            at: location,
+            watermark: watermark(at: position)
+        )
         records.append(FeedRecord(.stock(facts), at: position))
     }
 

@@ -38,6 +38,8 @@ final class FeedSource {
     /// A certificate that the ring has yet to live up to.
     private var candidate: Freshness?
 
+    /// Of the last certificate that the ring has reached.
+    private var certifiedWatermark: SalesWatermark?
     var items: FeedItems
     /// The rows of the batch that are not converted yet, and what the others have become.
     var rows: ArraySlice<SharedChange> = []
@@ -117,6 +119,12 @@ final class FeedSource {
     private func certificate() -> Freshness? {
         let now = NIODeadline.now()
         return node.itemsInView([]).map { Freshness(stamp: $0.stamp, since: now) }
+    }
+
+    /// The newest watermark that holds for the state at a position.
+    func watermark(at position: Position) -> SalesWatermark? {
+        if let newest = candidate?.stamp.watermark, newest.position <= position { return newest }
+        return certifiedWatermark
     }
 
     private func take(_ result: Result<ChangeBatch, BookFailure>) {
@@ -211,6 +219,7 @@ final class FeedSource {
         let position = ring.standing.position
         if let certificate = candidate, certificate.stamp.position <= position {
             ring.certify(certificate)
+            certifiedWatermark = certificate.stamp.watermark
             candidate = nil
         }
         notify()

@@ -69,7 +69,8 @@ extension StoreRecordKey.Kind {
         case .factConflict: "fact"
         case .editConflict: "edit"
         case .fork: "fork"
-        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention: "none"
+        case .agent, .closedEpoch, .allotment, .fact, .quarantined, .access, .retention, .lastCount:
+            "none"
         }
     }
 }

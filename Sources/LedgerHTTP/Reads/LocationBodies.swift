@@ -38,7 +38,11 @@ extension ByteBuffer {
     /// Where customers may pick an item up: the locations that sell online and have it, or had it.
     ///
     /// What isn't sold any more is to be had nowhere.
-    mutating func writeLocations(of view: ItemView, _ page: LocationPage) {
+    mutating func writeLocations(
+        of view: ItemView,
+        _ page: LocationPage,
+        watermark: SalesWatermark?
+    ) {
         let levels =
             view.item.state == .active ? view.levels.filter { $0.place.sellsOnline } : []
         let rest =
@@ -47,7 +51,7 @@ extension ByteBuffer {
             } ?? levels[...]
         let shown = rest.prefix(page.size)
         writeText("{\"sku\":", view.item.sku.text)
-        writeList(",\"locations\":", Array(shown)) { $0.writeEntry($1, of: view) }
+        writeList(",\"locations\":", Array(shown)) { $0.writeEntry($1, of: view, watermark) }
         let token = shown.count < rest.count ? shown.last : nil
         writeText(
             ",\"nextPageToken\":",
@@ -56,7 +60,11 @@ extension ByteBuffer {
         writeStaticString("}\n")
     }
 
-    private mutating func writeEntry(_ level: LocatedLevel, of view: ItemView) {
+    private mutating func writeEntry(
+        _ level: LocatedLevel,
+        of view: ItemView,
+        _ watermark: SalesWatermark?
+    ) {
         let place = level.place
         writeText("{\"location\":", place.location.text)
         writeText(",\"name\":", place.name)
@@ -66,7 +74,10 @@ extension ByteBuffer {
         let version =
             view.item.version &+ level.level.version &+ place.version
             &+ (view.offer(at: place.location)?.version ?? 0)
-        writeAvailability(Availability(view, at: place.location), version: version)
+        writeAvailability(
+            Availability(view, at: place.location, watermark: watermark),
+            version: version
+        )
         writeStaticString("}")
     }
 }

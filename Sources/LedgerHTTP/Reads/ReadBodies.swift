@@ -7,9 +7,10 @@ extension ByteBuffer {
     mutating func writeAvailability(
         of skus: [SKU],
         views: [ItemView?],
-        at location: LocationID?
+        at location: LocationID?,
+        watermark: SalesWatermark?
     ) {
-        reserveCapacity(64 + 160 * skus.count)
+        reserveCapacity(64 + 224 * skus.count)
         writeStaticString("{")
         if let location {
             writeStaticString("\"location\":")
@@ -19,7 +20,7 @@ extension ByteBuffer {
         writeStaticString("\"items\":[")
         for (index, (sku, view)) in zip(skus, views).enumerated() {
             if index > 0 { writeStaticString(",") }
-            let availability = Availability(view, at: location)
+            let availability = Availability(view, at: location, watermark: watermark)
             writeEntry(sku, availability, view?.version ?? 0)
         }
         writeStaticString("]}\n")
@@ -47,6 +48,10 @@ extension ByteBuffer {
         writeDecimal(availability.available)
         writeStaticString(",\"availableCapped\":")
         writeJSONBool(availability.available >= Availability.shownMax)
+        writeNumber("guaranteed", availability.guaranteed)
+        writeStaticString(",\"connected\":")
+        writeJSONBool(availability.isConnected)
+        writeText(",\"knownThrough\":", availability.knownThrough?.rfc3339)
         writeStaticString(",\"price\":")
         writePrice(availability.price)
         writeStaticString(",\"version\":")

@@ -40,7 +40,12 @@ extension ReadService {
         precondition(views.count == request.skus.count, "the node answers each SKU asked for")
         var body = ByteBuffer()
         if case .availability(let skus, let location) = request.resource {
-            body.writeAvailability(of: skus, views: views, at: location)
+            body.writeAvailability(
+                of: skus,
+                views: views,
+                at: location,
+                watermark: freshness.stamp.watermark
+            )
             return representation(body, request, freshness)
         }
         guard let view = views.first, let view else {
@@ -48,7 +53,8 @@ extension ReadService {
         }
         switch request.resource {
         case .item: body.writeItem(view)
-        case .itemLocations(_, let page): body.writeLocations(of: view, page)
+        case .itemLocations(_, let page):
+            body.writeLocations(of: view, page, watermark: freshness.stamp.watermark)
         case .stock(let location, let sku):
             // Never any stock here: all zeros.
             let level = view.level(at: location)?.level ?? StockLevel()

@@ -27,7 +27,9 @@ final class ReadService: Sendable {
     func keptReply(for target: String) -> Reply? {
         let asked = NIODeadline.now()
         guard let page = pages[target],
-            let stamp = node.stamp(ifUnchanged: page.request.skus, since: page.position)
+            let stamp = node.stamp(ifUnchanged: page.request.skus, since: page.position),
+            // The body says up to when the stores' sales are known.
+            stamp.watermark?.time == page.reply.freshness?.stamp.watermark?.time
         else { return nil }
         let freshness = Freshness(stamp: stamp, since: asked)
         if let refusal = refusal(of: page.request.consistency, freshness) { return refusal }

@@ -3,7 +3,8 @@ import NIOCore
 /// A strong validator (RFC 9110, 8.8.3): a digest of the representation itself.
 ///
 /// Bodies hold no ages and no positions of the node, so equal state gives equal bodies and equal
-/// tags on every node, whatever else the ledger did meanwhile.
+/// tags on every node, whatever else the ledger did meanwhile. The exception is an availability's `knownThrough`,
+/// which moves on with the stores' heartbeats.
 struct EntityTag: Equatable, Sendable {
     let digest: UInt64
 

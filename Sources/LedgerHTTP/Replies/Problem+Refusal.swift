@@ -58,6 +58,8 @@ extension Problem {
             Member(name: "requested", value: .number(UInt64(max(shortage.requested, 0)))),
             Member(name: "available", value: .number(UInt64(max(shortage.available, 0)))),
         ]
+            + (shortage.unreachable > 0
+                ? [Member(name: "unreachable", value: .number(UInt64(shortage.unreachable)))] : [])
     }
 
     private static func text(_ violations: [FieldViolation]) -> String {

@@ -45,12 +45,20 @@ extension ByteBuffer {
         writeStaticString("}\n")
     }
 
-    mutating func writeCounted(_ line: CountLine, _ stock: AgentStock?) {
+    mutating func writeCounted(_ open: OpenCountLine, _ stock: AgentStock?) {
+        let line = open.total
         writeText("{\"sku\":", line.sku.text)
         writeText(",\"title\":", stock?.item.title)
         writeNumber("counted", line.counted)
         writeNumber("book", line.book)
         writeNumber("onHand", stock?.onHand ?? 0)
+        if let damage = open.damage {
+            writeNumber("damaged", damage.counted)
+            writeNumber("bookDamaged", damage.book)
+        } else {
+            writeStaticString(",\"damaged\":null,\"bookDamaged\":null")
+        }
+        writeNumber("unavailable", stock?.unavailable ?? 0)
         writeStaticString("}")
     }
 

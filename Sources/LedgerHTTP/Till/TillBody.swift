@@ -13,7 +13,10 @@ enum TillBody {
         let body = try ShopBody(write, value, at: location)
         var request = TillRequest(id: id, command: try body.command(write))
         if write == .sale { request.prices = try body.prices() }
-        if write == .count { request.countsAgainstBook = try body.countsAgainstBook() }
+        if write == .count {
+            request.countsAgainstBook = try body.countsAgainstBook()
+            request.damaged = try body.damaged()
+        }
         request.payment = try payment(body.members)
         request.isInHand = try body.members.flag("inHand")
         if let word = try body.members.text(ifAny: "step") {

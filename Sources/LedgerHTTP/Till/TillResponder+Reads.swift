@@ -38,9 +38,9 @@ extension TillResponder {
         case .openCount:
             let lines = try await desk.openCount(after: asked.after, limit: asked.limit)
             var stocks: [SKU: AgentStock] = [:]
-            for line in lines { stocks[line.sku] = try await desk.stock(line.sku) }
-            body.writeList("{\"lines\":", lines) { $0.writeCounted($1, stocks[$1.sku]) }
-            body.writeText(",\"nextAfter\":", asked.next(lines.last?.sku.text, lines.count))
+            for line in lines { stocks[line.total.sku] = try await desk.stock(line.total.sku) }
+            body.writeList("{\"lines\":", lines) { $0.writeCounted($1, stocks[$1.total.sku]) }
+            body.writeText(",\"nextAfter\":", asked.next(lines.last?.total.sku.text, lines.count))
             body.writeStaticString("}\n")
         case .pickUps:
             let found = try await desk.pickUps(after: asked.after, limit: asked.limit)

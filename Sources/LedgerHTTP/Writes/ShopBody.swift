@@ -203,7 +203,7 @@ struct ShopBody {
 
     private func countLines() throws(Problem) -> [CountLine] {
         var lines: [CountLine] = []
-        for line in try self.lines(["sku", "counted", "book"]) {
+        for line in try self.lines(countMembers) {
             lines.append(
                 CountLine(
                     sku: try line.identifier("sku"),
@@ -217,9 +217,30 @@ struct ShopBody {
         return lines
     }
 
+    private var countMembers: Set<String> {
+        store == nil ? ["sku", "counted", "book"] : ["sku", "counted", "book", "damaged"]
+    }
+
+    /// How many of the counted units are damaged, for the lines that say so.
+    func damaged() throws(Problem) -> [ItemLine] {
+        var damaged: [ItemLine] = []
+        for line in try lines(countMembers) {
+            guard let units = try line.whole(ifAny: "damaged") else { continue }
+            guard units >= 0, units <= min(try line.whole("counted"), LedgerLimits.quantityMax)
+            else {
+                throw line.wrong(
+                    "damaged",
+                    "must be 0 to counted, which includes the damaged units"
+                )
+            }
+            damaged.append(ItemLine(sku: try line.identifier("sku"), quantity: units))
+        }
+        return damaged
+    }
+
     /// Without a word of what the book was, it is what the agent has.
     func countsAgainstBook() throws(Problem) -> Bool {
-        let lines = try lines(["sku", "counted", "book"])
+        let lines = try lines(countMembers)
         let told = lines.count { $0.value("book") != nil }
         guard told == 0 || told == lines.count else {
             throw members.wrong("lines", "must have a book in all of them or in none")

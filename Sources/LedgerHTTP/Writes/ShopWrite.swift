@@ -37,6 +37,7 @@ enum ShopWrite: Equatable {
         case .sale: ["payment", "inHand"]
         case .goodsBack: ["payment"]
         case .count: ["step"]
+        case .ship: ["inHand"]
         default: []
         }
     }

@@ -56,7 +56,7 @@ extension JournalRow.Kind {
     var isOfStore: Bool {
         switch self {
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
-            .replayFact, .setAsideFact:
+            .replayFact, .setAsideFact, .disconnectStore:
             true
         case .upsertItem, .upsertLocation, .receive, .adjust, .sell, .reserve, .extend, .confirm,
             .fulfill, .release, .expire, .markUnavailable, .writeOff, .setStockPolicy,

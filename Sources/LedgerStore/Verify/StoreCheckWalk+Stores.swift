@@ -116,7 +116,7 @@ extension StoreRecordKey.Kind {
     /// Whether the place of its keys is a level.
     fileprivate var isOfLevel: Bool {
         switch self {
-        case .allotment, .oversold, .negativeOnHand, .editConflict: true
+        case .allotment, .oversold, .negativeOnHand, .editConflict, .lastCount: true
         case .agent, .closedEpoch, .fact, .factConflict, .fork, .quarantined, .access, .retention:
             false
         }

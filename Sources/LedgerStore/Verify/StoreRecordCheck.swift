@@ -43,7 +43,9 @@ struct StoreRecordCheck {
             {
                 report(10, "\(name): the fact put aside as \(key) is another")
             }
-        case (.closedEpoch, .closedEpoch), (.access, .access), (.retention, .retention): break
+        case (.closedEpoch, .closedEpoch), (.access, .access), (.retention, .retention),
+            (.lastCount, .lastCount):
+            break
         default: report(10, "\(name): a record of another kind is kept as \(key)")
         }
     }

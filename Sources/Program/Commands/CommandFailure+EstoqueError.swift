@@ -48,6 +48,7 @@ extension EstoqueError {
             let place = shortage.location.map { " at \($0)" } ?? ""
             return "\(shortage.sku)\(place): asked \(shortage.requested), "
                 + "\(left) \(shortage.available)"
+                + (shortage.unreachableNote.map { " (\($0))" } ?? "")
         }.joined(separator: "; ")
     }
 }

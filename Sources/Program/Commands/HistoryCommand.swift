@@ -116,7 +116,13 @@ struct HistoryCommand: AsyncParsableCommand {
                 )
             )
         } report: { entries in
-            (["entries": .array(entries.map(\.json))], [.journal(entries)])
+            // A table has a row for each movement, and an entry may have moved other stock too.
+            let filter = WatchFilter(
+                skus: item.map { [$0] } ?? [],
+                locations: location.map { [$0] } ?? []
+            )
+            let narrowed = entries.map { filter.part(of: $0) ?? $0 }
+            return (["entries": .array(entries.map(\.json))], [.journal(narrowed)])
         } notes: {
             [from, until].compactMap { $0?.note }
         }

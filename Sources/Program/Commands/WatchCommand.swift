@@ -133,12 +133,14 @@ struct WatchPrinter: Sendable {
     var output: OutputFormat
     var colour: Bool
 
-    private static let widths = [9, 24, 16, 40, 9, 9, 9]
+    private static let widths = [9, 24, 16, 40, 9, 9, 9, 9]
 
     /// The columns' names.
     var header: String? {
         guard output == .table else { return nil }
-        let line = Self.line(["POSITION", "TIME", "WHAT", "STOCK", "CHANGE", "ON HAND", "RESERVED"])
+        let line = Self.line([
+            "POSITION", "TIME", "WHAT", "STOCK", "CHANGE", "ON HAND", "RESERVED", "ALLOTTED",
+        ])
         return colour ? "\u{1B}[1m\(line)\u{1B}[0m" : line
     }
 
@@ -156,7 +158,7 @@ struct WatchPrinter: Sendable {
             return Self.line(
                 head + [
                     stock, change == 0 ? "" : (change > 0 ? "+\(change)" : "\(change)"),
-                    "\(balance.onHand)", "\(balance.reserved + balance.allotted)",
+                    "\(balance.onHand)", "\(balance.reserved)", "\(balance.allotted)",
                 ]
             )
         }

@@ -72,37 +72,33 @@ extension Table {
 
     /// A line for each movement, or for the row when nothing moved.
     static func journal(_ entries: [JournalEntry]) -> Table {
-        var table = Table(
-            ("TIME", .left),
-            ("POSITION", .right),
-            ("WHAT", .left),
-            ("SKU", .left),
+        let changes = entries.flatMap(\.movements).map(\.change)
+        let optional: [(title: String, units: KeyPath<JournalEntry.Buckets, Quantity>)] = [
+            ("ALLOTTED", \.allotted), ("UNAVAILABLE", \.unavailable), ("INCOMING", \.incoming),
+        ]
+        let buckets =
+            [("ON HAND", \.onHand), ("RESERVED", \.reserved)]
+            + optional.filter { bucket in changes.contains { $0[keyPath: bucket.units] != 0 } }
+        var columns: [(String, Alignment)] = [
+            ("TIME", .left), ("POSITION", .right), ("WHAT", .left), ("SKU", .left),
             ("LOCATION", .left),
-            ("ON HAND", .right),
-            ("RESERVED", .right),
-            ("WHO", .left),
-            ("WHY", .left)
-        )
+        ]
+        columns += buckets.map { ($0.title, .right) } + [("WHO", .left), ("WHY", .left)]
+        var table = Table(columns: columns)
         for entry in entries {
             let head: [Cell] = [
                 Cell(entry.logTime.text), Cell("\(entry.position.rawValue)"), entry.whatCell,
             ]
             let tail: [Cell] = [Cell(entry.actor?.text ?? ""), Cell(entry.why)]
             for movement in entry.movements {
+                let units = buckets.map { Cell(signed(movement.change[keyPath: $0.units])) }
                 table.add(
-                    head[0],
-                    head[1],
-                    head[2],
-                    Cell(movement.sku.text),
-                    Cell(movement.location.text),
-                    Cell(signed(movement.change.onHand)),
-                    Cell(signed(movement.change.reserved)),
-                    tail[0],
-                    tail[1]
+                    row: head + [Cell(movement.sku.text), Cell(movement.location.text)] + units
+                        + tail
                 )
             }
             if entry.movements.isEmpty {
-                table.add(head[0], head[1], head[2], "", "", "", "", tail[0], tail[1])
+                table.add(row: head + [Cell](repeating: "", count: 2 + buckets.count) + tail)
             }
         }
         return table

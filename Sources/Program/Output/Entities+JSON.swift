@@ -64,6 +64,9 @@ extension ItemAvailability {
             "sku": .string(sku.text),
             "status": .string(status.word),
             "available": .integer(available),
+            "guaranteed": .integer(guaranteed),
+            "connected": .bool(isConnected),
+            "knownThrough": .text(knownThrough?.text),
             "price": Price(amount: price, currency: currency).json,
             "version": .number(version),
         ]

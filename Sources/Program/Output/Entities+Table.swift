@@ -4,24 +4,31 @@ import LedgerClient
 
 /// The ledger's things as tables.
 extension Table {
+    /// On hand less the other buckets is what is available. Buckets that are empty in all rows are left out.
     static func levels(_ levels: [LevelView]) -> Table {
+        let buckets: [(title: String, units: KeyPath<StockLevel, Quantity>)] = [
+            ("ALLOTTED", \.allotted), ("UNAVAILABLE", \.unavailable),
+        ]
+        let shown = buckets.filter { bucket in
+            levels.contains { $0.level[keyPath: bucket.units] != 0 }
+        }
+        let numbers = ["ON HAND", "RESERVED"] + shown.map(\.title) + ["AVAILABLE", "VERSION"]
         var table = Table(
-            ("SKU", .left),
-            ("LOCATION", .left),
-            ("ON HAND", .right),
-            ("RESERVED", .right),
-            ("AVAILABLE", .right),
-            ("VERSION", .right)
+            columns: [("SKU", .left), ("LOCATION", .left)] + numbers.map { ($0, .right) }
         )
         for view in levels {
-            table.add(
-                Cell(view.sku.text),
-                Cell(view.location.text),
-                Cell("\(view.level.onHand)", view.level.onHand < 0 ? .bad : .plain),
-                Cell("\(view.level.reserved)"),
-                Cell("\(view.level.available)", view.level.available < 0 ? .bad : .plain),
-                Cell("\(view.level.version)")
-            )
+            let level = view.level
+            var cells = [
+                Cell(view.sku.text), Cell(view.location.text),
+                Cell("\(level.onHand)", level.onHand < 0 ? .bad : .plain),
+                Cell("\(level.reserved)"),
+            ]
+            cells += shown.map { Cell("\(level[keyPath: $0.units])") }
+            cells += [
+                Cell("\(level.available)", level.available < 0 ? .bad : .plain),
+                Cell("\(level.version)"),
+            ]
+            table.add(row: cells)
         }
         return table
     }
@@ -74,20 +81,28 @@ extension Table {
         return table
     }
 
+    /// It has columns about stores only if one of them is offline.
     static func availabilities(_ availabilities: [ItemAvailability]) -> Table {
+        let hasOffline = availabilities.contains { !$0.isConnected }
         var table = Table(
-            ("SKU", .left),
-            ("STATUS", .left),
-            ("AVAILABLE", .right),
-            ("PRICE", .right)
+            columns: [("SKU", .left), ("STATUS", .left), ("AVAILABLE", .right), ("PRICE", .right)]
+                + (hasOffline ? [("GUARANTEED", .right), ("STORE", .left)] : [])
         )
         for entry in availabilities {
-            table.add(
+            var cells = [
                 Cell(entry.sku.text),
                 Cell(entry.status.word, entry.status.tone),
                 Cell("\(entry.available)"),
-                Cell(Price(amount: entry.price, currency: entry.currency).text)
-            )
+                Cell(Price(amount: entry.price, currency: entry.currency).text),
+            ]
+            if hasOffline {
+                let since = entry.knownThrough.map { ", sales known through \($0.text)" } ?? ""
+                cells += [
+                    Cell("\(entry.guaranteed)"),
+                    entry.isConnected ? "" : Cell("offline" + since, .warning),
+                ]
+            }
+            table.add(row: cells)
         }
         return table
     }

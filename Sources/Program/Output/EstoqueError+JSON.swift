@@ -75,6 +75,6 @@ extension Shortage {
             "location": .text(location?.text),
             "requested": .integer(requested),
             "available": .integer(available),
-        ]
+        ] + (unreachable > 0 ? ["unreachable": .integer(unreachable)] : [:])
     }
 }

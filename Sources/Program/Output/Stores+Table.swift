@@ -162,6 +162,10 @@ extension Table {
 extension Conflict {
     /// What its kind has besides.
     fileprivate var more: String {
+        if isAboutCount {
+            return
+                "stock moved around a count: count again, or --apply these units if it moved before"
+        }
         if let mismatch { return mismatch.word }
         if kind == .edit {
             let price = wanted.map { Price(amount: $0.amount, currency: $0.currency).text }

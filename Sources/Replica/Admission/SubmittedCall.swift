@@ -72,3 +72,13 @@ extension SubmittedCall.Label {
         }
     }
 }
+
+extension Request {
+    /// The bytes of its log entry, which the leader stamps later.
+    var entry: [UInt8] {
+        var entry: [UInt8] = []
+        entry.reserveCapacity(192)
+        LedgerEntry.encode(self, into: &entry)
+        return entry
+    }
+}

@@ -15,8 +15,8 @@ extension ReplicaLoop {
 
     /// Answers an agent that has nothing to tell, as the log would; the state must have just been confirmed.
     ///
-    /// Nil when the log has to say it: it hasn't for a while, or the answer is a refusal, which may have an
-    /// effect.
+    /// Nil when the log has to say it: it hasn't for a while, the heartbeat reconnects the store or follows a count,
+    /// or the answer is a refusal, which may have an effect.
     func hear(_ request: Request) -> Answer? {
         let read: ReadResult<Answer?> = stamped { () throws(SQLiteLedgerState.Failure) in
             guard case .submitFacts(let command) = request.command,
@@ -25,7 +25,8 @@ extension ReplicaLoop {
             else { return nil }
             let now = ledgerTime
             let written = agent.lastSeen.advanced(by: Milliseconds(limits.contactMilliseconds))
-            guard now < written else { return nil }
+            let reconnects = !agent.link.isConnected && withCore { $0.usesStoreLinks }
+            guard now < written, !reconnects, !agent.hasUnorderedCount else { return nil }
             var answer = try LedgerRules.validate(request, on: &core.state)
             guard case .facts = answer.outcome else { return nil }
             answer.validated = false

@@ -16,6 +16,7 @@ extension FeedRow {
                 )
             )
         }
+        isCount = entry.kind == "COUNT" && !levels.isEmpty
         switch entry.result {
         case .done(let outcome): take(outcome, entry, at: location)
         case .expired(let found), .cured(let found, by: _): take(found, at: location)

@@ -106,8 +106,10 @@ package struct AgentDesk<Codec: FactCodec>: StoreDesk {
         do { return try await service.takings(of: day) } catch { throw DeskClosed() }
     }
 
-    package func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine]
-    {
+    package func openCount(
+        after name: String?,
+        limit: Int
+    ) async throws(DeskClosed) -> [OpenCountLine] {
         try await look { core throws(StoreError) in try core.openCount(after: name, limit: limit) }
     }
 

@@ -148,7 +148,7 @@ final class TestDesk: StoreDesk {
         try walk(from: Takings()) { $0.core.addTakings(of: day, &$1) }
     }
 
-    func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [CountLine] {
+    func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [OpenCountLine] {
         try look { $0.core.openCount(after: name, limit: limit) }
     }
 

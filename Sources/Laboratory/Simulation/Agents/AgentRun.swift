@@ -1,3 +1,5 @@
+package import AgentCore
+
 /// The outcome of a simulated run of stores.
 package struct AgentRun: Sendable {
     /// A promise was broken, here.
@@ -22,9 +24,10 @@ package struct AgentRun: Sendable {
     package static func run(
         seed: UInt64,
         stores: Int? = nil,
+        bug: AgentBug? = nil,
         trace: (@Sendable (String) -> Void)? = nil
     ) -> AgentRun {
-        let world = AgentWorld(seed: seed, stores: stores, trace: trace)
+        let world = AgentWorld(seed: seed, stores: stores, bug: bug, trace: trace)
         var failure: Failure?
         do throws(Violation) {
             try world.run()

@@ -27,6 +27,12 @@ package struct AgentStatistics: Equatable, Sendable {
     package var grants = 0
     package var copies = 0
     package var redials = 0
+    /// Recalls on demand, the requests that were done after one, and those that timed out.
+    package var recalls = 0
+    package var doneAfterRecall = 0
+    package var recallTimeouts = 0
+    /// Counts that included sales which arrived later, and opened a conflict for it.
+    package var lateCounts = 0
 
     package init() {}
 
@@ -56,6 +62,10 @@ package struct AgentStatistics: Equatable, Sendable {
         grants += other.grants
         copies += other.copies
         redials += other.redials
+        recalls += other.recalls
+        doneAfterRecall += other.doneAfterRecall
+        recallTimeouts += other.recallTimeouts
+        lateCounts += other.lateCounts
     }
 
     /// For people.
@@ -69,6 +79,8 @@ package struct AgentStatistics: Equatable, Sendable {
             "databases  \(clones) cloned, \(restores) restored, \(lostDisks) lost, "
                 + "\(secondAgents) seconds, \(reprovisions) set up anew; \(forks) forks and "
                 + "\(oldCopies) old copies flagged",
+            "recalls    \(recalls) sent, \(doneAfterRecall) requests done after one, \(recallTimeouts) timed out",
+            "counts     \(lateCounts) overtook a store's sales and opened a conflict",
             "centre     \(revocations) revocations, \(centreRestores) times restored",
         ]
     }

@@ -145,6 +145,7 @@ extension AgentWorld {
         keepsPromises = false
         note("THE LEDGER IS RESTORED to \(backup.state.header.position)")
         centre = backup
+        (recalling, lateCounts) = ([], [])
         centre.cluster = Reference(unchecked: "cluster-\(statistics.centreRestores)")
         centre.setTime(now)
         for agent in agents {

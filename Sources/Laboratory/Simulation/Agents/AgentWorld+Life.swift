@@ -155,7 +155,11 @@ extension AgentWorld {
         if case .applied(let applied, credit: _) = answer {
             fingerprint.add(applied.position.rawValue)
         }
-        if centre.state.header.position > before { try check(after: before) }
+        if centre.state.header.position > before {
+            try resumeRecalls()
+            try checkLateCounts()
+            try check(after: before)
+        }
         feed(plan.feedsEvery == nil ? agents : [agent])
         guard agent.lives(life), isMending || !chance.permille(plan.lostPermille) else { return }
         schedule(

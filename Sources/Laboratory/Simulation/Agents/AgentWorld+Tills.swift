@@ -123,7 +123,7 @@ extension AgentWorld {
 
     // MARK: - Others
 
-    func orderOnline() {
+    func orderOnline() throws(Violation) {
         guard !isMending else { return }
         schedule(.online, after: chance.span(about: plan.onlineEvery))
         let sku = SimulatedCentre.sku(chance.below(plan.items))
@@ -135,7 +135,7 @@ extension AgentWorld {
             location: location,
             quantity: Quantity(chance.number(in: 1...3))
         )
-        let outcome = centre.send(
+        try submit(
             .reserve(
                 Reserve(
                     reservation: id,
@@ -146,16 +146,19 @@ extension AgentWorld {
                 )
             )
         )
-        if !outcome.isRefusal, chance.once(in: 2) {
-            centre.send(.confirm(Confirm(reservation: id, order: nil)))
-            orders.append(id)
-        } else if !outcome.isRefusal, chance.once(in: 3) {
-            centre.send(.release(Release(reservation: id, lines: [], reason: nil)))
-        }
-        feedAll()
     }
 
-    func administer() {
+    /// What a customer does with a hold.
+    func checkOut(_ id: ReservationID) {
+        if chance.once(in: 2) {
+            centre.send(.confirm(Confirm(reservation: id, order: nil)))
+            orders.append(id)
+        } else if chance.once(in: 3) {
+            centre.send(.release(Release(reservation: id, lines: [], reason: nil)))
+        }
+    }
+
+    func administer() throws(Violation) {
         guard !isMending else { return }
         schedule(.admin, after: chance.span(about: plan.adminEvery))
         let sku = SimulatedCentre.sku(chance.below(plan.items))
@@ -165,7 +168,11 @@ extension AgentWorld {
             location: location,
             quantity: Quantity(chance.number(in: 1...20))
         )
-        switch chance.below(6) {
+        switch chance.below(plan.corrects ? 10 : 6) {
+        case 6:
+            let lost = StockLine(sku: sku, location: location, quantity: -line.quantity)
+            centre.send(.adjust(Adjust(lines: [lost], reason: Reference(unchecked: "LOST"))))
+        case 7...: countAtHeadOffice(sku, at: location)
         case 0, 1: centre.send(.receive(Receive(lines: [line])))
         case 2:
             centre.send(
@@ -199,7 +206,7 @@ extension AgentWorld {
                 )
             )
         default:
-            centre.send(
+            try submit(
                 .sell(Sell(lines: [line], sale: SaleID(unchecked: "online-\(lastRequest)")))
             )
         }

@@ -26,6 +26,7 @@ final class AgentWorld {
         case reconnect(agent: Int)
         case reprovision(agent: Int)
         case feeds
+        case recallTimeout(RequestID)
         case look
     }
 
@@ -45,6 +46,12 @@ final class AgentWorld {
     var lastOrder = 0
     var orders: [ReservationID] = []
     var requestsLeft: Int
+    /// Requests that wait for a recall, oldest first.
+    var recalling: [RecallingRequest] = []
+    /// Head office's counts that included sales which the ledger didn't have yet.
+    var lateCounts: [LateCount] = []
+    /// Whether customers have tried to reserve all that is shown, at the end.
+    var hasReservedShelves = false
     /// An old copy of the ledger, to be restored.
     var backup: SimulatedCentre?
     /// What became of promises that no fault may break.
@@ -56,10 +63,18 @@ final class AgentWorld {
 
     static func store(_ index: Int) -> LocationID { LocationID(unchecked: "store-\(index)") }
 
-    init(seed: UInt64, stores: Int? = nil, trace: (@Sendable (String) -> Void)? = nil) {
+    init(
+        seed: UInt64,
+        stores: Int? = nil,
+        bug: AgentBug? = nil,
+        trace: (@Sendable (String) -> Void)? = nil
+    ) {
         chance = Chance(seed: seed)
         var plan = AgentPlan(&chance)
         if let stores { plan.becomeChain(of: stores) }
+        #if KNOWN_BUGS
+        plan.settings.knownBug = bug
+        #endif
         self.plan = plan
         sink = trace
         keepsPromises = plan.keepsPromises
@@ -117,8 +132,9 @@ final class AgentWorld {
         case .start(let agent): try start(agents[agent])
         case .connect(let agent, let life): try connect(agents[agent], life)
         case .till: try comeToTill()
-        case .online: orderOnline()
-        case .admin: administer()
+        case .online: try orderOnline()
+        case .admin: try administer()
+        case .recallTimeout(let id): try timeOutRecall(of: id)
         case .fault: try strike()
         case .reconnect(let agent): try reconnect(agents[agent])
         case .reprovision(let agent): reprovision(agents[agent])
@@ -168,7 +184,15 @@ final class AgentWorld {
     private func look() throws(Violation) -> Bool {
         let busy = agents.filter { !$0.isGone && !isAtRest($0) }
         lookedAt = centre.state.header.position
-        guard !busy.isEmpty else { return true }
+        if busy.isEmpty, recalling.isEmpty {
+            guard !hasReservedShelves else { return true }
+            try reserveShelves()
+        } else if busy.isEmpty, now >= mendedAt.advanced(by: Span.seconds(3_600)) {
+            throw Violation(
+                .shelf,
+                "shown online, but never returned by the store: \(recalling[0].levels)"
+            )
+        }
         guard now < mendedAt.advanced(by: Span.seconds(4 * 3_600)) else {
             let depths = busy.map { agent in
                 "\(agent.location)#\(agent.index): \(agent.core?.head.outboxDepth ?? 0) to tell, "
@@ -186,18 +210,14 @@ final class AgentWorld {
 
     /// Whether the ledger has the agent's chain: else the agent must come to know that it hasn't.
     private func isLedgers(_ head: AgentHead, _ agent: SimulatedAgent) -> Bool {
-        guard let place = centre.state.locationKey(agent.location),
-            case .agent(let known)? = centre.state.storeRecord(.agent(place))
-        else { return false }
+        guard let known = centre.agent(at: agent.location) else { return false }
         return known.state == .active && known.instance == head.instance
             && known.epoch == head.epoch && known.lastHash == head.hash
     }
 
     /// Whether another agent holds the store.
     private func isAnothers(_ location: LocationID, than instance: Reference) -> Bool {
-        guard let place = centre.state.locationKey(location),
-            case .agent(let known)? = centre.state.storeRecord(.agent(place))
-        else { return false }
+        guard let known = centre.agent(at: location) else { return false }
         return known.instance != instance
     }
 
@@ -209,7 +229,8 @@ final class AgentWorld {
         guard core.head.outboxDepth == 0, let copy = core.head.copy, isLedgers(core.head, agent),
             core.head.cluster == centre.cluster, !core.head.isRestored,
             core.head.rightsUnknownThrough == nil,
-            copy.position <= centre.state.header.position
+            copy.position <= centre.state.header.position,
+            centre.agent(at: agent.location)?.link.isConnected == true
         else { return false }
         // Where many are at it, something is always on its way.
         return copy.position >= min(lookedAt, centre.lastPosition(at: agent.location))

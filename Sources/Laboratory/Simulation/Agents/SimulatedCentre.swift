@@ -63,11 +63,14 @@ struct SimulatedCentre {
 
     /// Applies a command of somebody who isn't an agent.
     @discardableResult
-    mutating func send(_ command: Command) -> Outcome {
+    mutating func send(_ command: Command) -> Outcome { apply(request(command)).outcome }
+
+    /// Gives a command an id of its own.
+    mutating func request(_ command: Command) -> Request {
         requests += 1
         // Never the same, not even after an old state was restored.
         let id = RequestID(unchecked: "centre-\(requests)-\(time)")
-        return apply(Request(id: id, actor: Actor(unchecked: "centre"), command: command)).outcome
+        return Request(id: id, actor: Actor(unchecked: "centre"), command: command)
     }
 
     mutating func answer(
@@ -89,10 +92,12 @@ struct SimulatedCentre {
         }
     }
 
-    private mutating func apply(_ request: Request) -> Answer {
+    mutating func apply(_ request: Request) -> Answer {
+        var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: time))
+        entry.usesStoreLinks = true
         var changes = LedgerChanges()
         let applied = LedgerRules.apply(
-            .request(request, stamp: LogTime(microseconds: time)),
+            entry,
             at: Position(state.header.position.rawValue + 1),
             to: &state,
             changes: &changes
@@ -140,6 +145,20 @@ struct SimulatedCentre {
     }
 
     // MARK: - Feed and books
+
+    func key(_ sku: SKU, at location: LocationID) -> LevelKey? {
+        guard let item = state.itemKey(sku), let place = state.locationKey(location) else {
+            return nil
+        }
+        return LevelKey(location: place, item: item)
+    }
+
+    func agent(at location: LocationID) -> StoreAgent? {
+        guard let place = state.locationKey(location),
+            case .agent(let agent)? = state.storeRecord(.agent(place))
+        else { return nil }
+        return agent
+    }
 
     /// The rows after a position that concern a location, up to some entry.
     func rows(

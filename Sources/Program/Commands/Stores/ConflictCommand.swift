@@ -43,7 +43,8 @@ struct ConflictResolve: AsyncParsableCommand {
         abstract: "Say what is done with what waits in a conflict.",
         discussion: """
             With --apply the units of an unknown item are booked, now that it is in the catalogue, or \
-            the price that the store wanted is taken. With --dismiss what the ledger has, stands.
+            the price that the store wanted is taken. After a count, --apply says that the stock moved \
+            before it was counted, and books the conflict's units. With --dismiss the books stay as they are.
 
             Example: estoque conflict resolve 7-700000003-4d2-0 --apply --reason item-created
             """

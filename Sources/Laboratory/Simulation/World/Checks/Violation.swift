@@ -16,6 +16,7 @@ package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
         case levels = "no entry is paced below its level, which never falls"
         case equalDigests = "equal position, equal ledger digest"
         case ledger = "the ledger's own invariants"
+        case shelf = "when all is quiet and connected, online stock equals the shelf"
         case recovery = "what was durable is there after a restart"
         case damage = "damage is refused, with the remedy"
         case answers = "an acknowledged answer is never lost or changed"

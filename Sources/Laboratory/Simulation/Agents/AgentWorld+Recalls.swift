@@ -1,0 +1,135 @@
+import AgentCore
+import Ledger
+import Replica
+
+/// A request that waits for stores to return allotments.
+struct RecallingRequest {
+    var request: Request
+    var levels: [LevelView]
+    /// It asks for units that were shown online while all was quiet, so it must be done. It has no timeout.
+    let mustSucceed: Bool
+}
+
+/// The node's part of a recall on demand, and the check that what is shown online can be had.
+extension AgentWorld {
+    func submit(_ command: Command, mustSucceed: Bool = false) throws(Violation) {
+        let request = centre.request(command)
+        try attempt(RecallingRequest(request: request, levels: [], mustSucceed: mustSucceed))
+    }
+
+    /// Tries the requests again whose levels have all changed.
+    func resumeRecalls() throws(Violation) {
+        let isReady = { [centre] (waiting: RecallingRequest) in
+            waiting.levels.allSatisfy { view in
+                centre.key(view.sku, at: view.location).map(centre.state.level)?.version
+                    != view.level.version
+            }
+        }
+        let ready = recalling.filter(isReady)
+        recalling.removeAll(where: isReady)
+        for waiting in ready { try attempt(waiting) }
+    }
+
+    func timeOutRecall(of id: RequestID) throws(Violation) {
+        guard let index = recalling.firstIndex(where: { $0.request.id == id }) else { return }
+        var waiting = recalling.remove(at: index)
+        statistics.recallTimeouts += 1
+        for view in waiting.levels {
+            guard let agent = centre.agent(at: view.location) else { continue }
+            centre.send(
+                .disconnectStore(
+                    DisconnectStore(
+                        location: agent.location,
+                        expectedVersion: agent.version,
+                        knownThrough: agent.knownThrough
+                    )
+                )
+            )
+        }
+        waiting.request.skipsRecall = true
+        try attempt(waiting)
+    }
+
+    private func attempt(_ waiting: RecallingRequest) throws(Violation) {
+        defer { feedAll() }
+        let answer = centre.apply(waiting.request)
+        let isFirst = waiting.levels.isEmpty
+        guard answer.levelsToRecall.isEmpty else {
+            var waiting = waiting
+            waiting.levels = answer.levelsToRecall
+            recalling.append(waiting)
+            for view in waiting.levels {
+                statistics.recalls += 1
+                note("RECALL of \(view.sku) at \(view.location) for \(waiting.request.id)")
+                let all = ItemLine(sku: view.sku, quantity: LedgerLimits.quantityMax)
+                centre.send(
+                    .recallAllotment(RecallAllotment(location: view.location, lines: [all]))
+                )
+            }
+            guard isFirst, !waiting.mustSucceed else { return }
+            let timeout = Span.milliseconds(Int(NodeLimits().recallMilliseconds))
+            return schedule(.recallTimeout(waiting.request.id), after: timeout)
+        }
+        if answer.outcome.isRefusal {
+            guard waiting.mustSucceed else { return }
+            throw Violation(.shelf, "shown online, but refused: \(answer.outcome)")
+        }
+        if !isFirst { statistics.doneAfterRecall += 1 }
+        if case .reservation(let hold) = answer.outcome, !waiting.mustSucceed { checkOut(hold.id) }
+    }
+
+    /// Once all is quiet and connected, online stock must equal each shelf, and customers can reserve all of it.
+    func reserveShelves() throws(Violation) {
+        hasReservedShelves = true
+        var lines: [StockLine] = []
+        for agent in agents where !agent.isGone && !agent.isDuplicated {
+            guard let head = agent.core?.head, head.frozen == nil, head.epoch > 0,
+                head.copy?.position ?? Position(0) >= centre.lastPosition(at: agent.location)
+            else { continue }
+            for sku in (0..<plan.items).map(SimulatedCentre.sku) {
+                let shown = try checkShelf(sku, of: agent)
+                if shown > 0 {
+                    lines.append(StockLine(sku: sku, location: agent.location, quantity: shown))
+                }
+            }
+        }
+        for line in lines {
+            lastOrder += 1
+            let name = "order-\(lastOrder)"
+            let hold = Reserve(
+                reservation: ReservationID(unchecked: name),
+                owner: Owner(kind: .customer, reference: Reference(unchecked: name)),
+                lines: [line],
+                ttl: LedgerLimits.ttlMax,
+                online: true
+            )
+            try submit(.reserve(hold), mustSucceed: true)
+        }
+    }
+
+    /// Compares what a node would show with the store's own book, and returns the units shown.
+    private func checkShelf(_ sku: SKU, of agent: SimulatedAgent) throws(Violation) -> Quantity {
+        var state = centre.state
+        guard let stock = agent.core?.stock(sku), let key = centre.key(sku, at: agent.location),
+            let location = state.location(key.location),
+            let (known, allotment) = state.agentAllotment(key)
+        else { return 0 }
+        let level = LocatedLevel(
+            place: Place(location, agent: known),
+            level: state.level(key),
+            allotment: allotment.open
+        )
+        let shown = Availability(ItemView(item: stock.item, levels: [level]), at: agent.location)
+        // Frozen units may have been sold by a lost database, so nobody knows them to be on the shelf.
+        let shelf = max(0, stock.onHand - stock.unavailable - stock.reserved - allotment.frozen)
+        guard shown.isConnected, shown.available == min(shelf, Availability.shownMax),
+            allotment.open <= shelf
+        else {
+            throw Violation(
+                .shelf,
+                "\(agent.location) has \(shelf) \(sku) on the shelf and \(allotment.open) allotted; online: \(shown)"
+            )
+        }
+        return shown.available
+    }
+}
