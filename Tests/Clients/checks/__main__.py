@@ -11,7 +11,8 @@ from checks import (  # noqa: F401
     commands, examples, refusals, documents, books, stores, malformed, reads, http_reads, http_documents,
     http_requests, http_forms, http_manners, http_description, feed, metrics, containers, manual, ports, addresses, tour,
     proxies, calls, sessions, upgrades, membership, backup, archive, rewinding, rot, halts, volumes, rooms, costs, barcodes, counters,
-    runbooks, logs, causes, mixed, security, access, visitors, staff, tills, lengths, stalled, hostile, http_hostile, faults, ending)
+    runbooks, logs, causes, mixed, security, access, visitors, staff, tills, recalls, last_unit,
+    lengths, stalled, hostile, http_hostile, faults, ending)
 
 
 def wire_conformance(echo, work):
