@@ -6,7 +6,7 @@ from checks.asking import line
 from checks.runner import check, eventually
 from estoque.v1 import commands_pb2, types_pb2
 from pages.shop import intercept
-from pages.till import till
+from pages.till import agree, till
 
 
 @check
@@ -21,6 +21,7 @@ def a_long_delivery_arrives_whole_at_the_till_though_an_answer_is_lost(shop):
         page.get_by_role("radio", name="Deliveries 1").click()
         intercept(page, "**/arrive", lambda route: (route.fetch(), route.abort()), times=1)
         page.get_by_role("button", name="All of it has arrived").click()
+        agree(page, "Book arrival")
         page.get_by_role("button", name="Ask again").click()
         expect(page.locator('.told[data-kind="done"] li')).to_have_count(len(skus))
         expect(page.locator(".waiting")).to_have_count(0)

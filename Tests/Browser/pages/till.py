@@ -101,6 +101,10 @@ def scan(page, sku):
     expect(page.locator(".line-title")).to_be_visible()
 
 
+def agree(page, answer):
+    page.get_by_role("dialog").get_by_role("button", name=answer, exact=True).click()
+
+
 class Scanner:
     """Types as a scanner does, a key each five milliseconds, however busy this machine is."""
 
@@ -138,8 +142,8 @@ def a_till_sells_takes_back_counts_and_receives(shop):
         page.get_by_role("radio", name="Return").press("ArrowRight")
         expect(page.get_by_role("radio", name="Count")).to_be_focused()
         scan(page, sku)
-        page.get_by_role("spinbutton").fill("17")
-        page.get_by_role("spinbutton").press("Tab")
+        page.get_by_label("Good units of Green tea").fill("17")
+        page.get_by_label("Good units of Green tea").press("Tab")
         page.locator(".do").click()
         expect(page.locator(".differences")).to_contain_text("counted 17, expected 19")
         page.locator(".do").click()
@@ -232,8 +236,10 @@ def a_till_hands_over_orders_and_moves_goods_between_stores(shop):
         _picture(shop, page, "till-deliveries-320")
         page.set_viewport_size({"width": 1280, "height": 900})
         page.locator(f'.waiting[data-id="{coming}"]').get_by_role("button", name="All of it has arrived").click()
+        agree(page, "Book arrival")
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("21 on the shelf now")
         page.locator(f'.waiting[data-id="{leaving}"]').get_by_role("button", name="All of it has left").click()
+        agree(page, "Ship")
         expect(page.locator('.told[data-kind="done"]')).to_contain_text("19 on the shelf now")
         expect(card).to_have_count(0)
         expect(page.locator("#standing-outbox")).to_have_text("All synced")
@@ -262,11 +268,14 @@ def arrivals_whose_answers_are_lost_are_booked_once_each_at_the_till(shop):
             asking.ask(shop.node, "ShipTransfer", transfer_id=transfer, lines=[commands_pb2.ItemLine(sku=sku, quantity=quantity)])
             intercept(page, "**/arrive", lambda route: (route.fetch(), route.abort()), times=1)
             page.get_by_role("button", name="All of it has arrived").click()
+            agree(page, "Book arrival")
             expect(page.locator('.told[data-kind="unknown"]')).to_be_visible()
-            expect(page.locator(".waiting")).to_have_count(0)
+            expect(page.locator(".do")).to_be_disabled()
 
-        # Nobody asks again for the first shipment.
         arrive_unanswered(4)
+        page.reload()
+        page.get_by_role("button", name="Ask again").click()
+        expect(page.locator('.told[data-kind="done"]')).to_contain_text("24 on the shelf now")
         arrive_unanswered(5)
         intercept(page, "**/arrive", lambda route: route.fulfill(status=503, json={"reason": "OVERLOADED"}), times=1)
         with page.expect_response("**/arrive"):
@@ -284,12 +293,19 @@ def a_till_that_is_cut_off_says_so_and_what_it_may_still_sell(shop):
             expect(page.locator("#standing")).to_have_attribute("data-state", "cut-off", timeout=NOTICED_MS)
             expect(page.locator("#standing-text")).to_have_text(re.compile(r"^Offline since .*set aside for this shop\.$"))
             left = rights(page, sku)
+            split = f"20 in stock: {left} to sell while offline + {20 - left} kept for online orders"
+            expect(page.locator(f'.item[data-sku="{sku}"] .item-stock')).to_have_text(split)
+            _picture(shop, page, "till-offline-shelf")
             scan(page, sku)
+            expect(page.locator(".line-left")).to_have_text(split)
             page.get_by_role("spinbutton").fill(str(left + 1))
             page.get_by_role("spinbutton").press("Tab")
             page.locator(".do").click()
             expect(page.locator('.told[data-reason="INSUFFICIENT_STOCK"]')).to_contain_text(
-                f"Green tea: {left} left to sell while offline, {left + 1} asked for")
+                f"Green tea: {left} left to sell while offline, {left + 1} asked for. "
+                f"The rest of the 20 in stock ({20 - left}) may have been ordered online")
+            expect(page.locator(".line[data-over]")).to_be_visible()
+            _picture(shop, page, "till-offline-refused")
             assert_accessible(page, "a till that is cut off")
             assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
             page.get_by_role("spinbutton").fill("1")
@@ -301,6 +317,7 @@ def a_till_that_is_cut_off_says_so_and_what_it_may_still_sell(shop):
             shop.resume_all()
         expect(page.locator("#standing")).to_have_attribute("data-state", "connected", timeout=NOTICED_MS)
         expect(page.locator("#standing-outbox")).to_have_text("All synced", timeout=NOTICED_MS)
+        expect(page.locator(f'.item[data-sku="{sku}"] .item-stock')).to_have_text("19 in stock")
 
 
 @check

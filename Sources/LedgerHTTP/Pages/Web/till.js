@@ -11,8 +11,10 @@ import { startScanner } from "./tillscanner.js";
 import { settled, unknownView } from "./tillsend.js";
 import { look, startShelf } from "./tillshelf.js";
 import { choose } from "./tillslip.js";
-import { onChange, slip, tell } from "./tillstate.js";
+import { isLocked, onChange, slip, tell } from "./tillstate.js";
 import { drawStatus, onStatus, startStatus } from "./tillstatus.js";
+import { shelfNotes } from "./tillstock.js";
+import { isTransferOpen } from "./tilltransfer.js";
 import { draw } from "./tillview.js";
 import { askWaiting, startWaiting } from "./tillwaiting.js";
 
@@ -31,7 +33,7 @@ const shelf = startShelf((item) => {
 onChange(draw);
 startWaiting(draw);
 startKeys();
-tell(slip.request ? unknownView : null);
+tell(isLocked() ? unknownView : null);
 if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
@@ -48,7 +50,8 @@ onStatus(() => {
     await shelf.ask();
     await askWaiting();
     // One after another, so that a scan never waits behind them.
-    if (slip.mode === "sell") for (const line of slip.lines.slice(-10)) await look(line.sku).catch(() => null);
+    const lines = isTransferOpen() ? slip.transfer.lines : slip.mode === "count" ? [] : slip.lines;
+    for (const { sku } of [...lines.slice(-10), ...shelfNotes().map((note) => note.dataset)]) await look(sku).catch(() => null);
     draw();
   }, 120);
 });

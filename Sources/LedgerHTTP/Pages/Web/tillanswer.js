@@ -6,7 +6,8 @@ import { home } from "./tillask.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
 import { beep } from "./tillscanner.js";
 import { titleOf } from "./tillshelf.js";
-import { isLocked, tell } from "./tillstate.js";
+import { isLocked, slip, tell } from "./tillstate.js";
+import { shelfNote, shortageText } from "./tillstock.js";
 
 /** Whether nobody knows what became of a request: the agent says of these that it did nothing. */
 const isUnknown = (failure) => failure.isUncertain
@@ -37,20 +38,33 @@ export function complain(failure) {
 export function done(said, receipt) {
   const { payment, lines } = receipt;
   const name = payment?.receipt ?? receipt.sale;
-  const item = (key, line, count) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }));
+  const item = (key, line, count, note) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }), note);
   return h("div", { class: "told", "data-kind": "done", tabindex: 0 },
     h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
     payment && paidRows(receipt),
     name ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, name)) : null,
     h("ul", {},
       lines.filter((line) => line.overdrawn > 0).map((line) => item("tillOverdrawn", line, line.overdrawn)),
-      lines.map((line) => item("tillNowOnShelf", line, line.onHand))));
+      lines.map((line) => item("tillNowOnShelf", line, line.onHand, shelfNote(line)))));
 }
 
 function shortLine(failure, line) {
   const values = { title: titleOf(line.sku), count: line.available, asked: line.requested };
-  if (failure.reason !== "INSUFFICIENT_STOCK") return t("tillExceeds", values);
-  return t(failure.problem.cutOffSince ? "tillShortCutOff" : "tillShortLine", values);
+  if (failure.reason !== "INSUFFICIENT_STOCK") return t(failure.reason === "EXCEEDS_SOLD_QUANTITY" ? "tillExceeds" : "tillExceedsOpen", values);
+  const wasOffline = Boolean(failure.problem.cutOffSince);
+  const key = slip.mode === "deliveries" ? "tillShortToShip" : wasOffline ? "tillShortCutOff" : "tillShortLine";
+  return `${t(key, values)}. ${shortageText(line, wasOffline)}`;
+}
+
+/** Returns the sentence for a refusal that has no lines. */
+function explanation({ reason, problem, message }) {
+  const isSale = slip.mode === "sell";
+  switch (reason) {
+    case "ITEM_ARCHIVED": return t(isSale ? "tillArchivedSale" : "tillArchivedReceipt", { title: titleOf(problem.sku) });
+    case "LOCATION_CLOSED": return t(isSale ? "tillClosedSale" : "tillClosedReceipt");
+    case "TRANSFER_NOT_FOUND": return t("tillTransferGone");
+    default: return problem.state ? t("tillFrozen", { reason: named(problem.state) }) : message;
+  }
 }
 
 /** Refused, or not known: `again` sends the very same request. */
@@ -63,9 +77,9 @@ export function failed(failure, again, more) {
   const lines = failure.problem.lines ?? [];
   const isShort = failure.reason === "INSUFFICIENT_STOCK";
   return h("div", { class: "told", "data-kind": "refused", "data-reason": failure.reason, role: "alert" },
-    h("h3", {}, t(isShort ? "tillShort" : "tillRefused")),
+    h("h3", {}, t(!isShort ? "tillRefused" : slip.mode === "deliveries" ? "tillShortShipment" : "tillShort")),
     failure.reason === "COUNT_OUTDATED" ? h("p", {}, t("tillCountMoved")) : lines.length
       ? h("ul", {}, lines.map((line) => h("li", {}, shortLine(failure, line))))
-      : h("p", {}, failure.problem.state ? t("tillFrozen", { reason: named(failure.problem.state) }) : failure.message),
+      : h("p", {}, explanation(failure)),
     more);
 }

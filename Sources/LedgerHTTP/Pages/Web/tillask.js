@@ -33,6 +33,9 @@ export function question(title, yes, ...parts) {
 /** Beyond it a quantity is asked about, also in a shop that has set no bound. */
 export const bound = () => agent.status?.quantityBound || 999;
 
+/** The largest number that a quantity field accepts. No barcode is as short as five digits. */
+export const quantityMax = () => Math.max(99_999, bound());
+
 /** Whether the quantities of these lines are meant. */
 export async function areMeant(lines) {
   const unusual = lines.filter((line) => Math.abs(line.quantity) > bound());

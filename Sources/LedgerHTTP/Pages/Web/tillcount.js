@@ -25,14 +25,25 @@ export async function askCount() {
   }
 }
 
+const differs = (line) => line.quantity !== 0 || line.damaged !== line.bookDamaged;
+
+/** Shows one comparison with the books; `current` is the stock now, to which booking adds the difference. */
+const comparison = (label, found, book, current) => h("p", { class: "row" },
+  h("span", { class: "muted" }, `${t(label)}: ${t("tillCountLine", { counted: found, book, after: current + found - book })}`), " ",
+  h("b", {}, number(found - book, { signDisplay: "exceptZero" })));
+
+/** A part that another program submitted may have no number of damaged units. */
+const comparisons = (line) => (typeof line.damaged !== "number" ? comparison("tillAllUnits", line.counted, line.book, line.onHand) : [
+  comparison("tillGood", line.counted - line.damaged, line.book - line.bookDamaged, line.onHand - line.unavailable),
+  comparison("tillDamagedUnits", line.damaged, line.bookDamaged, line.unavailable),
+]);
+
 export function countView() {
-  const differing = counted.filter((line) => line.quantity !== 0);
+  const differing = counted.filter(differs);
   return h("div", { class: "differences" },
     h("div", { class: "row" }, h("p", {}, t("tillCountSoFar", { count: counted.length, differing: differing.length })),
       h("button", { type: "button", class: "button quiet", onclick: askCount }, t("tillRefresh"))),
-    h("ul", { class: "lines" }, differing.map((line) => h("li", {},
-      h("p", { class: "row" }, h("b", {}, line.title), " ", h("b", {}, number(line.quantity, { signDisplay: "always" }))),
-      h("p", { class: "muted" }, t("tillCountLine", { ...line, after: line.onHand + line.quantity }))))));
+    h("ul", { class: "lines" }, differing.map((line) => h("li", {}, h("p", {}, h("b", {}, line.title)), comparisons(line)))));
 }
 
 /** Lines leave the open count with the request that books them, so that none is booked twice, whoever asks. */
@@ -45,7 +56,7 @@ async function end(step) {
       const lines = shown.slice(first, first + LINES_MAX).map((line) => ({ sku: line.sku, counted: line.counted, book: line.book }));
       booked.push(...(await post("/v1/counts", { step, lines, really: true }, 10000, { "idempotency-key": uuid() })).data.lines);
     }
-    const lines = booked.map((line, index) => ({ ...line, title: shown[index].title })).filter((_, index) => shown[index].quantity !== 0);
+    const lines = booked.map((line, index) => ({ ...line, title: shown[index].title })).filter((_, index) => differs(shown[index]));
     if (step === "BOOK") now.told = () => done("tillCounted", { lines });
   } catch (failure) {
     now.told = () => failed(failure, () => { tell(null); askCount(); });

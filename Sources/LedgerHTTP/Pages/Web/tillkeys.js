@@ -6,6 +6,7 @@ import { askDiscount, methods } from "./tillmoney.js";
 import { isReviewing, send } from "./tillsend.js";
 import { nameReceipt, openSale, pick } from "./tillslip.js";
 import { change, empty, MODES, slip } from "./tillstate.js";
+import { closeTransfer, isTransferOpen } from "./tilltransfer.js";
 import { part } from "./tillview.js";
 
 let turn = Promise.resolve();
@@ -18,12 +19,16 @@ function finish() {
   // A quantity that is refused as its field is left must be looked at first.
   const isRight = document.activeElement.validity?.valid ?? true;
   home();
-  if (isRight) inTurn(send);
+  if (isRight) inTurn(() => send());
 }
 
 const KEYS = {
   F2: finish,
-  F4: () => change(() => { slip.method = beside(methods, slip.method, 1); }),
+  F4: () => {
+    if (part("condition").parentNode.hidden) change(() => { slip.method = beside(methods, slip.method, 1); });
+    // The scans that are still queued must keep their condition.
+    else inTurn(() => change(() => { slip.condition = beside(["good", "damaged"], slip.condition, 1); }));
+  },
   F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
   F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
   F8: () => inTurn(() => { if (slip.mode === "sell") part("discount").click(); }),
@@ -35,9 +40,9 @@ export function startKeys() {
   const on = (id, kind, listener) => part(id).addEventListener(kind, listener);
   const onEnter = (id, act) => on(id, "keydown", (event) => { if (event.key === "Enter" && !event.ctrlKey) { event.preventDefault(); act(); } });
   on("do", "click", finish);
-  on("undo", "click", () => { home(); if (isReviewing()) discardCount(); else change(empty); });
+  on("undo", "click", () => { home(); if (isTransferOpen()) closeTransfer(); else if (isReviewing()) discardCount(); else change(empty); });
   on("discount", "click", askDiscount);
-  for (const id of ["reason", "method", "cash"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  for (const id of ["reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
   onEnter("cash", finish);
   onEnter("receipt", home);
   on("receipt", "input", () => change(() => nameReceipt(part("receipt").value)));

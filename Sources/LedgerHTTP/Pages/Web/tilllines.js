@@ -3,67 +3,92 @@ import { h, say } from "./dom.js";
 import { money, t } from "./text.js";
 import { bound, home } from "./tillask.js";
 import { priceOf } from "./tillmoney.js";
-import { inStock, known } from "./tillshelf.js";
+import { known } from "./tillshelf.js";
 import { least, most, remove, set } from "./tillslip.js";
 import { slip, soldLine } from "./tillstate.js";
+import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
 
 const list = document.getElementById("lines");
 const rows = new Map();
 
 function note(line) {
   const item = known.get(line.sku);
-  if (line.quantity > bound()) return [t("tillReally"), true];
+  if (line.quantity + (slip.mode === "count" ? line.damaged : 0) > bound()) return [t("tillReally"), true];
   if (slip.sale) return [t("tillSoldLine", soldLine(line.sku)), false];
   // Who counts isn't told what to find.
   if (!item || slip.mode === "count") return ["", false];
-  return [t("tillLeft", { count: inStock(item) }), slip.mode === "sell" && line.quantity > inStock(item)];
+  if (slip.mode !== "sell") return [stockText(item), false];
+  return [saleText(item), line.quantity > sellable(item) || item.state === "ARCHIVED"];
 }
 
-function makeRow(line) {
+/** How the slip's own lines are shown and edited. A transfer has an editor with the same members. */
+const slipEditor = {
+  note,
+  set: (line, units, field) => set(line, units, field),
+  remove: (line) => remove(line),
+  least: () => least(),
+  most: (line) => most(line.sku),
+  last: () => slip.last,
+  hasDamaged: () => slip.mode === "count",
+  sum: (line) => (slip.mode === "sell" && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity)),
+};
+
+function makeRow(line, editor) {
+  const hasDamaged = editor.hasDamaged();
   const button = (label, sign, act, kind) => h("button", {
     type: "button", class: kind, "aria-label": t(label, line), onclick: () => { act(); home(); },
   }, sign);
-  const input = h("input", {
-    type: "number", inputmode: "numeric", "aria-label": t("tillQuantity", line),
-    onfocus: () => input.select(),
-    onblur: () => { if (rows.has(line)) set(line, input.valueAsNumber); input.value = line.quantity; },
-    onkeydown: (event) => { if (event.key === "Enter") { event.preventDefault(); home(); } },
-  });
+  function stepper(field, label, less, more) {
+    const input = h("input", {
+      type: "number", inputmode: "numeric", "aria-label": t(label, line),
+      onfocus: () => input.select(),
+      onblur: () => { if (rows.has(line)) editor.set(line, input.valueAsNumber, field); input.value = line[field]; },
+      onkeydown: (event) => { if (event.key === "Enter") { event.preventDefault(); home(); } },
+    });
+    const step = (units) => () => editor.set(line, line[field] + units, field);
+    return { field, input, shown: null, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
+  }
+  const steppers = hasDamaged
+    ? [stepper("quantity", "tillGoodQuantity", "tillLess", "tillMoreOf"), stepper("damaged", "tillDamagedQuantity", "tillLessDamaged", "tillMoreDamaged")]
+    : [stepper("quantity", "tillQuantity", "tillLess", "tillMoreOf")];
+  const captioned = ({ field, node }) => h("div", { class: "captioned" },
+    h("span", { "aria-hidden": "true" }, t(field === "damaged" ? "tillDamagedUnits" : "tillGood")), node);
   const [sum, left] = [h("span", { class: "line-sum" }), h("span", { class: "line-left" })];
-  const node = h("li", { class: "line", "data-sku": line.sku }, h("span", { class: "line-title" }, line.title), sum, left,
+  const node = h("li", { class: "line", "data-sku": line.sku, "data-split": hasDamaged }, h("span", { class: "line-title" }, line.title), sum, left,
     h("div", { class: "line-tools" },
-      h("div", { class: "stepper" },
-        button("tillLess", "−", () => set(line, line.quantity - 1)), input, button("tillMoreOf", "+", () => set(line, line.quantity + 1))),
-      button("tillRemove", "×", () => remove(line), "remove")));
-  let shown = null;
+      hasDamaged ? steppers.map(captioned) : steppers[0].node,
+      button("tillRemove", "×", () => editor.remove(line), "remove")));
   let drawnOf = [];
   /** Whether its quantity is new. */
   function draw() {
     // A scan changes one line of up to 200.
-    const of = [line.quantity, line.price, slip.last === line.sku, slip.mode, slip.sale, known.get(line.sku), bound()];
+    const isLast = editor.last() === line.sku;
+    const of = [line.quantity, line.damaged, line.expected, line.limit, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
     if (of.every((one, index) => one === drawnOf[index])) return false;
     drawnOf = of;
-    const [text, isOver] = note(line);
+    const [text, isOver] = editor.note(line);
     say(left, text);
-    say(sum, slip.mode === "sell" && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity));
+    say(sum, editor.sum(line));
     node.toggleAttribute("data-over", isOver);
-    node.toggleAttribute("data-last", slip.last === line.sku);
-    Object.assign(input, { min: least(), max: most(line.sku) });
-    if (shown === line.quantity) return false;
-    input.value = shown = line.quantity;
-    return true;
+    // On a phone, only a few words fit beside the stepper.
+    node.toggleAttribute("data-long", text.length > 18);
+    node.toggleAttribute("data-last", isLast);
+    for (const { input } of steppers) Object.assign(input, { min: editor.least(), max: editor.most(line) });
+    const changed = steppers.filter((one) => one.shown !== line[one.field]);
+    for (const one of changed) one.input.value = one.shown = line[one.field];
+    return changed.length > 0;
   }
   list.append(node);
-  return { node, draw };
+  return { node, draw, hasDamaged };
 }
 
-export function drawLines(lines) {
+export function drawLines(lines, editor = slipEditor) {
   for (const [line, row] of rows) {
-    if (lines.includes(line)) continue;
+    if (lines.includes(line) && row.hasDamaged === editor.hasDamaged()) continue;
     rows.delete(line);
     row.node.remove();
   }
-  for (const line of lines) if (!rows.has(line)) rows.set(line, makeRow(line));
+  for (const line of lines) if (!rows.has(line)) rows.set(line, makeRow(line, editor));
   const changed = lines.filter((line) => rows.get(line).draw());
-  rows.get(changed.find((line) => line.sku === slip.last))?.node.scrollIntoView({ block: "nearest" });
+  rows.get(changed.find((line) => line.sku === editor.last()))?.node.scrollIntoView({ block: "nearest" });
 }

@@ -8,7 +8,13 @@ import { NUMBER } from "./tillbars.js";
 import { askCount, bookCount, counted } from "./tillcount.js";
 import { askPrice, bill, payment } from "./tillmoney.js";
 import { beep } from "./tillscanner.js";
+import { lookAll } from "./tillshelf.js";
 import { empty, filled, isLocked, MODES, now, slip, tell } from "./tillstate.js";
+import { isTransferOpen } from "./tilltransfer.js";
+import { bookTransfer, canBookTransfer, sendSteps } from "./tilltransfersend.js";
+
+/** The refusals of a sale that `inHand` overrides. */
+const OVERRIDABLE = ["INSUFFICIENT_STOCK", "ITEM_ARCHIVED", "LOCATION_CLOSED"];
 
 let sending = Promise.resolve();
 /** Waits until what is being sent has come to its end. */
@@ -16,14 +22,15 @@ export const settled = () => sending;
 
 /** Whether the open count stands in the slip's place. */
 export const isReviewing = () => slip.mode === "count" && slip.lines.length === 0 && counted.length > 0;
-export const canSend = () => isReviewing() || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
+export const canSend = () => isReviewing() || (isTransferOpen() && canBookTransfer())
+  || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
 
 function body() {
   const lines = filled().map(({ sku, quantity }) => ({ sku, quantity }));
   switch (slip.mode) {
     case "sell": return { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), payment: payment() };
     case "return": return { lines, sale: slip.sale?.sale ?? slip.receipt.trim(), payment: payment() };
-    case "count": return { lines: filled().map(({ sku, quantity, book }) => ({ sku, counted: quantity, book })), step: "PART" };
+    case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
     case "receive": return { lines, really: true };
     default: return { lines, reason: slip.reason };
   }
@@ -50,14 +57,16 @@ async function deliver(more) {
     if (staysUnknown(failure, wasUnknown)) told = unknownView;
     else {
       Object.assign(slip, { request: null, body: null });
-      told = () => failed(failure, null, failure.reason === "INSUFFICIENT_STOCK" && offer("tillInHand", () => start({ inHand: true })));
+      // The refusal is explained with the item's stock, which must be as recent as the refusal.
+      if (failure.reason === "INSUFFICIENT_STOCK") await lookAll(failure.problem.lines.map((line) => line.sku)).catch(() => {});
+      told = () => failed(failure, null, slip.mode === "sell" && OVERRIDABLE.includes(failure.reason) && offer("tillInHand", () => start({ inHand: true })));
     }
   }
   now.isSending = false;
   tell(told);
 }
 
-function start(more) { if (!now.isSending) sending = deliver(more); }
+function start(more) { if (!now.isSending) sending = isTransferOpen() ? sendSteps(true) : deliver(more); }
 
 export const unknownView = () => failed({ isUncertain: true }, () => start());
 
@@ -72,4 +81,5 @@ async function checkAndDeliver() {
   else if (await areMeant(slip.lines)) await deliver();
 }
 
-export function send() { if (!isLocked() && canSend()) sending = checkAndDeliver(); }
+/** `refusal` is the shortage of a shipment that staff want to override. */
+export function send(refusal) { if (!isLocked() && canSend()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver(); }

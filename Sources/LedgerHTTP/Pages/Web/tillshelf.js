@@ -2,6 +2,7 @@
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
 import { money, t } from "./text.js";
+import { isOffline, saleText } from "./tillstock.js";
 
 const list = document.getElementById("items");
 const note = document.getElementById("items-note");
@@ -28,6 +29,11 @@ export async function look(sku) {
   }
 }
 
+/** Looks up many items, a few at a time, so that no request times out in the browser's queue. */
+export async function lookAll(skus) {
+  for (let first = 0; first < skus.length; first += 4) await Promise.all(skus.slice(first, first + 4).map(look));
+}
+
 const level = (count) => (count <= 0 ? "none" : count <= LOW ? "low" : "enough");
 
 /** The one number: what is here, fit for sale, and not put by for anybody. */
@@ -39,12 +45,14 @@ function card(item, choose) {
     h("span", { class: "item-title" }, item.title || item.sku),
     h("span", { class: "item-price" }, money(item.price)),
     h("span", { class: "item-sku" }, item.sku),
-    h("span", { class: "item-stock", "data-level": level(inStock(item)) }, t("tillLeft", { count: inStock(item) }))));
+    h("span", { class: "item-stock", "data-level": level(inStock(item)) }, saleText(item))));
 }
 
 /** The shelf; `choose` gets an item that was picked, and `enter` a text that was typed. */
 export function startShelf(choose, enter) {
+  let wasOffline = false;
   function draw() {
+    wasOffline = isOffline();
     const focused = document.activeElement?.dataset?.sku;
     list.replaceChildren(...shown.map((item) => card(item, choose)));
     if (focused) list.querySelector(`[data-sku="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
@@ -63,7 +71,7 @@ export function startShelf(choose, enter) {
       const isSame = shown.length > 0 && JSON.stringify(shown) === JSON.stringify(data.items);
       shown = data.items;
       for (const item of shown) known.set(item.sku, item);
-      if (!isSame) draw();
+      if (!isSame || wasOffline !== isOffline()) draw();
     } catch { /* the strip above says that the agent doesn't answer */ }
   }
 

@@ -3,24 +3,25 @@ import { get, segment } from "./api.js";
 import { announce } from "./dom.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
-import { bound } from "./tillask.js";
+import { quantityMax } from "./tillask.js";
 import { askCount, LINES_MAX } from "./tillcount.js";
 import { methods } from "./tillmoney.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
 import { change, MODES, slip, soldLine } from "./tillstate.js";
+import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
 import { forgetWaiting } from "./tillwaiting.js";
 
 const lineOf = (sku) => slip.lines.find((line) => line.sku === sku);
 /** Price and book are those of the first scan: what the customer saw, and what counting began with. */
-const newLine = (item) => ({ sku: item.sku, title: item.title || item.sku, price: item.price, book: item.onHand, quantity: 0 });
+const newLine = (item) => ({ sku: item.sku, title: item.title || item.sku, price: item.price, book: item.onHand, quantity: 0, damaged: 0 });
 
 export const least = () => (slip.mode === "count" || slip.sale ? 0 : 1);
 
-/** Of a sale no more comes back than is left; and no barcode is as short as five digits. */
+/** Of a sale no more comes back than is left. */
 export function most(sku) {
   const sold = soldLine(sku);
-  return sold ? sold.quantity - sold.returned : slip.sale ? 0 : Math.max(99_999, bound());
+  return sold ? sold.quantity - sold.returned : slip.sale ? 0 : quantityMax();
 }
 
 function fits({ sku, title }, quantity) {
@@ -29,26 +30,30 @@ function fits({ sku, title }, quantity) {
   return false;
 }
 
-export function set(line, quantity) {
-  if (quantity !== line.quantity && fits(line, quantity)) change(() => { line.quantity = Math.max(least(), quantity); });
+export function set(line, quantity, field) {
+  if (quantity !== line[field] && fits(line, quantity)) change(() => { line[field] = Math.max(least(), quantity); });
 }
 
 export const remove = (line) => change(() => { slip.lines = slip.lines.filter((one) => one !== line); });
 
 /** Puts units of an item on it. */
 export async function choose(item, units = 1) {
+  if (isTransferOpen()) return addToTransfer(item, units);
+  const { condition } = slip;
+  const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
   const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
   if (isFull() && slip.mode === "count") {
     send();
     await settled();
+    slip.condition = condition;
   }
   const line = lineOf(item.sku) ?? newLine(item);
   if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
-  else if (fits(line, line.quantity + units)) {
+  else if (fits(line, line[field] + units)) {
     change(() => {
       if (!MODES[slip.mode].path) slip.mode = "sell";
       if (!lineOf(item.sku)) slip.lines.push(line);
-      line.quantity += units;
+      line[field] += units;
       slip.last = line.sku;
       announce(t("tillAdded", line));
     });
@@ -64,7 +69,10 @@ export function nameReceipt(receipt) {
 export function pick(mode) {
   forgetWaiting();
   change(() => {
-    if (mode !== slip.mode) nameReceipt("");
+    if (mode !== slip.mode) {
+      nameReceipt("");
+      slip.condition = "good";
+    }
     slip.mode = mode;
     if (mode === "count") askCount();
   });

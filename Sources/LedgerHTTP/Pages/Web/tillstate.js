@@ -18,14 +18,18 @@ export const MODES = {
  */
 const fresh = () => ({
   lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
+  condition: "good",
 });
-export const slip = { mode: "sell", ...fresh() };
+/** `transfer` is the draft of tilltransfer.js, which outlasts the sales that are made in between. */
+export const slip = { mode: "sell", transfer: null, ...fresh() };
 /** `told` makes what was said last, in the language of the moment. */
 export const now = { isSending: false, told: null };
 
 try {
   const kept = JSON.parse(sessionStorage.getItem(KEY));
   if (MODES[kept.mode] && Array.isArray(kept.lines)) Object.assign(slip, kept);
+  // A slip that an earlier release stored has no damaged units.
+  for (const line of slip.lines) line.damaged ??= 0;
 } catch { /* a new one then */ }
 
 let draw = () => {};
@@ -38,7 +42,7 @@ export function tell(told) {
   draw();
 }
 
-export const isLocked = () => now.isSending || slip.request !== null;
+export const isLocked = () => now.isSending || slip.request !== null || slip.transfer?.steps.length > 0;
 
 export function change(body) {
   if (isLocked()) return;

@@ -9,6 +9,8 @@ import { bill } from "./tillmoney.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
 import { canSend, isReviewing } from "./tillsend.js";
 import { isLocked, MODES, now, slip } from "./tillstate.js";
+import { drawShelfNotes } from "./tillstock.js";
+import { isTransferOpen, transferEditor } from "./tilltransfer.js";
 import { drawWaiting, waitingAnswer, waitingCount } from "./tillwaiting.js";
 
 export const part = (id) => document.getElementById(id);
@@ -43,7 +45,8 @@ const paidView = () => h("div", { class: "paid" }, paidRows(slip.sale),
 function drawBody() {
   const { mode, lines, sale } = slip;
   const { waiting, hint } = MODES[mode];
-  if (waiting) fill("view", {}, () => drawWaiting(mode));
+  if (isTransferOpen()) fill("view", null);
+  else if (waiting) fill("view", {}, () => drawWaiting(mode));
   else if (mode === "day") fill("view", mode, dayView);
   else if (isReviewing()) fill("view", counted, countView);
   else if (sale?.payment) fill("view", sale, paidView);
@@ -54,18 +57,31 @@ function drawBody() {
   else fill("answer", now.told, now.told);
 }
 
+/** Says what to scan. It stays above the lines, because a count is wrong if people count different things. */
+function drawGuide() {
+  const transfer = isTransferOpen() ? slip.transfer : null;
+  const [title, text] = !transfer ? ["tillWhatToCount", "tillCountGuide"]
+    : transfer.act === "ship" ? ["tillShipTitle", "tillShipGuide"] : ["tillArriveTitle", "tillArriveGuide"];
+  part("guide").hidden = !transfer && (slip.mode !== "count" || isReviewing());
+  say(part("guide-title"), t(title, transfer ?? {}));
+  say(part("guide-text"), t(text));
+}
+
 function drawEnd() {
   const { currency, due, off, back, isMixed } = bill() ?? {};
   const amount = (minor) => money({ amount: minor, currency });
   const isSale = slip.mode === "sell";
+  const act = isTransferOpen() ? slip.transfer.act : null;
   part("pay").hidden = part("total").hidden = !isSale && !slip.sale;
+  part("condition").parentNode.dataset.condition = slip.condition;
   part("cash").parentNode.hidden = part("discount").hidden = !isSale;
   part("cash").disabled = slip.method !== "CASH";
   part("discount").disabled = !currency;
   say(part("total-name"), t(isSale ? "tillTotal" : "tillRefund"));
   say(part("total-note"), [off > 0 && `${t("tillDiscount")} ${amount(off)}`, back > 0 && `${t("tillChange")} ${amount(back)}`].filter(Boolean).join("\n"));
   say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(due) : "–");
-  say(part("do"), t(now.isSending ? "tillDoing" : isReviewing() ? "tillDoCount" : MODES[slip.mode].go));
+  say(part("do"), t(now.isSending ? "tillDoing" : isReviewing() ? "tillDoCount" : { ship: "tillShip", arrive: "tillBookArrival" }[act] ?? MODES[slip.mode].go));
+  say(part("undo"), t(act ? "tillCancel" : "tillClear"));
   part("do").disabled = !canSend();
 }
 
@@ -74,10 +90,14 @@ export function draw() {
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
   part("reason").parentNode.hidden = slip.mode !== "damage";
-  part("end").hidden = !hasLines;
-  for (const id of ["receipt", "reason", "method", "cash"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act === "arrive");
+  part("end").hidden = !hasLines && !isTransferOpen();
+  for (const id of ["receipt", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();
-  if (hasLines) drawEnd();
-  drawLines(hasLines ? slip.lines : []);
+  drawGuide();
+  if (!part("end").hidden) drawEnd();
+  if (isTransferOpen()) drawLines(slip.transfer.lines, transferEditor);
+  else drawLines(hasLines ? slip.lines : []);
   drawBody();
+  drawShelfNotes();
 }

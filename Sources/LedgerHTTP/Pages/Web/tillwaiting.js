@@ -3,10 +3,14 @@ import { get, post, segment, uuid } from "./api.js";
 import { announce, h } from "./dom.js";
 import { number, t } from "./text.js";
 import { done, failed, staysUnknown } from "./tillanswer.js";
+import { home } from "./tillask.js";
 import { LINES_MAX } from "./tillcount.js";
+import { inTurn } from "./tillkeys.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
+import { send } from "./tillsend.js";
 import { known, look } from "./tillshelf.js";
 import { agent } from "./tillstatus.js";
+import { isTransferOpen, openTransfer } from "./tilltransfer.js";
 
 const KEY = "estoque.till.waiting";
 const PAGE = 100;
@@ -14,8 +18,8 @@ const PAGE = 100;
 /** Why a card stands in a list, and what is done with it. */
 const ACTS = {
   handOver: { path: (id) => `/v1/pickups/${segment(id)}/fulfill`, go: "tillDoHandOver", said: "tillHandedOver" },
-  ship: { path: (id) => `/v1/transfers/${segment(id)}/ship`, go: "tillDoShip", said: "tillShipped" },
-  arrive: { path: (id) => `/v1/transfers/${segment(id)}/arrive`, go: "tillDoArrive", said: "tillArrived" },
+  ship: { go: "tillDoShip", scan: "tillScanShipment" },
+  arrive: { go: "tillDoArrive", scan: "tillScanArrival" },
 };
 
 let cards = { pickups: [], deliveries: [] };
@@ -50,13 +54,23 @@ function pickUp(found, place) {
   return { act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines, recipient: found.recipient };
 }
 
+/** Returns the lines of a transfer that can still be shipped or received. */
+const openLines = (found, act) => found.lines.map((line) => {
+  const unshipped = line.requested - line.shipped;
+  const expected = act === "ship" ? unshipped : line.inTransit;
+  return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped };
+}).filter((line) => line.limit > 0);
+
 function delivery(found, place) {
-  if (found.to === place) {
-    const lines = filled(found.lines.map((line) => ({ sku: line.sku, quantity: line.inTransit })));
-    if (lines.length) return { act: "arrive", id: found.transfer, title: found.from, about: "tillFrom", lines };
-  }
-  const lines = found.from === place ? filled(found.lines.map((line) => ({ sku: line.sku, quantity: line.requested - line.shipped }))) : [];
-  return { act: "ship", id: found.transfer, title: found.to, about: "tillTo", lines };
+  const [act, title, about] = found.to === place ? ["arrive", found.from, "tillFrom"] : ["ship", found.to, "tillTo"];
+  const open = openLines(found, act);
+  return { act, id: found.transfer, title, about, open, lines: filled(open.map(({ sku, expected }) => ({ sku, quantity: expected }))) };
+}
+
+/** Reads a transfer's open lines from the agent. A closed or cancelled transfer has none. */
+export async function fetchOpenLines(id, act) {
+  const found = (await all("/v1/transfers", "transfers")).find((one) => one.transfer === id);
+  return found ? openLines(found, act) : [];
 }
 
 /** Asks for both lists. */
@@ -71,7 +85,7 @@ export async function askWaiting() {
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
     };
-    // A card that comes back is about other goods, such as a transfer's second shipment.
+    // A card that comes back is about other goods.
     const listed = new Set(Object.values(cards).flat().map((card) => pending(card.act, card.id)));
     for (const name of Object.keys(requests)) if (!listed.has(name)) delete requests[name];
     keep();
@@ -101,7 +115,7 @@ async function act(list, card, earlier = requests[pending(card.act, card.id)]) {
     for (; request.lines.length; request = { key: uuid(), lines: request.lines.slice(LINES_MAX) }) {
       requests[name] = request;
       keep();
-      const lines = request.lines.slice(0, LINES_MAX).map(({ sku, quantity }) => (card.act === "arrive" ? { sku, ok: quantity } : { sku, quantity }));
+      const lines = request.lines.slice(0, LINES_MAX).map(({ sku, quantity }) => ({ sku, quantity }));
       booked.push(...(await post(path(card.id), { lines }, 10000, { "idempotency-key": request.key })).data.lines);
     }
     delete requests[name];
@@ -118,6 +132,15 @@ async function act(list, card, earlier = requests[pending(card.act, card.id)]) {
   redraw();
 }
 
+/** A transfer is booked only after a question, whether staff scan its units or accept all of them. */
+function transferButtons(card, heading) {
+  const button = (label, kind, isWhole) => h("button", {
+    type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${heading}`,
+    onclick: () => { home(); inTurn(async () => { await openTransfer(card, isWhole); if (isWhole && isTransferOpen()) send(); }); },
+  }, t(label));
+  return h("div", { class: "buttons" }, button(ACTS[card.act].scan, "button primary", false), button(ACTS[card.act].go, "button", true));
+}
+
 function cardView(list, card) {
   const { recipient } = card;
   const { go } = ACTS[recipient?.address ? "ship" : card.act];
@@ -130,7 +153,7 @@ function cardView(list, card) {
       h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
     ],
     h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, number(line.quantity)), ` × ${known.get(line.sku)?.title || line.sku}`))),
-    h("button", {
+    list === "deliveries" ? transferButtons(card, heading) : h("button", {
       type: "button", class: "button primary", "data-key": `act ${card.id}`, disabled: sending !== null,
       "aria-label": `${t(go)}: ${heading}`, onclick: () => act(list, card),
     }, t(isSending ? "tillDoing" : go)));

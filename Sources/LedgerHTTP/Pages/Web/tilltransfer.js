@@ -1,0 +1,145 @@
+// The transfer that staff are packing or unpacking. It is stored beside the slip's lines, so a sale can be made in between.
+import { announce } from "./dom.js";
+import { t } from "./text.js";
+import { refuse } from "./tillanswer.js";
+import { quantityMax } from "./tillask.js";
+import { inStock, known, lookAll, titleOf } from "./tillshelf.js";
+import { change, slip } from "./tillstate.js";
+import { stockText } from "./tillstock.js";
+import { splitArrival } from "./tilltransferplan.js";
+
+/** @typedef {import("./tilltransferplan.js").TransferLine} TransferLine */
+/** @typedef {{sku: string, expected: number, limit: number}} OpenLine */
+
+/**
+ * @typedef {object} Draft The value of `slip.transfer`.
+ * @property {"ship" | "arrive"} act
+ * @property {string} id
+ * @property {string} title The other location.
+ * @property {TransferLine[]} lines
+ * @property {string} last The SKU that was scanned last.
+ * @property {boolean} isWhole Whether an "All of it" button filled in the numbers.
+ * @property {import("./tilltransferplan.js").Step[]} steps The confirmed requests that have not been answered yet.
+ * @property {{sku: string, onHand: number}[]} booked The lines of the replies so far.
+ */
+
+/** @returns {Draft} */
+export const currentDraft = () => slip.transfer;
+
+/** @returns {boolean} */
+export const isTransferOpen = () => slip.mode === "deliveries" && slip.transfer !== null;
+
+/** @returns {boolean} */
+const isShipment = () => currentDraft().act === "ship";
+
+/**
+ * @param {OpenLine} open
+ * @returns {TransferLine}
+ */
+const newLine = (open) => ({ ...open, title: titleOf(open.sku), quantity: 0, damaged: 0 });
+
+/**
+ * Opens a card of the deliveries list, with all numbers at zero unless `isWhole` is set.
+ * @param {{act: "ship" | "arrive", id: string, title: string, open: OpenLine[]}} card
+ * @param {boolean} isWhole
+ * @returns {Promise<void>}
+ */
+export async function openTransfer({ act, id, title, open }, isWhole) {
+  await lookAll(open.map((line) => line.sku).filter((sku) => act === "ship" || !known.has(sku)));
+  const lines = open.map((line) => ({ ...newLine(line), quantity: isWhole ? line.expected : 0 }));
+  change(() => {
+    slip.transfer = { act, id, title, lines, last: lines[0].sku, isWhole, steps: [], booked: [] };
+    slip.condition = "good";
+  });
+}
+
+/** @returns {void} */
+export const closeTransfer = () => change(() => { slip.transfer = null; });
+
+/**
+ * Replaces the draft's expected numbers with the current ones, and keeps what staff entered.
+ * @param {OpenLine[]} open
+ * @returns {boolean} Whether any number changed.
+ */
+export function updateExpected(open) {
+  const { lines } = currentDraft();
+  const before = JSON.stringify(lines);
+  const current = new Map(open.map((line) => [line.sku, line]));
+  for (const line of lines) Object.assign(line, current.get(line.sku) ?? { expected: 0, limit: 0 });
+  return JSON.stringify(lines) !== before;
+}
+
+/**
+ * @param {TransferLine} line
+ * @returns {number}
+ */
+const most = (line) => (isShipment() ? line.limit : Math.max(line.limit, quantityMax()));
+
+/**
+ * Sets the good or the damaged units of a line, or shows why that number is not possible.
+ * @param {TransferLine} line
+ * @param {number} units
+ * @param {"quantity" | "damaged"} field
+ * @returns {boolean} Whether the line has that number now.
+ */
+function set(line, units, field) {
+  if (units === line[field]) return true;
+  if (!Number.isInteger(units) || units > most(line)) {
+    const key = !isShipment() || !Number.isInteger(units) ? "tillNoQuantity" : line.limit ? "tillShipLimit" : "tillNotToShip";
+    refuse(key, { title: line.title, count: most(line) });
+    return false;
+  }
+  change(() => {
+    line[field] = Math.max(0, units);
+    if (!currentDraft().lines.includes(line)) currentDraft().lines.push(line);
+    currentDraft().last = line.sku;
+  });
+  return true;
+}
+
+/**
+ * Adds scanned units. An item that is not on the transfer can arrive as surplus, but can't be shipped.
+ * @param {{sku: string}} item
+ * @param {number} units
+ * @returns {void}
+ */
+export function addToTransfer({ sku }, units) {
+  const line = currentDraft().lines.find((one) => one.sku === sku) ?? newLine({ sku, expected: 0, limit: 0 });
+  const field = !isShipment() && slip.condition === "damaged" ? "damaged" : "quantity";
+  if (set(line, line[field] + units, field)) announce(t("tillAdded", line));
+}
+
+/**
+ * @param {TransferLine} line
+ * @returns {[string, boolean]} The text under the line's title, and whether it is a warning.
+ */
+function note(line) {
+  if (isShipment()) {
+    const item = known.get(line.sku);
+    const texts = [t("tillToShip", { count: line.expected }), item && stockText(item)];
+    return [texts.filter(Boolean).join(" · "), Boolean(item) && line.quantity > Math.max(0, inStock(item))];
+  }
+  const { missing, early: { total: early }, surplus: { total: surplus } } = splitArrival(line);
+  const texts = [
+    line.limit ? t("tillExpected", { count: line.expected }) : t("tillNotOnTransfer"),
+    missing > 0 && t("tillMissing", { count: missing }),
+    early > 0 && t("tillEarly", { count: early }),
+    surplus > 0 && t("tillSurplus", { count: surplus }),
+  ];
+  return [texts.filter(Boolean).join(" · "), surplus > 0 || early > 0];
+}
+
+/** How `drawLines` shows and edits the lines of a transfer. */
+export const transferEditor = {
+  note, set, most,
+  least: () => 0,
+  sum: () => "",
+  last: () => currentDraft().last,
+  hasDamaged: () => !isShipment(),
+  /** @param {TransferLine} line */
+  remove: (line) => change(() => {
+    // A line of the transfer stays visible, because its units are missing now.
+    if (line.limit > 0) Object.assign(line, { quantity: 0, damaged: 0 });
+    else currentDraft().lines = currentDraft().lines.filter((one) => one !== line);
+  }),
+};

@@ -1,0 +1,130 @@
+// Books the open transfer. The confirmed requests are stored with their idempotency keys before the first one is sent,
+// and the till stays locked until each has a known outcome, also after a reload.
+import { post } from "./api.js";
+import { announce, h } from "./dom.js";
+import { t } from "./text.js";
+import { complain, done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
+import { beep } from "./tillscanner.js";
+import { send, unknownView } from "./tillsend.js";
+import { lookAll } from "./tillshelf.js";
+import { now, slip, tell } from "./tillstate.js";
+import { closeTransfer, currentDraft, updateExpected } from "./tilltransfer.js";
+import { askArrival, askShipment } from "./tilltransferask.js";
+import { askWaiting, fetchOpenLines } from "./tillwaiting.js";
+
+/** @typedef {import("./tilltransferask.js").Shortage} Shortage */
+
+/**
+ * Returns whether the large button is enabled. An arrival can be booked without units, because all of them may be lost.
+ * @returns {boolean}
+ */
+export const canBookTransfer = () => currentDraft().act === "arrive" || currentDraft().lines.some((line) => line.quantity > 0);
+
+/**
+ * Reads the transfer and the stock again. If another till has booked the same units meanwhile,
+ * they would otherwise be received a second time as surplus.
+ * @returns {Promise<boolean>} Whether the transfer is still as staff saw it.
+ */
+async function isCurrent() {
+  const { act, id, lines } = currentDraft();
+  now.isSending = true;
+  tell(null);
+  try {
+    if (act === "ship") await lookAll(lines.filter((line) => line.quantity > 0).map((line) => line.sku));
+    return !updateExpected(await fetchOpenLines(id, act));
+  } finally {
+    now.isSending = false;
+    tell(null);
+  }
+}
+
+/**
+ * Asks for confirmation, then books what staff entered.
+ * @param {Shortage} [refusal] The INSUFFICIENT_STOCK problem that staff want to override.
+ * @returns {Promise<void>}
+ */
+export async function bookTransfer(refusal = {}) {
+  const draft = currentDraft();
+  const { isWhole } = draft;
+  draft.isWhole = false;
+  try {
+    if (!await isCurrent()) return refuse("tillTransferChanged");
+  } catch (failure) {
+    return complain(failure);
+  }
+  const steps = await (draft.act === "ship" ? askShipment(draft, refusal) : askArrival(draft));
+  if (steps?.length) {
+    Object.assign(draft, { steps, booked: [] });
+    await sendSteps(false);
+  } else if (steps) refuse("tillNothingEntered");
+  // Later scans must not be added to numbers that nobody counted.
+  else if (isWhole) closeTransfer();
+}
+
+/**
+ * Removes the first step, and its units from the draft, so that they aren't booked again if a later step is refused.
+ * @param {{sku: string, onHand: number}[]} replyLines
+ * @returns {void}
+ */
+function completeStep(replyLines) {
+  const draft = currentDraft();
+  for (const { sku, quantity, damaged } of draft.steps.shift().covers) {
+    const line = draft.lines.find((one) => one.sku === sku);
+    line.quantity -= quantity;
+    line.damaged -= damaged;
+  }
+  draft.booked = [...new Map([...draft.booked, ...replyLines].map((line) => [line.sku, line])).values()];
+}
+
+/**
+ * Drops the remaining steps after a refusal, and leaves their units in the draft for staff to correct.
+ * @param {import("./api.js").Failure} failure
+ * @returns {Promise<() => HTMLElement>} The view of the refusal.
+ */
+async function abandonSteps(failure) {
+  const draft = currentDraft();
+  const isPartlyBooked = draft.booked.length > 0;
+  draft.steps = [];
+  // If this read fails, the next attempt to book repeats it.
+  if (isPartlyBooked) await fetchOpenLines(draft.id, draft.act).then(updateExpected, () => {});
+  const isShort = draft.act === "ship" && failure.reason === "INSUFFICIENT_STOCK";
+  const shortage = /** @type {Shortage} */ (failure.problem);
+  if (isShort) await lookAll(shortage.lines.map((line) => line.sku)).catch(() => {});
+  return () => failed(failure, null, [
+    isPartlyBooked && h("p", {}, t("tillPartlyBooked")),
+    isShort && offer("tillShipInHand", () => send(shortage)),
+  ]);
+}
+
+/**
+ * Sends the stored steps in order.
+ * @param {boolean} isRetry Whether the first step may have reached the agent before.
+ * @returns {Promise<void>}
+ */
+export async function sendSteps(isRetry) {
+  const draft = currentDraft();
+  const retried = isRetry ? draft.steps[0] : null;
+  const heading = draft.act === "ship" ? "tillShipped" : "tillArrived";
+  let view;
+  now.isSending = true;
+  try {
+    while (draft.steps.length > 0) {
+      // This stores the progress, so a reload continues at the request that is in flight.
+      tell(null);
+      const { path, body, key } = draft.steps[0];
+      completeStep((await post(path, body, 10000, { "idempotency-key": key })).data.lines);
+    }
+    // The stored draft still has its last step until the list is current, and repeating that step is harmless.
+    await askWaiting();
+    slip.transfer = null;
+    view = () => done(heading, { lines: draft.booked });
+    announce(t(heading));
+  } catch (failure) {
+    beep();
+    // A temporary refusal in the middle keeps the remaining steps too, so that the booking can be completed.
+    const isStarted = draft.steps[0] === retried || draft.booked.length > 0;
+    view = staysUnknown(failure, isStarted) ? unknownView : await abandonSteps(failure);
+  }
+  now.isSending = false;
+  tell(view);
+}
