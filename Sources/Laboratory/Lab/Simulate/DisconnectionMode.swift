@@ -13,14 +13,7 @@ struct DisconnectionMode {
     init(_ path: String) { self.path = path }
 
     func run(as format: OutputFormat) throws {
-        let demands: [Demand]
-        do {
-            demands = try RetailDemand.read(path)
-        } catch let error as ByteSourceError {
-            throw CommandFailure(error.description)
-        } catch let error as ImportFileError {
-            throw CommandFailure(error.description)
-        }
+        let demands = try RetailDemand.read(path)
         let study = DisconnectionStudy(demands)
         var results: [JSONValue] = []
         var table = Table(

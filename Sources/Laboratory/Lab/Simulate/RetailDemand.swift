@@ -18,6 +18,16 @@ struct RetailDemand {
 
     /// All of a file.
     static func read(_ path: String) throws -> [Demand] {
+        do {
+            return try parse(path)
+        } catch let error as ByteSourceError {
+            throw CommandFailure(error.description)
+        } catch let error as ImportFileError {
+            throw CommandFailure(error.description)
+        }
+    }
+
+    private static func parse(_ path: String) throws -> [Demand] {
         var reader = CSVReader(try FileSource(path))
         var record = TableRow()
         var columns: RetailDemand?
@@ -48,12 +58,14 @@ struct RetailDemand {
             (1...Self.quantityMax).contains(units),
             let seconds = Self.seconds(record.trimmed(date))
         else { return nil }
-        let isOnline = Self.hash(number) % 100 < Self.onlineOfHundred
+        let hash = Self.hash(number)
+        let isOnline = hash % 100 < Self.onlineOfHundred
         return Demand(
             time: seconds,
             sku: item,
             quantity: units,
-            channel: isOnline ? .online : .store
+            channel: isOnline ? .online : .store,
+            invoice: hash
         )
     }
 

@@ -22,6 +22,10 @@ struct SimulateCommand: ParsableCommand {
             played on a store that is cut off for minutes to days, with each way of sharing its \
             stock with the digital channel; tells what was lost, oversold and cancelled.
 
+            With --shelf-accuracy, the same file is replayed over ten stores with thin shelves, with \
+            and without outages. It reports how often online stock was wrong and how many orders were \
+            lost: with recalls, with hidden allotments, and with a sync every 15 minutes.
+
             Exit codes: 0 all is well; 1 a promise, an expectation, an invariant or 'converge' \
             failed, or what was shown differs from the golden file; 2 wrong use, or a script is \
             wrong, and nothing ran.
@@ -39,12 +43,13 @@ struct SimulateCommand: ParsableCommand {
     @OptionGroup var study: StudyOptions
 
     func validate() throws {
-        let asked = [scripts.isAsked, seeds.isAsked, study.isAsked].filter { $0 }.count
+        let studies = [study.disconnections != nil, study.shelfAccuracy != nil]
+        let asked = ([scripts.isAsked, seeds.isAsked] + studies).filter { $0 }.count
         guard asked == 1 else {
             throw ValidationError(
                 asked > 1
-                    ? "Give one of --script, --seed and --disconnections."
-                    : "Give --seed N, --script FILE… or --disconnections FILE."
+                    ? "Give one of --script, --seed, --disconnections and --shelf-accuracy."
+                    : "Give --seed N, --script FILE…, --disconnections FILE or --shelf-accuracy FILE."
             )
         }
         if !scripts.isAsked, scripts.golden != nil || scripts.update {
@@ -59,6 +64,8 @@ struct SimulateCommand: ParsableCommand {
             try ScriptMode(scripts).run()
         } else if let file = study.disconnections {
             try DisconnectionMode(file).run(as: study.output)
+        } else if let file = study.shelfAccuracy {
+            try ShelfAccuracyMode(file).run(as: study.output)
         } else if seeds.agents {
             try AgentSeedRun(seeds, isTraced: scripts.trace).run()
         } else {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Program
 
-/// What is said of the study of disconnections on the command line.
+/// The options of the studies that replay an Online Retail file.
 struct StudyOptions: ParsableArguments {
     @Option(
         name: .long,
@@ -13,9 +13,19 @@ struct StudyOptions: ParsableArguments {
     )
     var disconnections: String?
 
-    @Option(name: .long, help: "With --disconnections: table for people, json for programs.")
-    var output: OutputFormat = .table
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Replay this Online Retail file over ten stores, and compare online stock with the shelves.",
+            valueName: "file"
+        ),
+        completion: .file(extensions: ["csv", "xz", "gz"])
+    )
+    var shelfAccuracy: String?
 
-    /// Whether the study is to run at all.
-    var isAsked: Bool { disconnections != nil }
+    @Option(
+        name: .long,
+        help: "With --disconnections or --shelf-accuracy: table for people, json for programs."
+    )
+    var output: OutputFormat = .table
 }

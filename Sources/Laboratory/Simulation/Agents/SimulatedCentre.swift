@@ -7,12 +7,14 @@ import Ledger
 struct SimulatedCentre {
     static let warehouse = LocationID(unchecked: "warehouse")
     private static let base: UInt64 = 1_700_000_000_000_000
-    /// Few, so that copies take several pages.
-    private static let pageRows = 2
 
     private(set) var state = InMemoryLedgerState()
     /// Another one after each time that it was restored.
     var cluster = Reference(unchecked: "cluster-0")
+    /// Whether entries are applied as in a cluster whose nodes all support recalls on demand.
+    var usesStoreLinks = true
+    /// Few by default, so that copies take several pages.
+    var pageRows = 2
     private var time = Self.base
     private var requests = 0
     private let codec = EntryFactCodec()
@@ -28,8 +30,12 @@ struct SimulatedCentre {
         let epoch: UInt32
     }
 
+    static func logTime(at now: WorldTime) -> LogTime {
+        LogTime(microseconds: base + now.nanoseconds / 1_000)
+    }
+
     mutating func setTime(_ now: WorldTime) {
-        time = max(time, Self.base + now.nanoseconds / 1_000)
+        time = max(time, Self.logTime(at: now).microseconds)
     }
 
     mutating func found(_ plan: AgentPlan, _ chance: inout Chance) {
@@ -82,11 +88,11 @@ struct SimulatedCentre {
         case .submit(let submission): return .applied(take(submission), credit: 1_024)
         case .page(let book, let token, let atLeast):
             guard atLeast <= state.header.position else { return .failed }
-            let page = CopyPage(book, token, rows: Self.pageRows, of: location, in: state)
+            let page = CopyPage(book, token, rows: pageRows, of: location, in: state)
             return page.map { .page($0) } ?? .failed
         case .items(let skus, let atLeast):
             guard atLeast <= state.header.position else { return .failed }
-            let first = skus.prefix(Self.pageRows)
+            let first = skus.prefix(pageRows)
             let items = first.compactMap { state.itemKey($0).flatMap { state.item($0) } }
             return .items(items, ofFirst: first.count)
         }
@@ -94,7 +100,7 @@ struct SimulatedCentre {
 
     mutating func apply(_ request: Request) -> Answer {
         var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: time))
-        entry.usesStoreLinks = true
+        entry.usesStoreLinks = usesStoreLinks
         var changes = LedgerChanges()
         let applied = LedgerRules.apply(
             entry,

@@ -16,12 +16,15 @@ package struct Demand: Equatable, Sendable {
     package var quantity: Quantity
     /// Where the customer asks.
     package var channel: Channel
+    /// The same for all lines of one invoice.
+    package var invoice: UInt64
 
-    package init(time: Int64, sku: SKU, quantity: Quantity, channel: Channel) {
+    package init(time: Int64, sku: SKU, quantity: Quantity, channel: Channel, invoice: UInt64) {
         self.time = time
         self.sku = sku
         self.quantity = quantity
         self.channel = channel
+        self.invoice = invoice
     }
 }
 

@@ -1,0 +1,195 @@
+import AgentCore
+import Doubles
+import Ledger
+
+/// One day of a store that runs the production agent with its default settings, against the production rules.
+///
+/// This file has the store and its link. `AgentStore+Node.swift` has what a node does around the rules.
+final class AgentStore {
+    enum Event: Sendable {
+        case visit(Int)
+        case tick
+        /// A message arrives over the link, unless the link is down.
+        case toAgent(AgentInput)
+        case call(CentreCall)
+        case follow(after: Position)
+        /// A request that the node has submitted commits.
+        case reserve(OnlineOrder)
+        case command(Command)
+        case recallTimeout(RequestID)
+        case silenceCheck
+    }
+
+    struct OnlineOrder: Sendable {
+        let id: ReservationID
+        let order: Shelves.Order
+        var request: Request
+        /// The level that is being recalled for the order, as the provisional answer had it.
+        var recalled: LevelView?
+        var recallExpiry: WorldTime?
+    }
+
+    static let location = LocationID(unchecked: "store")
+    /// One way, between the store and the cluster.
+    static let linkDelay = Span.milliseconds(40)
+    static let commitDelay = Span.milliseconds(10)
+
+    let day: StoreDay
+    var shelves: Shelves
+    var centre = SimulatedCentre()
+    private(set) var now = WorldTime.zero
+    var lastHeartbeat = WorldTime.zero
+    var lastOrder = 0
+    var recalling: [OnlineOrder] = []
+    /// Accepted orders that haven't reached the store, each with the log entry that confirmed it.
+    var confirmed: [(order: OnlineOrder, position: Position)] = []
+
+    private var queue = TimedQueue<Event>()
+    private var agent: SimulatedAgent.Core
+    private var wake: WorldTime?
+    private var feedAfter: Position?
+    private var lastTicket: UInt64 = 0
+    private var atTill: [UInt64: Shelves.Purchase] = [:]
+
+    init(_ day: StoreDay, shelves: Shelves, usesRecalls: Bool) {
+        self.day = day
+        self.shelves = shelves
+        agent = SimulatedAgent.Core(
+            rows: InMemoryAgentRows(location: Self.location, instance: Reference(unchecked: "db")),
+            codec: EntryFactCodec(),
+            settings: AgentSettings(),
+            seed: day.seed,
+            clock: AgentClock(wall: SimulatedCentre.logTime(at: .zero), steady: Milliseconds(0))
+        )
+        centre.usesStoreLinks = usesRecalls
+        centre.pageRows = 200
+        centre.send(.upsertLocation(UpsertLocation(id: Self.location, name: "Store")))
+        for (sku, quantity) in day.stock.sorted(by: { $0.key < $1.key }) {
+            centre.send(.upsertItem(UpsertItem(sku: sku, title: "")))
+            centre.send(.receive(Receive(lines: [Self.line(sku, quantity)])))
+        }
+    }
+
+    static func line(_ sku: SKU, _ quantity: Quantity) -> StockLine {
+        StockLine(sku: sku, location: location, quantity: quantity)
+    }
+
+    func play() -> Shelves {
+        queue.schedule(.visit(0), at: day.visits[0].time)
+        schedule(.silenceCheck, after: 0)
+        handle(.connected(to: centre.cluster))
+        while let (time, event) = queue.next(), time <= day.end {
+            now = time
+            centre.setTime(now)
+            take(event)
+            resumeRecalls()
+            sendChanges()
+        }
+        return shelves
+    }
+
+    func schedule(_ event: Event, after span: Nanoseconds) {
+        queue.schedule(event, at: now.advanced(by: span))
+    }
+
+    private func take(_ event: Event) {
+        switch event {
+        case .visit(let index):
+            if index + 1 < day.visits.count {
+                queue.schedule(.visit(index + 1), at: day.visits[index + 1].time)
+            }
+            serve(day.visits[index])
+        case .tick: if wake == now { handle(.tick) }
+        case .toAgent(let input):
+            guard day.isLinkUp(at: now) else { return }
+            handle(input)
+            pickOrders()
+        case .call(let call):
+            guard day.isLinkUp(at: now) else { return }
+            let input = AgentInput.answered(call: call.id, answer(call.question))
+            schedule(.toAgent(input), after: Self.linkDelay)
+        case .follow(let position): feedAfter = position
+        case .reserve(let order): reserve(order)
+        case .command(let command): centre.send(command)
+        case .recallTimeout(let id): timeOutRecall(of: id)
+        case .silenceCheck: checkSilence()
+        }
+    }
+
+    private func serve(_ visit: StoreDay.Visit) {
+        switch visit.kind {
+        case .lookup: lookUp(visit.sku)
+        case .order(let wanted):
+            let offered = lookUp(visit.sku)
+            if let order = shelves.order(visit.sku, wanted: wanted, offered: offered) {
+                place(order)
+            }
+        case .purchase(let wanted):
+            guard let purchase = shelves.purchase(visit.sku, wanted: wanted) else { return }
+            let line = Self.line(purchase.sku, purchase.quantity)
+            sendToTill(.sell(Sell(lines: [line])), for: purchase)
+        }
+    }
+
+    /// Staff pick an order as soon as the agent knows of it.
+    private func pickOrders() {
+        while let (online, position) = confirmed.first,
+            position <= agent.head.copy?.position ?? Position(0)
+        {
+            confirmed.removeFirst()
+            if shelves.pick(online.order) {
+                sendToTill(.fulfill(Fulfill(reservation: online.id, lines: [])), for: nil)
+            } else {
+                let release = Release(reservation: online.id, lines: [], reason: nil)
+                schedule(.command(.release(release)), after: Self.linkDelay + Self.commitDelay)
+            }
+        }
+    }
+
+    private func sendToTill(_ command: Command, for purchase: Shelves.Purchase?) {
+        lastTicket += 1
+        atTill[lastTicket] = purchase
+        let request = TillRequest(id: RequestID(unchecked: "till-\(lastTicket)"), command: command)
+        handle(.till(ticket: lastTicket, request))
+    }
+
+    private func handle(_ input: AgentInput) {
+        let clock = AgentClock(
+            wall: SimulatedCentre.logTime(at: now),
+            steady: Milliseconds(now.nanoseconds / 1_000_000)
+        )
+        var effects: [AgentEffect] = []
+        agent.handle([input], at: clock, into: &effects)
+        for effect in effects {
+            switch effect {
+            case .answer(let ticket, let answer): finishAtTill(ticket, answer)
+            case .call(let call): schedule(.call(call), after: Self.linkDelay + Self.commitDelay)
+            case .follow(let position): schedule(.follow(after: position), after: Self.linkDelay)
+            case .redial: feedAfter = nil
+            case .wake(let time):
+                let due = WorldTime(nanoseconds: time.rawValue * 1_000_000)
+                let next = max(due, now.advanced(by: Span.milliseconds(1)))
+                if next != wake { queue.schedule(.tick, at: next) }
+                wake = next
+            }
+        }
+    }
+
+    private func finishAtTill(_ ticket: UInt64, _ answer: TillAnswer) {
+        let purchase = atTill.removeValue(forKey: ticket)
+        switch (answer, purchase) {
+        case (.done, let purchase?): shelves.finish(purchase, isSold: true)
+        case (.refused(.insufficientStock), let purchase?): shelves.finish(purchase, isSold: false)
+        case (.done, nil): break
+        default: preconditionFailure("a till only refuses a sale for lack of stock: \(answer)")
+        }
+    }
+
+    private func sendChanges() {
+        if !day.isLinkUp(at: now) { feedAfter = nil }
+        guard let after = feedAfter, after < centre.state.header.position else { return }
+        let (rows, through) = centre.rows(after: after, at: Self.location, entries: .max)
+        feedAfter = through
+        schedule(.toAgent(.changes(rows, after: after, through: through)), after: Self.linkDelay)
+    }
+}

@@ -1,0 +1,67 @@
+import Ledger
+
+/// What happens at one store on one day, whatever the policy.
+struct StoreDay: Sendable {
+    struct Visit: Sendable {
+        enum Kind: Sendable {
+            /// A customer looks the item up online and orders nothing.
+            case lookup
+            /// A customer looks the item up online and orders up to this many units.
+            case order(Quantity)
+            /// A customer takes up to this many units from the shelf to the till.
+            case purchase(Quantity)
+        }
+
+        let time: WorldTime
+        let sku: SKU
+        let kind: Kind
+    }
+
+    private static let lookupsPerLine = 10
+    private static let outageLength = Span.seconds(3_600)
+    /// The time before the store opens, in which an agent starts and takes its allotments.
+    private static let warmUp = Span.seconds(600)
+    /// The time after the store closes, in which the last orders reach it.
+    private static let coolDown = Span.seconds(1_200)
+
+    /// The units on each shelf in the morning.
+    let stock: [SKU: Quantity]
+    /// Sorted by time.
+    let visits: [Visit]
+    let end: WorldTime
+    let seed: UInt64
+    /// When all messages between the store and the cluster are lost.
+    var outage: Range<WorldTime>?
+
+    /// `hours` has the times of the day's first and last invoice at any store.
+    init(_ demands: [Demand], stock: [SKU: Quantity], hours: ClosedRange<Int64>, seed: UInt64) {
+        var chance = Chance(seed: seed)
+        let opening = WorldTime(nanoseconds: Self.warmUp)
+        let minute = Span.seconds(60)
+        let length = Span.seconds(Int(hours.upperBound - hours.lowerBound)) + minute
+        var visits: [Visit] = []
+        var shelves: [SKU: Quantity] = [:]
+        for demand in demands {
+            shelves[demand.sku] = stock[demand.sku]
+            // The data set's times are whole minutes.
+            let offset = Span.seconds(Int(demand.time - hours.lowerBound))
+            let time = opening.advanced(by: offset + chance.span(in: 0...minute))
+            let kind: Visit.Kind =
+                demand.channel == .online ? .order(demand.quantity) : .purchase(demand.quantity)
+            visits.append(Visit(time: time, sku: demand.sku, kind: kind))
+            for _ in 0..<Self.lookupsPerLine {
+                let time = opening.advanced(by: chance.span(in: 0...length))
+                visits.append(Visit(time: time, sku: demand.sku, kind: .lookup))
+            }
+        }
+        let latestStart = length - min(length, Self.outageLength)
+        let start = opening.advanced(by: chance.span(in: 0...latestStart))
+        outage = start..<start.advanced(by: Self.outageLength)
+        end = opening.advanced(by: latestStart + Self.outageLength + Self.coolDown)
+        self.stock = shelves
+        self.visits = visits.sorted { $0.time < $1.time }
+        self.seed = chance.bits()
+    }
+
+    func isLinkUp(at time: WorldTime) -> Bool { outage?.contains(time) != true }
+}

@@ -1,0 +1,57 @@
+import Ledger
+import Replica
+
+/// The usual alternative to Estoque: a till with its own database, and a web shop that syncs with it periodically.
+///
+/// Between syncs the web shop subtracts its own orders. A sync takes no time, and is skipped during an outage.
+struct SyncedStore {
+    private static let interval = Span.seconds(15 * 60)
+
+    private let day: StoreDay
+    private var shelves: Shelves
+    private var online: [SKU: Quantity]
+    private var unsentOrders: [Shelves.Order] = []
+    private var nextSync: WorldTime
+
+    init(_ day: StoreDay, shelves: Shelves) {
+        self.day = day
+        self.shelves = shelves
+        online = day.stock
+        var chance = Chance(seed: day.seed)
+        nextSync = WorldTime(nanoseconds: chance.span(in: 0...Self.interval))
+    }
+
+    mutating func play() -> Shelves {
+        for visit in day.visits {
+            sync(through: visit.time)
+            let shown = min(online[visit.sku, default: 0], Availability.shownMax)
+            switch visit.kind {
+            case .lookup: shelves.judgeLookup(of: visit.sku, shown: shown)
+            case .order(let wanted):
+                shelves.judgeLookup(of: visit.sku, shown: shown)
+                guard let order = shelves.order(visit.sku, wanted: wanted, offered: shown) else {
+                    continue
+                }
+                shelves.accept(order)
+                online[order.sku, default: 0] -= order.quantity
+                unsentOrders.append(order)
+            case .purchase(let wanted):
+                guard let purchase = shelves.purchase(visit.sku, wanted: wanted) else { continue }
+                shelves.finish(purchase, isSold: true)
+            }
+        }
+        sync(through: day.end)
+        return shelves
+    }
+
+    private mutating func sync(through time: WorldTime) {
+        while nextSync <= time {
+            if day.isLinkUp(at: nextSync) {
+                for order in unsentOrders { _ = shelves.pick(order) }
+                unsentOrders = []
+                online = shelves.units
+            }
+            nextSync = nextSync.advanced(by: Self.interval)
+        }
+    }
+}
