@@ -10,15 +10,22 @@ const EVERY = 5_000;
 const CONFLICTS = 50;
 /** The table is drawn anew with every answer, and the page stands still meanwhile. */
 const STORES = 1000;
+/** The maximum number of stores that one sentence of the verdict names. */
+const NAMED = 3;
 let askedAt = -Infinity;
 let shown = "";
 let last = null;
+/** Whether the latest query for stores and conflicts was answered. */
+let isAnswered = false;
 
 const muted = (text) => h("span", { class: "muted" }, text);
 const right = (value) => h("td", { class: "number right" }, value);
 
 /** A count that may be too long to be counted to its end. */
 const capped = (count) => (count >= 1000 ? `${number(1000)}+` : number(count));
+
+/** The metric `estoque_store_silent` uses the same limit. */
+const isSilent = (store) => store.silentMs > OLD;
 
 function known(store) {
   if (store.ageMs === null) return h("span", { class: "bad" }, t("neverTold"));
@@ -36,7 +43,7 @@ function storeRow(store) {
     h("td", {}, store.state === "FROZEN" ? h("span", { class: "bad" }, named(store.state)) : named(store.state)),
     right(number(store.epoch)),
     right(known(store)),
-    right(t("ago", { age: age(store.silentMs) })),
+    right(h("span", { class: isSilent(store) ? "bad" : null }, t("ago", { age: age(store.silentMs) }))),
     right(number(store.lastFact)),
     right(number(store.allotted)),
     right(store.openConflicts ? h("span", { class: "bad" }, capped(store.openConflicts)) : number(0)),
@@ -47,7 +54,7 @@ function conflictRow(conflict) {
   const when = new Date(conflict.time);
   const fact = conflict.fact ? t("factName", { epoch: conflict.fact.epoch, sequence: conflict.fact.sequence }) : null;
   return h("tr", { "data-conflict": conflict.conflict, "data-kind": conflict.kind },
-    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.kind))),
+    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.mismatch === "COUNT_OUTDATED" ? conflict.mismatch : conflict.kind))),
     h("td", {}, conflict.location),
     h("td", {}, conflict.sku ?? muted("–")),
     right(conflict.quantity === 0 ? muted("–") : number(conflict.quantity)),
@@ -74,9 +81,27 @@ function conflictsTable({ conflicts, nextPageToken }) {
 
 function draw(panel) {
   const [stores, conflicts] = last;
-  panel.hidden = stores.length === 0;
-  panel.querySelector("#stores").replaceChildren(...storesTable(stores));
+  // A location without an agent can have conflicts too.
+  panel.hidden = stores.length === 0 && conflicts.conflicts.length === 0;
+  panel.querySelector("#stores").replaceChildren(...(stores.length ? storesTable(stores) : []));
   panel.querySelector("#conflicts").replaceChildren(...conflictsTable(conflicts));
+}
+
+/** What is wrong with the stores, as pairs of a severity and a sentence. */
+export function storeProblems() {
+  if (!isAnswered) return [["warn", t("verdictStoresUnknown")]];
+  const [stores, { conflicts, nextPageToken }] = last;
+  const about = (severity, key, matches) => {
+    const ids = stores.filter(matches).map((store) => store.location);
+    const names = [...ids.slice(0, NAMED), ...(ids.length > NAMED ? ["…"] : [])].join(", ");
+    return ids.length > 0 && [severity, t(key, { count: ids.length, names })];
+  };
+  return [
+    about("bad", "verdictFrozen", (store) => store.state === "FROZEN"),
+    about("warn", "verdictSilent", isSilent),
+    conflicts.length > 0 && ["warn", t(nextPageToken ? "verdictManyConflicts" : "verdictConflicts", { count: conflicts.length })],
+    about("warn", "verdictQuarantine", (store) => store.quarantined > 0),
+  ].filter(Boolean);
 }
 
 /** Asks now and then, and shows what has changed; a cluster without such stores shows nothing of them. */
@@ -84,8 +109,10 @@ export async function refreshStores(panel) {
   const now = performance.now();
   if (now - askedAt > EVERY) {
     askedAt = now;
-    const [stores, conflicts] = await Promise.all([list("/v1/stores", "stores"), get(`/v1/conflicts?page_size=${CONFLICTS}`)]);
+    const [stores, conflicts] = await Promise.all([list("/v1/stores", "stores"), get(`/v1/conflicts?page_size=${CONFLICTS}`)])
+      .catch((failure) => { isAnswered = false; throw failure; });
     last = [stores.rows, conflicts.data];
+    isAnswered = true;
   }
   if (!last) return;
   const key = JSON.stringify([last, document.documentElement.lang]);

@@ -16,27 +16,29 @@ let last = 0;
 
 function refusal({ reason, detail, lines }) {
   const short = lines?.slice(0, 3).map((line) => h("span", { class: "move" },
-    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t("shortLine", line)}`));
+    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t(line.unreachable ? "shortLineUnreachable" : "shortLine", line)}`));
   return [h("code", { class: "move" }, reason), " ", short ?? h("span", { lang: "en" }, detail)];
 }
 
 function effect(entry) {
   if (entry.refusal) return refusal(entry.refusal);
-  const buckets = ["onHand", "reserved", "unavailable", "incoming"];
+  const buckets = ["onHand", "reserved", "allotted", "unavailable", "incoming"];
   const moves = entry.movements.slice(0, 3).map((movement) => {
     const changes = buckets.filter((bucket) => movement[bucket] !== 0)
-      .map((bucket) => `${t(bucket === "incoming" ? "onItsWay" : bucket)} ${number(movement[bucket], { signDisplay: "always" })}`);
+      .map((bucket) => `${t({ incoming: "onItsWay", allotted: "allottedUnits" }[bucket] ?? bucket)} ${number(movement[bucket], { signDisplay: "always" })}`);
     return h("span", { class: "move" }, `${movement.sku} @ ${movement.location} `, h("span", { class: "number" }, changes.join(", ")));
   });
   if (entry.movements.length > 3) moves.push(h("span", { class: "muted" }, `+ ${number(entry.movements.length - 3)}`));
   return moves.length ? moves : h("span", { class: "muted" }, entry.document ?? entry.fact?.location ?? entry.reason ?? "–");
 }
 
+const kindName = (entry) => named(entry.kind === "SUBMIT_FACTS" && entry.reason === "CONNECTED" ? "storeConnected" : entry.kind);
+
 function row(entry) {
   return h("tr", { class: entry.sequence > last && last > 0 ? "new" : null, "data-kind": entry.kind },
     h("td", { class: "number right" }, number(entry.position)),
     h("td", { class: "number" }, timeOfDay(new Date(entry.time))),
-    h("td", {}, h("span", { class: "kind" }, named(entry.kind)), entry.refused ? h("span", { class: "bad" }, ` ${t("refused")}`) : null),
+    h("td", {}, h("span", { class: "kind" }, kindName(entry)), entry.refused ? h("span", { class: "bad" }, ` ${t("refused")}`) : null),
     h("td", { class: "who" }, entry.actor ?? h("span", { class: "muted" }, t(entry.curedBy ? "lateFact" : "expiry"))),
     h("td", { class: "effect" }, effect(entry)));
 }
@@ -46,7 +48,7 @@ const isFiltered = () => filters.refused.checked || wanted().length > 0;
 
 function passes(entry) {
   const places = [...entry.movements, ...entry.refusal?.lines ?? []].flatMap(({ sku, location }) => [sku, location]);
-  const text = [named(entry.kind), entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
+  const text = [kindName(entry), entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
     .join(" ").toLowerCase();
   return (entry.refused || !filters.refused.checked) && wanted().every((word) => text.includes(word));
 }

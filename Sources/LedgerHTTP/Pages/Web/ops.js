@@ -1,6 +1,6 @@
 // The operations page: asks its node once a second, and only looks.
 import "./opswords.js";
-import { refreshStores } from "./agents.js";
+import { refreshStores, storeProblems } from "./agents.js";
 import { get, moment, since } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { refreshJournal } from "./journal.js";
@@ -41,11 +41,20 @@ function problems() {
   return found;
 }
 
+/** The verdict on the nodes, preceded by what is wrong with the stores. */
+function overallVerdict() {
+  const [kind, text, lasted] = verdict(state);
+  // While nothing can be written, every store falls silent, and only the nodes need attention.
+  const found = kind === "bad" ? [] : storeProblems();
+  if (!found.length) return [kind, text, lasted];
+  return [found.some(([severity]) => severity === "bad") ? "bad" : "warn", [...found.map(([, sentence]) => sentence), text].join(" "), lasted];
+}
+
 function drawNotices() {
   const found = problems();
   document.body.classList.toggle("unheard", heard !== null && since(heard) > 3000);
   const isKnown = state && !refusal && since(heard) <= 3000;
-  const [kind, text, lasted] = isKnown ? verdict(state) : ["unknown", ""];
+  const [kind, text, lasted] = isKnown ? overallVerdict() : ["unknown", ""];
   element("verdict").dataset.kind = kind;
   say(element("verdict"), text);
   say(element("since"), lasted ? t("since", { time: timeOfDay(heard.wall - lasted), age: duration(lasted) }) : "");
