@@ -8,8 +8,8 @@ from checks import runner
 from checks.cluster import Cluster
 from pages.shop import Shop
 # In this order: the empty shop, then the ordinary, then the faults, then a long catalogue.
-from pages import (shelves, carts, language, accessible, operations, description, stores, till, tillday,  # noqa: F401
-                   signin, imports, window, orders, ages, faults, proxies, shots, deliveries)
+from pages import (shelves, carts, language, accessible, operations, description, offline, stores, till,  # noqa: F401
+                   tillday, signin, imports, window, orders, ages, faults, proxies, shots, deliveries, tilltransfers, tillstock)
 
 
 def main():

@@ -61,37 +61,11 @@ def of_a_large_chain_the_stores_are_drawn_that_need_a_look(shop):
             response=route.fetch(), body=json.dumps({"stores": stores, "nextPageToken": None})))
         page = visitor.go("/ops")
         expect(page.locator("#stores")).to_contain_text("1,000 of 10,000 stores")
+        expect(page.locator("#verdict")).to_contain_text("1 store is frozen (s1).")
+        expect(page.locator("#verdict")).to_contain_text("1 store has facts in quarantine (s3).")
+        expect(page.locator("#verdict")).to_have_attribute("data-kind", "bad")
         drawn = page.locator("#stores tbody tr").evaluate_all("rows => rows.map((row) => row.dataset.store)")
         assert drawn == [f"s{number}" for number in [*range(9_999, 9_002, -1), 3, 2, 1]], drawn
-
-
-def silence(page, place):
-    """Lists of locations are as they would be an hour and a half after this store was heard of last."""
-    def silent(route):
-        answer = route.fetch()
-        body = answer.json()
-        for found in body["locations"]:
-            if found["location"] == place:
-                found["agent"] = {"lastSeen": "2026-01-15T14:02:30.000000Z", "silentMs": 5_400_000}
-        route.fulfill(response=answer, body=json.dumps(body))
-
-    page.route(re.compile(r"/v1/locations\?"), silent)
-
-
-@check
-def a_product_says_since_when_its_store_does_not_report(shop):
-    sku, place, other = shop.item("Cork stool", Evora=20, Beja=3)
-    for location in (place, other):
-        tell(shop, "RegisterStore", location_id=location, instance=new_name("db"))
-    tell(shop, "GrantAllotment", location_id=place, epoch=1,
-         lines=[commands_pb2.ItemLine(sku=sku, quantity=8)])
-    with shop.visitor(locale="en-GB", timezone_id="Europe/Lisbon") as visitor:
-        silence(visitor.page, place)
-        page = ready(visitor.go(f"/item/{sku}"))
-        note = page.locator(f'.place:has(input[value="{place}"]) .place-silent')
-        # What is allotted to the store is out of what the ledger may still promise.
-        expect(note).to_have_text("Store not reporting since 14:02, 12 units guaranteed")
-        expect(page.locator(f'.place:has(input[value="{other}"]) .place-silent')).to_be_empty()
 
 
 @check
@@ -108,10 +82,9 @@ def the_pages_show_all_stores_of_a_large_chain(shop):
         for place in places:
             register(make_store("RegisterStore", location_id=place, instance=place), timeout=TIMEOUT)
         expect(visitor.go("/ops").locator("#stores tbody tr")).to_have_count(501, timeout=30_000)
-        silence(visitor.page, places[-1])
         page = ready(visitor.go("/item/tea"))
-        expect(stock_of(page, places[-1])).to_have_text("9 in stock")
+        # No agent runs, so the stores may go offline at any moment: "9 in stock" or "9 in store at …".
+        expect(stock_of(page, places[-1])).to_have_text(re.compile("^9 in sto"))
         node.run("stock", "sell", f"tea@{places[-1]}=2")
-        expect(stock_of(page, places[-1])).to_have_text("7 in stock")
+        expect(stock_of(page, places[-1])).to_have_text(re.compile("^7 in sto"))
         expect(page.locator("#certificate")).to_have_attribute("data-state", "fresh")
-        expect(page.locator(".place-silent").last).to_contain_text("Store not reporting")

@@ -4,6 +4,7 @@ import { checkout } from "./checkout.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
 import { learn, lineList, sum, titleOf } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
 import { problem } from "./problem.js";
 import { stepper } from "./product.js";
 import { clock, t } from "./text.js";
@@ -17,7 +18,9 @@ export function basket(root, navigate) {
   const result = h("div", { class: "result" });
   const content = h("div");
   const form = checkout((work) => run(work)());
-  root.replaceChildren(h("div", { class: "narrow" }, heading, content, form.node, result));
+  // The checkout form has its own notice, about the store that is selected there.
+  const offline = new OfflineNotice(() => (cart.phase === "held" && form.node.hidden ? cart.lines : []));
+  root.replaceChildren(h("div", { class: "narrow" }, heading, offline.node, content, form.node, result));
   const { ordered } = cart;
   let shown = "";
   let isGone = false;
@@ -85,6 +88,7 @@ export function basket(root, navigate) {
     if (cart.phase === "expired" && wasHeld) { result.replaceChildren(); announce(t("expiredAnnounce")); }
     if (cart.phase !== "held" && wasHeld) content.querySelector("h2[tabindex]")?.focus();
     wasHeld = cart.phase === "held";
+    offline.refresh();
     tick();
   }
 
@@ -103,5 +107,5 @@ export function basket(root, navigate) {
 
   cart.addEventListener("change", draw);
   draw();
-  return { title: t("cartTitle"), heading, end() { isGone = true; clearTimeout(ticking); cart.removeEventListener("change", draw); } };
+  return { title: t("cartTitle"), heading, end() { isGone = true; clearTimeout(ticking); offline.end(); form.end(); cart.removeEventListener("change", draw); } };
 }

@@ -2,10 +2,11 @@
 import { get, segment } from "./api.js";
 import { announce, glow, h, say } from "./dom.js";
 import { signIn } from "./signin.js";
-import { availability, canWatch, gathered, shelf, watch } from "./stock.js";
+import { availability, canWatch, gathered, needsLocations, shelf, watch, withReservable } from "./stock.js";
 import { certify, showFreshness } from "./freshness.js";
 import { filters, itemsPath } from "./filters.js";
 import { hasPicture, picture } from "./picture.js";
+import { locationsOf } from "./places.js";
 import { money, t } from "./text.js";
 
 const PAGE = 24;
@@ -87,9 +88,26 @@ export function catalogue(root, wish, navigate) {
     news = t("changedTo", { title: card.name, stock: t(key, values) });
   }
 
-  function show(entry, isLive) {
+  function draw(entry, isLive) {
     const card = cards.get(entry.sku);
     if (card?.show(entry, isLive) && isLive) tell(card, entry);
+  }
+
+  /** By SKU, the latest totals that include an offline store. Only the list of shops says how much of each can be reserved. */
+  const unresolved = new Map();
+  const resolve = gathered(() => Promise.all([...unresolved].map(async ([sku, total]) => {
+    const found = await locationsOf(sku, position).catch(() => null);
+    if (isGone || unresolved.get(sku) !== total) return;
+    if (!found) return void setTimeout(resolve, 2000);
+    unresolved.delete(sku);
+    draw(withReservable(total.entry, found.locations), total.isLive);
+  })));
+
+  function show(entry, isLive) {
+    unresolved.delete(entry.sku);
+    if (!needsLocations(entry)) return draw(entry, isLive);
+    unresolved.set(entry.sku, { entry, isLive });
+    resolve();
   }
 
   function told(kind, data) {

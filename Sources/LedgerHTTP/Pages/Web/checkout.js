@@ -1,17 +1,19 @@
 // Who gets the order, and how: picked up at a shop that has all of it, or delivered.
 import { cart } from "./cart.js";
-import { h } from "./dom.js";
+import { h, say } from "./dom.js";
 import { placesOf } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
 import { noteRecipient } from "./order.js";
 import { locationsOf, nameOf } from "./places.js";
 import { settings } from "./settings.js";
+import { reservable } from "./stock.js";
 import { t } from "./text.js";
 
 /** Stores that have everything, with what the cart holds there already. */
 async function storesFor(lines) {
   const lists = await Promise.all([...new Set(lines.map((line) => line.sku))].map(async (sku) => {
     const missing = (place) => lines.filter((line) => line.sku === sku && line.location !== place.location).reduce((sum, line) => sum + line.quantity, 0);
-    return (await locationsOf(sku)).locations.filter((place) => place.kind === "STORE" && place.available >= missing(place));
+    return (await locationsOf(sku)).locations.filter((place) => place.kind === "STORE" && reservable(place) >= missing(place));
   }));
   return lists.reduce((all, list) => all.filter((place) => list.some((one) => one.location === place.location)));
 }
@@ -26,6 +28,11 @@ export function checkout(run) {
   const contact = input("contact", "email", 120);
   const address = input("address", "street-address", 200);
   const store = h("select", { id: "store" });
+  const submit = h("button", { type: "submit", class: "button primary" }, t("placeOrder"));
+  /** The cart's lines, at the places that the order would come from. */
+  const orderLines = () => cart.lines.map((line) => ({ ...line, location: (!store.disabled && store.value) || line.location }));
+  const offline = new OfflineNotice(() => (node.hidden ? [] : orderLines()),
+    () => say(submit, t(offline.locations.length ? "placeOrderAnyway" : "placeOrder")));
   const text = (control) => control.value.replace(/\s+/g, " ").trim();
   contact.addEventListener("input", () => contact.setCustomValidity(isContact(text(contact)) ? "" : t("contactWrong")));
 
@@ -37,7 +44,10 @@ export function checkout(run) {
 
   async function order() {
     const recipient = { name: text(name), contact: text(contact), address: address.disabled ? "" : text(address) };
+    const acknowledged = offline.locations;
     if (!store.disabled && store.value) await cart.moveTo(store.value);
+    // The customer must have seen the warning before a pick-up at an offline store is confirmed.
+    if (!store.disabled && !(await offline.verify(acknowledged))) return offline.node.scrollIntoView({ block: "nearest" });
     noteRecipient(cart.hold.reservation, recipient);
     await cart.confirm(recipient);
   }
@@ -46,8 +56,9 @@ export function checkout(run) {
     h("h2", {}, t("yourDetails")), field("yourName", name), field("yourContact", contact),
     settings.delivery && h("div", { class: "ways", role: "radiogroup", "aria-label": t("handover") }, way("pickUp", store), way("deliver", address)),
     field("pickUpAt", store), field("deliverTo", address),
-    h("p", { class: "muted small" }, t("checkoutNote")), h("button", { type: "submit", class: "button primary" }, t("placeOrder")));
+    h("p", { class: "muted small" }, t("checkoutNote")), offline.node, submit);
   use(store);
+  node.addEventListener("change", ({ target }) => { if (target === store || target.name === "way") offline.refresh(); });
 
   /** Offers the stores that fit the cart as it is now; without any, its parts wait where they are. */
   async function refresh() {
@@ -58,10 +69,11 @@ export function checkout(run) {
       .map((place) => h("option", { value: place.location, selected: place.location === chosen }, nameOf(place))));
   }
 
-  return { node, refresh, async open() {
+  return { node, refresh, end: () => offline.end(), async open() {
     await refresh();
     node.hidden = false;
     name.focus({ preventScroll: true });
     node.scrollIntoView();
+    offline.refresh();
   } };
 }

@@ -4,6 +4,7 @@ import { cart } from "./cart.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
 import { learn, lineList, placesOf, sum } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
 import { settings } from "./settings.js";
 import { t } from "./text.js";
 
@@ -52,7 +53,9 @@ export function order(root, id) {
   const heading = h("h1", {}, t("loading"));
   const content = h("div");
   const trouble = h("p", { class: "muted", role: "status" });
-  root.replaceChildren(h("div", { class: "narrow" }, heading, trouble, content));
+  let waitingLines = [];
+  const offline = new OfflineNotice(() => waitingLines);
+  root.replaceChildren(h("div", { class: "narrow" }, heading, trouble, offline.node, content));
   let version = 0;
   let isGone = false;
 
@@ -65,6 +68,8 @@ export function order(root, id) {
     version = hold.version;
     say(heading, t(title));
     content.replaceChildren(details(hold, hint));
+    waitingLines = openLines(hold);
+    offline.refresh();
   }
 
   async function ask() {
@@ -80,5 +85,5 @@ export function order(root, id) {
   }
 
   draw(cart.ordered?.reservation === id ? cart.ordered : null).then(ask);
-  return { title: t("order"), heading, end() { isGone = true; } };
+  return { title: t("order"), heading, end() { isGone = true; offline.end(); } };
 }

@@ -3,8 +3,8 @@ import { list, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
 import { earliest } from "./freshness.js";
-import { silentSince } from "./silence.js";
-import { calendarDay, t, time } from "./text.js";
+import { reservable } from "./stock.js";
+import { calendarDay, t } from "./text.js";
 
 /** Shops that a note names; the picker has all. */
 const NAMED = 3;
@@ -16,13 +16,6 @@ export async function locationsOf(sku, position) {
   return { locations: rows, stamp: earliest(answers.map(({ stamp }) => stamp)) };
 }
 
-/** What is said of a store that doesn't report: what is still promised is out of its reach. */
-function silence(place) {
-  const then = silentSince(place.location);
-  if (!then) return "";
-  return t(place.availableCapped ? "notReportingMany" : "notReporting", { time: time(then), count: place.available });
-}
-
 /** A choice of where the units come from: any shop, which is "", or one. */
 export function picker(choose) {
   const rows = new Map();
@@ -32,12 +25,11 @@ export function picker(choose) {
   function row(id, name, hint) {
     const stock = stockLine("stock place-stock");
     const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
-    const note = h("span", { class: "place-silent" });
     // A finger has chosen, and the button is near again; arrow keys only pass by.
     const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
     group.append(h("label", { class: "place", onclick }, radio,
-      h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint), note), stock.node));
-    rows.set(id, { radio, stock, note });
+      h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint)), stock.node));
+    rows.set(id, { radio, stock });
     return rows.get(id);
   }
   row("", t("anywhere"), t("anywhereHint"));
@@ -51,7 +43,6 @@ export function picker(choose) {
       for (const place of locations) {
         const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
         one.stock.show(place, isLive);
-        say(one.note, silence(place));
       }
     },
   };
@@ -63,13 +54,13 @@ function comingDay(text) {
   return /^\d{4}-\d\d-\d\d$/.test(text) && end >= new Date() ? calendarDay(end) : null;
 }
 
-/** Where there is some, and where and when there will be. */
-export function prospects(item, locations, select) {
+/** Where there is some, and where and when there will be. `isOffline`: the chosen shelf is in a store that is offline. */
+export function prospects(item, locations, isOffline, select) {
   const coming = locations.filter((place) => place.incoming).slice(0, NAMED).map((place) => t("onItsWayTo", { place: nameOf(place) }));
   const day = comingDay(item.attributes?.restock);
   if (day) coming.push(t("expected", { day }));
   return h("div", { class: "prospects" },
-    (coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),
-    locations.filter((place) => place.available > 0).slice(0, NAMED).map((place) => (
+    (isOffline ? [t("offlineHint")] : coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),
+    locations.filter((place) => reservable(place) > 0).slice(0, NAMED).map((place) => (
       h("button", { type: "button", class: "button", onclick: () => select(place.location) }, t("takeFrom", { place: nameOf(place) })))));
 }

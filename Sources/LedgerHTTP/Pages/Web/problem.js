@@ -17,11 +17,16 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   const short = failure.reason === "INSUFFICIENT_STOCK" ? failure.problem.lines ?? [] : [];
   const lines = short.map((line) => {
     const title = titleOf(line.sku);
+    if (line.unreachable) {
+      return h("li", {}, t("unreachableUnits", { title, count: line.unreachable }),
+        line.available > 0 && ` ${t("unreachableRest", { count: line.available, asked: line.requested })}`);
+    }
     return h("li", {}, line.available > 0
       ? t("insufficientSome", { title, count: line.available, asked: line.requested })
       : t("insufficientNone", { title }));
   });
-  const title = short.length && seemedThere ? t("someoneFaster")
+  const title = short.some((line) => line.unreachable) ? t("storeUnreachable")
+    : short.length && seemedThere ? t("someoneFaster")
     : short.some((line) => line.available > 0) ? t("notThatMany")
     // The nodes are in the middle of an upgrade.
     : failure.problem.violations?.[0].field === "command" ? t("notYet")
@@ -30,6 +35,6 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   return h("div", { class: "problem", role: "alert", "data-reason": failure.reason },
     h("p", { class: "problem-title" }, title),
     lines.length ? h("ul", {}, lines) : null,
-    left > 0 && takeLeft ? h("button", { type: "button", class: "button", onclick: () => takeLeft(left) }, t("takeLeft", { count: left })) : null,
+    left > 0 && takeLeft ? h("button", { type: "button", class: "button", onclick: () => takeLeft(left) }, t(short[0].unreachable ? "takeReachable" : "takeLeft", { count: left })) : null,
     retry ? h("button", { type: "button", class: "button", onclick: retry }, t("tryAgain")) : null);
 }

@@ -8,13 +8,12 @@ import { hasPicture, picture } from "./picture.js";
 import { locationsOf, picker, prospects } from "./places.js";
 import { problem } from "./problem.js";
 import { entitle } from "./settings.js";
-import { askSilence } from "./silence.js";
-import { availability, gathered, shelf, watch } from "./stock.js";
+import { availability, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
 import { money, t } from "./text.js";
 
 const QUANTITY_MAX = 99;
-/** How often a page that nothing happens on looks whether a store has fallen silent. */
-const SILENCE_EVERY = 15_000;
+/** How often the shops are listed again. The stream doesn't cover a shop that gets the product for the first time. */
+const RELIST_EVERY = 15_000;
 
 /** A number with a step down and a step up beside it. */
 export function stepper(value, most, changed, label = t("quantity")) {
@@ -52,13 +51,14 @@ export function product(root, sku) {
   async function look(kept) {
     const [item, total, places] = await Promise.all([
       get(including(position, `/v1/items/${segment(sku)}`)), availability([sku], position),
-      kept ?? locationsOf(sku, position), askSilence().catch(() => {})]);
+      kept ?? locationsOf(sku, position)]);
     if (!kept) certify(earliest([item.stamp, total.stamp, places.stamp]));
     const newest = (place) => {
       const event = events.get(place.location);
       return event?.position > places.stamp.position ? { ...place, ...event } : place;
     };
-    return { item: item.data, entry: total.found.get(sku), locations: places.locations.map(newest), places };
+    const locations = places.locations.map(newest);
+    return { item: item.data, entry: withReservable(total.found.get(sku), locations), locations, places };
   }
 
   async function load() {
@@ -125,7 +125,7 @@ export function product(root, sku) {
       // Only the list says what is on its way to an empty shelf.
       return data.available > 0 ? refresh() : ask();
     };
-    listener = setInterval(() => { if (!document.hidden) ask(); }, SILENCE_EVERY);
+    listener = setInterval(() => { if (!document.hidden) ask(); }, RELIST_EVERY);
     // By places, since a sum that is capped doesn't move with each of them.
     stop = watch([sku], { told, ask }, first.locations.map((place) => place.location));
   }
@@ -150,18 +150,19 @@ function orderForm(item) {
 
   function draw(isLive = false) {
     const { kind, key } = shelf(chosen());
+    const isOffline = kind === "offline";
     stock.show(chosen(), isLive);
     // Not `disabled`, which would drop the focus of whoever has just taken the last one.
-    button.setAttribute("aria-disabled", String(isHolding || kind === "out"));
-    say(button, t(isHolding ? "holding" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
-    const next = key === "outOfStock"
-      ? prospects(known.item, known.locations, (id) => { where.select(id); button.focus(); })
+    button.setAttribute("aria-disabled", String(isHolding || isOffline || kind === "out"));
+    say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
+    const next = isOffline || key === "outOfStock"
+      ? prospects(known.item, known.locations, isOffline, (id) => { where.select(id); button.focus(); })
       : h("p", { class: "muted small" }, kind !== "out" && t("holdNote"));
     if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
   }
 
   async function hold(amount, isRepeated = false) {
-    const seemedThere = chosen()?.available - taken >= amount;
+    const seemedThere = chosen() && reservable(chosen()) - taken >= amount;
     isHolding = true;
     draw();
     result.replaceChildren();
@@ -191,7 +192,7 @@ function orderForm(item) {
   return { node, told: where.told, show(found, isLive) {
     where.show(found.entry, found.locations, isLive);
     const { key, values } = shelf(found.entry);
-    if (isLive && (key !== shelf(known.entry).key || values.count !== known.entry?.available)) {
+    if (isLive && JSON.stringify(shelf(found.entry)) !== JSON.stringify(shelf(known.entry))) {
       announce(t("changedTo", { title: item.title || item.sku, stock: t(key, values) }));
     }
     known = found;

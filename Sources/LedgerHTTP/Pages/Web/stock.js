@@ -1,6 +1,7 @@
 // What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
 import { get, including, moment, segment } from "./api.js";
 import { OLD, certify, earliest } from "./freshness.js";
+import { number, shortDay, t, time } from "./text.js";
 
 /** SKUs in one question; the node takes no more. */
 const BATCH = 100;
@@ -117,9 +118,45 @@ export function gathered(work, pause = 120) {
   return () => { timer ??= setTimeout(run, pause); };
 }
 
+/** The units that a customer can reserve now. A total over all shops needs `withReservable` first. */
+export const reservable = (entry) => entry.reservable ?? (entry.connected === false ? entry.guaranteed : entry.available);
+
+/** Whether a total over all shops may include units that can't be reserved. */
+export const needsLocations = (total) => total?.connected === false && total.guaranteed < total.available;
+
+/**
+ * Adds to a total over all shops how many of its units can be reserved.
+ *
+ * The total's own `guaranteed` is too low for that: it leaves out the allotments of the stores that are still connected.
+ */
+export function withReservable(total, locations) {
+  if (!needsLocations(total)) return total;
+  return { ...total, reservable: Math.min(total.available, locations.reduce((sum, place) => sum + reservable(place), 0)) };
+}
+
+/** The time up to which a store's sales are known: "at 14:05", with the day if that isn't today. */
+export function knownAt({ knownThrough }) {
+  if (!knownThrough) return t("atLastReport");
+  const date = new Date(knownThrough);
+  return t(date.toDateString() === new Date().toDateString() ? "atTime" : "onDayAtTime", { day: shortDay(date), time: time(date) });
+}
+
+/** The words and the kind for an offline store's shelf. The kind is "offline" if none of it can be reserved. */
+function offlineShelf(entry) {
+  const count = reservable(entry);
+  const units = entry.availableCapped ? t("orMore", { count: entry.available }) : number(entry.available);
+  // A shop's own texts for the `notReporting` keys may use `{time}`.
+  const values = { units, count, when: knownAt(entry), time: entry.knownThrough && time(new Date(entry.knownThrough)) };
+  if (count === 0) return { kind: "offline", key: entry.available > 0 ? "offlineNone" : "offlineEmpty", values };
+  return { kind: "partly", key: entry.availableCapped && count === entry.available ? "notReportingMany" : "notReporting", values };
+}
+
 /** The words and the kind of a status. */
 export function shelf(entry) {
   if (!entry) return { kind: "unknown", key: "stockUnknown", values: {} };
+  // An offline store changes nothing about a total whose units can all be reserved.
+  const isOffline = entry.connected === false && (entry.location || reservable(entry) < entry.available);
+  if (isOffline && ["IN_STOCK", "LOW_STOCK", "OUT_OF_STOCK"].includes(entry.status)) return offlineShelf(entry);
   const values = { count: entry.available };
   switch (entry.status) {
     case "IN_STOCK": return { kind: "in", key: entry.availableCapped ? "inStockMany" : "inStock", values };

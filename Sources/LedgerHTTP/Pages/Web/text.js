@@ -95,6 +95,7 @@ export function clock(milliseconds) {
 }
 
 export const time = (date) => format(Intl.DateTimeFormat, { timeStyle: "short" }).format(date);
+export const shortDay = (date) => format(Intl.DateTimeFormat, { day: "numeric", month: "short" }).format(date);
 export const calendarDay = (date) => format(Intl.DateTimeFormat, { dateStyle: "long" }).format(date);
 export const timeOfDay = (date) => format(Intl.DateTimeFormat, { timeStyle: "medium" }).format(date);
 

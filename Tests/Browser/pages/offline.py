@@ -1,0 +1,238 @@
+"""What the storefront and the operations page say while a store's real agent is connected, offline and back."""
+import contextlib
+import datetime
+import json
+import os
+import pathlib
+import re
+import subprocess
+import urllib.request
+
+from playwright.sync_api import expect
+
+from checks import asking
+from checks.cluster import reserve_ports
+from checks.runner import check, eventually
+from pages.accessible import assert_accessible, narrow_enough
+from pages.carts import hold, reservation
+from pages.shop import intercept, ready, stock_of
+from pages.window import PHONE, searchable
+
+#: A store is marked offline after 15 s of silence.
+OFFLINE_MS = 40_000
+#: The operations page calls a store silent after a minute.
+SILENT_MS = 90_000
+TIME = r"\d\d:\d\d"
+
+
+class Agent:
+    """The agent process of one store."""
+
+    def __init__(self, shop, place, rpc_port, http_port, closed_port):
+        self.shop, self.place = shop, place
+        self.rpc_port, self.http_port, self.closed_port = rpc_port, http_port, closed_port
+        self.directory = pathlib.Path(shop.cluster.nodes[0].directory)
+        self.process = None
+
+    def start(self, is_cut_off=False):
+        """Returns when the till's API answers. A cut-off agent is given a port on which nothing listens."""
+        ports = [self.closed_port] if is_cut_off else [node.rpc_port for node in self.shop.cluster.nodes]
+        environment = {k: v for k, v in os.environ.items() if not k.startswith("ESTOQUE_")}
+        log = self.directory / f"{self.place}.log"
+        with open(log, "wb") as output:
+            self.process = subprocess.Popen(
+                [self.shop.cluster.binary, "store", "run", "--location", self.place,
+                 "--data", str(self.directory / self.place), "--access", "open",
+                 "--node", ",".join(f"127.0.0.1:{port}" for port in ports),
+                 "--rpc-address", f"127.0.0.1:{self.rpc_port}", "--http-address", f"127.0.0.1:{self.http_port}"],
+                stdout=output, stderr=output, stdin=subprocess.DEVNULL, env=environment)
+        (self.directory / f"{self.place}.pid").write_text(str(self.process.pid))
+        eventually(lambda: "store agent started" in log.read_text(), 30, "the agent runs")
+
+    def kill(self):
+        self.process.kill()
+        self.process.wait()
+        (self.directory / f"{self.place}.pid").unlink(missing_ok=True)
+
+    def wait_for_allotment(self, sku, units):
+        eventually(lambda: asking.level(self.shop.node, sku, self.place).allotted == units, 120, f"{units} are allotted")
+
+    def sell(self, sku, quantity):
+        body = json.dumps({"lines": [{"sku": sku, "quantity": quantity}], "inHand": True}).encode()
+        headers = {"Content-Type": "application/json", "Idempotency-Key": asking.new_name("sale")}
+        request = urllib.request.Request(f"http://127.0.0.1:{self.http_port}/v1/sales", body, headers)
+        urllib.request.urlopen(request, timeout=15).close()
+
+
+@contextlib.contextmanager
+def agent_at(shop, place, sku, allotted):
+    """A connected agent that holds this allotment of the item."""
+    sockets = reserve_ports(3)
+    agent = Agent(shop, place, *(one.getsockname()[1] for one in sockets))
+    try:
+        agent.start()
+        agent.wait_for_allotment(sku, allotted)
+        yield agent
+    finally:
+        if agent.process:
+            agent.kill()
+        for one in sockets:
+            one.close()
+
+
+def screenshot(shop, page, name):
+    if shop.shots:
+        page.screenshot(path=pathlib.Path(shop.shots) / f"{name}.png", full_page=True)
+
+
+def wait_for_metric(visitor, sample):
+    """The alert rules depend on these samples."""
+    eventually(lambda: sample in visitor.page.request.get(f"{visitor.base}/metrics").text().splitlines(), 20, sample)
+
+
+def fill_in_checkout(page):
+    page.get_by_role("button", name="Check out").click()
+    page.get_by_label("Name", exact=True).fill("Ana Lima")
+    page.get_by_label("E-mail or phone").fill("ana@example.com")
+
+
+@check
+def the_verdict_names_a_silent_store_and_open_conflicts(shop):
+    # This runs before every other check with an agent, because their stores stay silent afterwards.
+    sku, place = shop.item("Ruled notebook", Porto=10)
+    with agent_at(shop, place, sku, 8) as agent, shop.visitor() as visitor:
+        page = visitor.go("/ops")
+        verdict, journal = page.locator("#verdict"), page.locator("#journal tbody tr")
+        expect(verdict).to_have_attribute("data-kind", "good")
+        expect(journal.filter(has_text=f"{sku} @ {place} allotted +8")).to_have_count(1)
+
+        agent.kill()
+        agent.start(is_cut_off=True)
+        agent.sell(sku, 2)
+        expect(verdict).to_contain_text(f"1 store has been silent for over a minute ({place}).", timeout=SILENT_MS)
+        expect(verdict).to_have_attribute("data-kind", "warn")
+        expect(journal.filter(has_text="store offline")).to_contain_text(place)
+        wait_for_metric(visitor, "estoque_store_silent 1")
+        asking.ask(shop.node, "Count", lines=[{"sku": sku, "location_id": place, "counted": 8, "book": 10}])
+        screenshot(shop, page, "offline-operations-silent")
+
+        agent.kill()
+        agent.start()
+        expect(verdict).to_have_text("1 conflict is open. All 3 nodes are up. One may fail, and writes go on.", timeout=OFFLINE_MS)
+        expect(verdict).to_have_attribute("data-kind", "warn")
+        expect(journal.filter(has_text="store connected")).to_have_count(2)
+        wait_for_metric(visitor, 'estoque_store_conflicts{kind="fact"} 1')
+        conflict = page.locator("#conflicts tbody tr")
+        expect(conflict).to_contain_text("stock moved around a count")
+        assert_accessible(page, "operations with a conflict")
+        page.get_by_role("button", name="Português").click()
+        expect(verdict).to_contain_text("1 conflito está aberto.")
+        screenshot(shop, page, "offline-operations-conflict")
+
+        subprocess.run([shop.cluster.binary, "conflict", "resolve", conflict.get_attribute("data-conflict"), "--apply",
+                        "--reason", "sold-first", "--node", f"127.0.0.1:{shop.node.rpc_port}"],
+                       check=True, capture_output=True, timeout=20)
+        expect(verdict).to_have_attribute("data-kind", "good")
+
+
+@check
+def an_offline_store_shows_its_last_known_shelf_until_it_is_back(shop):
+    sku, place = shop.item("Squared jotter", Porto=7)
+    with (agent_at(shop, place, sku, 7) as agent, shop.visitor(timezone_id="Asia/Tokyo") as visitor,
+          shop.visitor(viewport=PHONE) as browser, shop.visitor(locale="pt-BR", viewport=PHONE) as later):
+        searchable(browser)
+        page, catalogue = ready(visitor.go(f"/item/{sku}")), browser.go(f"/?q={sku}")
+        lines = [stock_of(page, place), stock_of(page), catalogue.locator(".card .stock")]
+        button = page.locator(".order .primary")
+        for line in lines:
+            expect(line).to_have_text("7 in stock")
+
+        agent.kill()
+        for line in lines:
+            expect(line).to_have_text(re.compile(f"^7 in store at {TIME}; can’t be reserved right now$"), timeout=OFFLINE_MS)
+        entry = page.request.get(f"{visitor.base}/v1/availability?sku={sku}&location={place}").json()["items"][0]
+        known = datetime.datetime.fromisoformat(entry["knownThrough"].replace("Z", "+00:00"))
+        expect(lines[0]).to_contain_text(f"at {known + datetime.timedelta(hours=9):%H:%M};")
+        expect(button).to_have_text("Can’t be reserved right now")
+        expect(button).to_be_disabled()
+        expect(page.locator("main")).not_to_contain_text("Out of stock")
+        assert_accessible(page, "an offline store's product")
+        narrow_enough(catalogue, "an offline store's card")
+        screenshot(shop, page, "offline-product")
+        screenshot(shop, catalogue, "offline-catalogue")
+
+        later.page.clock.set_fixed_time(known + datetime.timedelta(days=2))
+        expect(stock_of(ready(later.go(f"/item/{sku}")), place)).to_have_text(
+            re.compile(rf"^7 na loja em \d+ de \w+\.? às {TIME}; não é possível reservar agora$"))
+        screenshot(shop, later.page, "offline-product-phone")
+
+        agent.start()
+        for line in lines:
+            expect(line).to_have_text("7 in stock", timeout=OFFLINE_MS)
+        agent.wait_for_allotment(sku, 7)
+        hold(page, 7)
+        expect(page.locator(".held-note")).to_contain_text("7 are held for you.")
+
+
+@check
+def an_offline_store_leaves_its_guaranteed_units_and_other_stores_reservable(shop):
+    sku, porto, braga = shop.item("Cork stool", Porto=20, Braga=3)
+    with (agent_at(shop, porto, sku, 8) as first, agent_at(shop, braga, sku, 3) as second,
+          shop.visitor() as visitor, shop.visitor() as browser):
+        searchable(browser)
+        page, catalogue = ready(visitor.go(f"/item/{sku}")), browser.go(f"/?q={sku}")
+        totals = [stock_of(page), catalogue.locator(".card .stock")]
+        page.locator(".place", has_text="Porto").click()
+
+        # The page still shows 20 in stock, so the refusal is the customer's first news.
+        first.kill()
+        hold(page, 14)
+        expect(page.locator(".problem-title")).to_have_text("We can’t reach the store right now.")
+        expect(page.locator(".problem li")).to_have_text(
+            "Cork stool: 8 are in a store that can’t be reached. Only 12 can be reserved; you asked for 14.")
+        expect(stock_of(page, porto)).to_have_text(re.compile(f"^20 in store at {TIME}; 12 can be reserved right now$"))
+        for total in totals:
+            expect(total).to_have_text(re.compile(f"^23 in store at {TIME}; 15 can be reserved right now$"))
+        screenshot(shop, ready(page), "offline-refused")
+
+        second.kill()
+        for total in totals:
+            expect(total).to_contain_text("; 12 can be reserved right now", timeout=OFFLINE_MS)
+        page.get_by_role("button", name="Hold 12 instead").click()
+        expect(page.locator(".held-note")).to_contain_text("12 are held for you.")
+        expect(browser.go("/ops").locator("#journal")).to_contain_text(
+            "14 asked for, 12 to be had, 8 in a store that can’t be reached")
+
+
+@check
+def a_pick_up_at_an_offline_store_is_confirmed_only_after_a_warning(shop):
+    sku, place = shop.item("Enamel mug", Porto=20)
+    warning = re.compile(rf"Porto is offline\. Its last update was at {TIME}\.")
+    with agent_at(shop, place, sku, 8) as agent, shop.visitor(viewport=PHONE) as visitor, shop.visitor() as other:
+        for page in (visitor.go(f"/item/{sku}"), other.go(f"/item/{sku}")):
+            hold(page)
+            page.get_by_role("link", name="To the cart").click()
+        page, cart = visitor.page, other.page
+        fill_in_checkout(page)
+        # The polls of this page fail from here on, so only the check before confirming can notice the outage.
+        polls = re.compile(r"/v1/availability\?(?!.*linearizable)")
+        intercept(page, polls, lambda route: route.abort())
+
+        agent.kill()
+        expect(cart.locator(".offline-notice:visible")).to_contain_text(warning, timeout=OFFLINE_MS)
+        screenshot(shop, cart, "offline-cart")
+        page.get_by_role("button", name="Place order", exact=True).click()
+        expect(page.locator(".checkout .offline-notice")).to_contain_text(warning)
+        assert_accessible(page, "checkout at an offline store")
+        screenshot(shop, page, "offline-checkout")
+        assert not reservation(shop, page).order_reference
+
+        page.unroute(polls)
+        page.get_by_role("button", name="Place order anyway").click()
+        expect(page.get_by_role("heading", name="Order confirmed")).to_be_visible()
+        expect(page.locator(".offline-notice")).to_contain_text(warning)
+        screenshot(shop, page, "offline-order")
+
+        agent.start()
+        for one in (page, cart):
+            expect(one.locator(".offline-notice p")).to_have_count(0, timeout=OFFLINE_MS)
