@@ -4,7 +4,9 @@ import Testing
 @testable import Simulation
 
 @Suite struct `Shelf accuracy` {
-    /// One store with 40 shelves of four units. Each item is wanted for 20 minutes, at the till and online in turn.
+    /// One store with 40 shelves of four units.
+    ///
+    /// Each item is wanted for 20 minutes, at the till and online in turn.
     private let study: ShelfAccuracyStudy
 
     init() {

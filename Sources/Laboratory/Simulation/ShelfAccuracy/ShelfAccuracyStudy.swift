@@ -10,13 +10,16 @@ package enum ShelfPolicy: String, CaseIterable, Sendable {
     case periodicSync
 }
 
-/// Measures how often online stock differs from the shelf. `Benchmarks/shelf-accuracy.md` describes the method.
+/// Measures how often online stock differs from the shelf.
 ///
 /// Every lookup and order names its store, and shelves are filled each morning. So each day of each store is played
 /// alone, with only the items that are wanted there, and all policies get the same visits.
+/// `Benchmarks/shelf-accuracy.md` describes the method.
 package struct ShelfAccuracyStudy: Sendable {
     package static let storeCount = 10
-    /// One trading day in this many is played. Most of the run time goes into the agents' heartbeats.
+    /// One trading day in this many is played.
+    ///
+    /// Most of the run time goes into the agents' heartbeats.
     private static let dayStride = 20
     private static let weeksInStock: Quantity = 2
     private static let secondsPerDay: Int64 = 86_400
@@ -52,7 +55,9 @@ package struct ShelfAccuracyStudy: Sendable {
     /// The units on each shelf in the morning, in ascending order.
     package var openingStock: [Int] { days.flatMap { $0.stock.values.map { Int($0) } }.sorted() }
 
-    /// Plays all days. With outages, each store's link is down for one hour a day.
+    /// Plays all days.
+    ///
+    /// With outages, each store's link is down for one hour a day.
     package func play(_ policy: ShelfPolicy, withOutages: Bool) -> ShelfAccuracy {
         var total = ShelfAccuracy()
         for var day in days {

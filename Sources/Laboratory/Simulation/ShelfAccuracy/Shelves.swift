@@ -27,7 +27,9 @@ package struct ShelfAccuracy: Equatable, Sendable {
     package var wrongLookups: Int { shownNotThere + thereNotShown }
 }
 
-/// A store's physical shelves, against which lookups and orders are judged. It never reads the ledger.
+/// A store's physical shelves, against which lookups and orders are judged.
+///
+/// It never reads the ledger.
 struct Shelves {
     struct Order: Sendable {
         let sku: SKU
@@ -84,7 +86,9 @@ struct Shelves {
         unpicked[order.sku, default: 0] += order.quantity
     }
 
-    /// Takes an accepted order's units from the shelf. Returns false, and takes none, if some are missing.
+    /// Takes an accepted order's units from the shelf.
+    ///
+    /// Returns false, and takes none, if some are missing.
     mutating func pick(_ order: Order) -> Bool {
         let left = unpicked[order.sku, default: 0] - order.quantity
         unpicked[order.sku] = left == 0 ? nil : left
