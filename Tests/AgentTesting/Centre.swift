@@ -9,6 +9,8 @@ package struct Centre: Sendable {
     private var time: UInt64 = 1_000_000_000
     private let codec = EntryFactCodec()
     private var requests = 0
+    /// Whether requests follow the rules of `EntryLevel.storeLinks`, as they do once all nodes are upgraded.
+    package var usesStoreLinks = false
 
     /// An empty ledger.
     package init() {}
@@ -18,7 +20,8 @@ package struct Centre: Sendable {
     package mutating func apply(_ request: Request) -> Answer {
         time += 1_000
         var changes = LedgerChanges()
-        let entry = LedgerEntry.request(request, stamp: LogTime(microseconds: time))
+        var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: time))
+        entry.usesStoreLinks = usesStoreLinks
         let position = Position(state.header.position.rawValue + 1)
         let applied = LedgerRules.apply(entry, at: position, to: &state, changes: &changes)
         guard let answer = applied.answer else { fatalError("a request is answered") }

@@ -16,10 +16,13 @@ import Testing
             #expect(
                 response.body == """
                     {"items":[{"sku":"b","status":"LOW_STOCK","available":3,"availableCapped":false,\
+                    "guaranteed":3,"connected":true,"knownThrough":null,\
                     "price":null,"version":7},\
                     {"sku":"zz","status":"UNKNOWN_ITEM","available":0,"availableCapped":false,\
+                    "guaranteed":0,"connected":true,"knownThrough":null,\
                     "price":null,"version":0},\
                     {"sku":"a","status":"IN_STOCK","available":12,"availableCapped":false,\
+                    "guaranteed":12,"connected":true,"knownThrough":null,\
                     "price":{"amount":1999,"currency":"EUR"},"version":31}]}
 
                     """
@@ -97,7 +100,8 @@ import Testing
         ),
         (
             [level("a", onHand: 9)], .archived,
-            "UNKNOWN_ITEM\",\"available\":0,\"availableCapped\":false,\"price\":null"
+            "UNKNOWN_ITEM\",\"available\":0,\"availableCapped\":false,\"guaranteed\":0,"
+                + "\"connected\":true,\"knownThrough\":null,\"price\":null"
         ),
     ]
 

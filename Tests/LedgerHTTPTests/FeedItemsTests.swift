@@ -30,17 +30,18 @@ import Testing
         items.set(FeedItems.Known(view: view, asOf: Position(10)), for: "a")
         var after = StockLevel()
         after.onHand = 8
+        let moved = Movement(key: LevelKey(rawValue: 1), after: after)
         // What the item was read with is not told again.
-        let wasThere = items.apply(after, of: "a", at: "x", Position(10))
+        let wasThere = items.apply(moved, movesHold: false, of: "a", at: "x", Position(10))
         #expect(wasThere)
         #expect(items["a"]?.view == view)
-        let isTold = items.apply(after, of: "a", at: "x", Position(11))
+        let isTold = items.apply(moved, movesHold: false, of: "a", at: "x", Position(11))
         #expect(isTold)
         view.set(LocatedLevel(place: view.levels[0].place, level: after))
         #expect(items["a"]?.view == view)
         // Whatever isn't known is read anew.
-        let knowsPlace = items.apply(after, of: "a", at: "y", Position(12))
-        let knowsItem = items.apply(after, of: "b", at: "x", Position(12))
+        let knowsPlace = items.apply(moved, movesHold: false, of: "a", at: "y", Position(12))
+        let knowsItem = items.apply(moved, movesHold: false, of: "b", at: "x", Position(12))
         #expect(!knowsPlace && !knowsItem)
     }
 

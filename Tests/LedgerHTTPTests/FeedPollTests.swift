@@ -20,7 +20,8 @@ import Testing
             #expect(
                 first.body == """
                     {"events":[{"event":"availability","data":{"sku":"a","status":"IN_STOCK",\
-                    "available":9,"availableCapped":false,"price":{"amount":1999,"currency":"EUR"},\
+                    "available":9,"availableCapped":false,"guaranteed":9,"connected":true,\
+                    "knownThrough":null,"price":{"amount":1999,"currency":"EUR"},\
                     "version":7,"position":42,"prev":0}}],"next":42}
 
                     """

@@ -30,6 +30,7 @@ private func shop() -> FakeNode {
                 #expect(
                     first[0].data == """
                         {"sku":"a","status":"IN_STOCK","available":12,"availableCapped":false,\
+                        "guaranteed":12,"connected":true,"knownThrough":null,\
                         "price":{"amount":1999,"currency":"EUR"},"version":12,"position":42,"prev":0}
                         """
                 )

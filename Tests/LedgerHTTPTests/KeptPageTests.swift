@@ -1,9 +1,9 @@
 import Ledger
 import NIOCore
-import Replica
 import Testing
 
 @testable import LedgerHTTP
+@testable import Replica
 
 @Suite struct `pages that are kept` {
     private let page = "/v1/availability?" + (0..<20).map { "sku=K\($0)" }.joined(separator: "&")
@@ -36,6 +36,25 @@ import Testing
                 $0.unchangedSince = Position(50)
             }
             #expect(try await server.get(page).body.contains("OUT_OF_STOCK"))
+        }
+    }
+
+    @Test func `are made again when the stores' sales are known for longer`() async throws {
+        let node = node()
+        var shelf = level("x", onHand: 3)
+        shelf.place.agent = Place.Agent(
+            isConnected: true,
+            since: Position(1),
+            knownThrough: LogTime(microseconds: 1)
+        )
+        node.put("K0", levels: [shelf])
+        try await withServer(node) { server in
+            for second in UInt64(1)...2 {
+                let time = LogTime(microseconds: second * 1_000_000)
+                node.with { $0.stamp.watermark = SalesWatermark(time: time, position: Position(1)) }
+                let body = try await server.get(page).body
+                #expect(body.contains("\"knownThrough\":\"\(time.rfc3339)\""))
+            }
         }
     }
 

@@ -33,17 +33,24 @@ import Testing
             func entry(
                 _ id: String,
                 _ rest: String,
+                guaranteed: Int = 0,
                 amount: Int = 1_999,
                 version: Int = 7
             ) -> String {
                 "{\"location\":\"\(id)\",\"name\":\"Store \(id)\",\"kind\":\"STORE\",\(rest),"
+                    + "\"guaranteed\":\(guaranteed),\"connected\":true,\"knownThrough\":null,"
                     + "\"price\":{\"amount\":\(amount),\"currency\":\"EUR\"},\"version\":\(version)}"
             }
             let entries = [
-                entry("s1", "\"status\":\"IN_STOCK\",\"available\":7,\"availableCapped\":false"),
+                entry(
+                    "s1",
+                    "\"status\":\"IN_STOCK\",\"available\":7,\"availableCapped\":false",
+                    guaranteed: 7
+                ),
                 entry(
                     "s2",
                     "\"status\":\"IN_STOCK\",\"available\":100,\"availableCapped\":true",
+                    guaranteed: 100,
                     amount: 1_500,
                     version: 10
                 ),

@@ -66,6 +66,19 @@ import Testing
         #expect(try decode(expected) == entry)
     }
 
+    @Test func `store links and skipping a recall each set one bit of an entry's kind`() throws {
+        var request = sale
+        var stamped = bytes(.request(request, stamp: LogTime(microseconds: 1)))
+        request.skipsRecall = true
+        #expect(request.level == .storeLinks)
+        var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
+        entry.usesStoreLinks = true
+        LedgerEntry.restamp(&stamped, with: entry.stamp, usingStoreLinks: true)
+        stamped[1] += 32
+        #expect(stamped[1] == 1 + 64 + 32 && bytes(entry) == stamped)
+        #expect(try decode(stamped) == entry)
+    }
+
     @Test func `digests of payloads stay the same for ever`() {
         #expect(sale.command.payloadDigest() == 13_728_976_621_288_306_756)
         #expect(Command.confirm(.first).payloadDigest() == 15_898_024_979_108_599_953)

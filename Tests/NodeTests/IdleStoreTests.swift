@@ -59,7 +59,20 @@ import Testing
         let leader = try await cluster.leader()
         try await cluster.fill(1, at: leader)
         let registration = RegisterStore(location: Self.store, instance: Reference(unchecked: "a"))
-        return try await cluster.commit(.registerStore(registration), at: leader)
+        try await cluster.commit(.registerStore(registration), at: leader)
+        // The heartbeat that connects a store is logged, once the registration has raised the entry level.
+        try await eventually("the level is raised") {
+            try await cluster.node(leader).ask { $0.core.usesStoreLinks }
+        }
+        let heartbeat = SubmitFacts(
+            location: Self.store,
+            epoch: 1,
+            firstSequence: 1,
+            previousHash: .start,
+            facts: [],
+            completeThrough: LogTime(microseconds: 1)
+        )
+        return try await cluster.commit(.submitFacts(heartbeat), at: leader)
     }
 
     @Test func `what they say needs no entry, and every node knows it`() async throws {

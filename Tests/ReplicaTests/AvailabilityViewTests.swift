@@ -63,7 +63,7 @@ import Testing
             #expect(unchanged(0, 1, since: position - 1) == nil)
             #expect(unchanged(0, 1, since: position) == position)
         }
-        view.advance(to: Position(4), by: [.location(location("l", online: false))])
+        view.advance(to: Position(4), by: [.location(Place(location("l", online: false)))])
         #expect(unchanged(0, since: 3) == nil)
         // What wasn't in the view may have changed meanwhile.
         view.removeAll(at: Position(5))
@@ -208,8 +208,8 @@ import Testing
             by: [
                 .level("a", level("l1", onHand: 5)), .level("a", level("l2", onHand: 6)),
                 .level("b", level("l1", onHand: 1)), .offer("a", LocatedOffer(offer)),
-                .location(location("l2", name: "Renamed", online: false, version: 2)),
-                .location(location("l9", name: "Elsewhere")),
+                .location(Place(location("l2", name: "Renamed", online: false, version: 2))),
+                .location(Place(location("l9", name: "Elsewhere"))),
             ]
         )
         let (items, position) = try #require(view.read(["a"]))
@@ -255,13 +255,16 @@ import Testing
     /// An empty view is told of no changes.
     @Test func `a location never goes back to what the view once heard of it`() {
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
-        view.advance(to: Position(1), by: [.location(location("l", name: "Old", version: 2))])
+        view.advance(
+            to: Position(1),
+            by: [.location(Place(location("l", name: "Old", version: 2)))]
+        )
         let place = Place(location("l", name: "New", version: 3))
         let levels = [LocatedLevel(place: place, level: StockLevel()), level("m", onHand: 1)]
         view.insert(ItemView(item: item("a"), levels: levels), for: "a")
         for version in 2...UInt64(3) {
             let other = location("m", name: "Name \(version)", version: version)
-            view.advance(to: Position(version), by: [.location(other)])
+            view.advance(to: Position(version), by: [.location(Place(other))])
             #expect(view.read(["a"])?.items[0]?.levels.map(\.place) == [place, Place(other)])
         }
     }
@@ -274,7 +277,10 @@ import Testing
         levels.reserveCapacity(100)
         view.insert(ItemView(item: item("a"), levels: levels), for: "a")
         // Whoever reads next copies the levels, to take the new name up.
-        view.advance(to: Position(1), by: [.location(location("l", name: "New", version: 2))])
+        view.advance(
+            to: Position(1),
+            by: [.location(Place(location("l", name: "New", version: 2)))]
+        )
         #expect(view.read(["a"])?.items[0]?.levels != levels)
         view.insert(nil, for: "b")
         #expect(view.bytes == before)

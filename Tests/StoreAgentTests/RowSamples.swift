@@ -72,7 +72,15 @@ struct RowSamples {
         case .location: .location(Location(blank: LocationID(unchecked: "shop")))
         case .counted:
             .counted(
-                CountLine(sku: sku(), location: LocationID(unchecked: "shop"), counted: 4, book: -2)
+                OpenCountLine(
+                    total: CountLine(
+                        sku: sku(),
+                        location: LocationID(unchecked: "shop"),
+                        counted: 4,
+                        book: -2
+                    ),
+                    damage: next(2) == 0 ? nil : OpenCountLine.Damage(counted: 1, book: 3)
+                )
             )
         case .answerOrder: .name("till-\(next(100))")
         case .edit:

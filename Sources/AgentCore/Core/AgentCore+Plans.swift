@@ -162,6 +162,11 @@ extension AgentCore {
             let (change, isOver) =
                 line.counted.subtractingReportingOverflow(told.lines[index].book)
             guard !isOver else { return .refuse(.quantityOverflow(line.sku, head.location)) }
+            // The same difference against today's book lets the ledger see what the agent didn't know of.
+            let own = try ownOnHand(line.sku)
+            if (0...LedgerLimits.bucketMax).contains(own + change) {
+                (told.lines[index].counted, told.lines[index].book) = (own + change, own)
+            }
             let moved = try moving(line.sku, change)
             lines.append(
                 FactPlan.Line(sku: line.sku, quantity: line.counted, right: moved.right)

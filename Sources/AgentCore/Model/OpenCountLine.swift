@@ -7,6 +7,11 @@ package struct OpenCountLine: Equatable, Sendable {
         package var counted: Quantity
         /// What the books had as unavailable when the first of them was entered.
         package var book: Quantity
+
+        package init(counted: Quantity, book: Quantity) {
+            self.counted = counted
+            self.book = book
+        }
     }
 
     /// All units, good and damaged.

@@ -23,11 +23,13 @@ extension LedgerRules {
         try addToCountConflict(onHandBefore - line.book, at: key, cause: nil, &state)
     }
 
-    /// Notes a line of a fact, which happened after `earliest`, if it may be older than the last count of its level.
+    /// Notes a line of a fact that has just been booked, if it can't be ordered against a count.
+    ///
+    /// The fact happened after `earliest`. If it is a count itself, `book` is what the agent had on its books.
     static func orderAgainstCount<State: LedgerRows>(
         _ change: Quantity,
         at key: LevelKey,
-        isCount: Bool,
+        book: Quantity?,
         _ mark: FactMark,
         after earliest: LogTime,
         _ agent: StoreAgent,
@@ -38,9 +40,13 @@ extension LedgerRules {
             time > earliest
         {
             try addToCountConflict(change, at: key, cause: mark, &state)
-        } else if isCount {
-            // The store has counted again, against books that include the earlier count.
+        } else if let book {
+            // The store has counted again, against books that include any earlier count.
             try closeCountConflict(at: key, &state)
+            guard change != 0, !agent.link.isConnected else { return }
+            // It counted while offline, so its books lack what was booked at a node meanwhile.
+            let unseen = try state.level(key).onHand - change - book
+            try addToCountConflict(unseen, at: key, cause: mark, &state)
         }
     }
 

@@ -60,12 +60,12 @@ extension LedgerRules {
         }
         for line in known { try use(line, of: fact, &agent, &fate, &state, &sheet) }
         try sheet.write(to: &state, &changes)
-        if agent.lastCountTime.microseconds > 0 {
+        if origin.usesStoreLinks {
             for line in known {
                 try orderAgainstCount(
                     line.change,
                     at: line.level,
-                    isCount: fact.isCount,
+                    book: fact.countedBook(line.index),
                     mark,
                     after: earliest,
                     agent,
@@ -308,6 +308,11 @@ extension Fact {
     fileprivate func right(_ index: Int) -> Quantity {
         if case .returnAllotment(let command) = command { return command.lines[index].quantity }
         return rights.isEmpty ? 0 : rights[index]
+    }
+
+    /// What the agent had on its books for a line of a count; nil for any other fact.
+    fileprivate func countedBook(_ index: Int) -> Quantity? {
+        if case .count(let count) = command { count.lines[index].book } else { nil }
     }
 
     fileprivate var isSale: Bool {

@@ -97,6 +97,8 @@ extension FeedSource {
                     source.jump(to: source.node.status.applied, "a large location changed")
                     return
                 }
+                // The other items that the feed has cached still show the location as it was.
+                source.items.removeAll()
                 source.gaps.append(
                     FeedGap(location: location.id, told: skus, position: position)
                 )

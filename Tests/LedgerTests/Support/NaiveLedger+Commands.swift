@@ -52,7 +52,8 @@ extension NaiveLedger {
         case .setOffer(let offer): return set(offer)
         case .batch: preconditionFailure("a batch in a batch is malformed")
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
-            .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention:
+            .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
+            .disconnectStore:
             preconditionFailure("stores have tests of their own")
         }
     }

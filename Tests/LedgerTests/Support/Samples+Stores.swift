@@ -4,7 +4,15 @@ import TestSupport
 /// Random values about store agents.
 extension Samples {
     mutating func storeCommand() -> Command {
-        switch Int.random(in: 0..<9, using: &random) {
+        switch Int.random(in: 0..<10, using: &random) {
+        case 9:
+            .disconnectStore(
+                DisconnectStore(
+                    location: identifier(),
+                    expectedVersion: number(),
+                    knownThrough: time()
+                )
+            )
         case 8: .setRetention(SetRetention(days: UInt32.random(in: 0...UInt32.max, using: &random)))
         case 7:
             .setAccess(
@@ -162,6 +170,11 @@ extension Samples {
         agent.conflictCount = number()
         agent.quarantineCount = number()
         agent.version = number()
+        guard random.once(in: 2) else { return agent }
+        agent.link.isConnected = random.once(in: 2)
+        agent.link.since = Position(number())
+        agent.link.version = number()
+        agent.lastCountTime = time()
         return agent
     }
 
@@ -200,7 +213,8 @@ extension Samples {
     }
 
     mutating func storeRecord() -> StoreRecord {
-        switch Int.random(in: 0..<7, using: &random) {
+        switch Int.random(in: 0..<8, using: &random) {
+        case 7: .lastCount(time())
         case 6: .access(many { $0.grant() })
         case 0: .agent(agent())
         case 1:

@@ -8,6 +8,8 @@ struct Scene {
     var clock: UInt64 = 1_000_000_000
     /// What the last entry changed.
     var changes = LedgerChanges()
+    /// Whether requests follow the rules of `EntryLevel.storeLinks`.
+    var usesStoreLinks = false
     private var lastRequest = 0
 
     /// Two items, two locations, and ten apples in the north.
@@ -44,7 +46,9 @@ struct Scene {
     }
 
     mutating func send(_ request: Request) -> Answer {
-        let applied = apply(.request(request, stamp: LogTime(microseconds: clock)))
+        var entry = LedgerEntry.request(request, stamp: LogTime(microseconds: clock))
+        entry.usesStoreLinks = usesStoreLinks
+        let applied = apply(entry)
         guard let answer = applied.answer else {
             Issue.record("a request has an answer")
             return Answer(

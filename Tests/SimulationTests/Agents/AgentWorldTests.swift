@@ -1,3 +1,4 @@
+import AgentCore
 import Testing
 
 @testable import Simulation
@@ -31,7 +32,19 @@ import Testing
         #expect(total.lostDisks > 0 && total.reprovisions > 0 && total.revocations > 0)
         #expect(total.centreRestores > 0 && total.secondAgents > 0)
         #expect(total.forks + total.oldCopies > 0)
+        #expect(total.doneAfterRecall > 100 && total.recallTimeouts > 0)
     }
+
+    #if KNOWN_BUGS
+    @Test(arguments: AgentBug.allCases)
+    func `each known mistake of an agent is found`(bug: AgentBug) {
+        let seeds = (1...60 as ClosedRange<UInt64>).lazy
+        let expected: Violation.Rule = bug == .keepsRecalledUnits ? .ledger : .shelf
+        #expect(
+            seeds.contains { AgentRun.run(seed: $0, bug: bug).failure?.violation.rule == expected }
+        )
+    }
+    #endif
 
     @Test func `a chain of two hundred stores keeps every promise`() {
         let run = AgentRun.run(seed: 3, stores: 200)

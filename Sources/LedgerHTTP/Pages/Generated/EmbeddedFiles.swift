@@ -19,15 +19,22 @@ const EVERY = 5_000;
 const CONFLICTS = 50;
 /** The table is drawn anew with every answer, and the page stands still meanwhile. */
 const STORES = 1000;
+/** The maximum number of stores that one sentence of the verdict names. */
+const NAMED = 3;
 let askedAt = -Infinity;
 let shown = "";
 let last = null;
+/** Whether the latest query for stores and conflicts was answered. */
+let isAnswered = false;
 
 const muted = (text) => h("span", { class: "muted" }, text);
 const right = (value) => h("td", { class: "number right" }, value);
 
 /** A count that may be too long to be counted to its end. */
 const capped = (count) => (count >= 1000 ? `${number(1000)}+` : number(count));
+
+/** The metric `estoque_store_silent` uses the same limit. */
+const isSilent = (store) => store.silentMs > OLD;
 
 function known(store) {
   if (store.ageMs === null) return h("span", { class: "bad" }, t("neverTold"));
@@ -45,7 +52,7 @@ function storeRow(store) {
     h("td", {}, store.state === "FROZEN" ? h("span", { class: "bad" }, named(store.state)) : named(store.state)),
     right(number(store.epoch)),
     right(known(store)),
-    right(t("ago", { age: age(store.silentMs) })),
+    right(h("span", { class: isSilent(store) ? "bad" : null }, t("ago", { age: age(store.silentMs) }))),
     right(number(store.lastFact)),
     right(number(store.allotted)),
     right(store.openConflicts ? h("span", { class: "bad" }, capped(store.openConflicts)) : number(0)),
@@ -56,7 +63,7 @@ function conflictRow(conflict) {
   const when = new Date(conflict.time);
   const fact = conflict.fact ? t("factName", { epoch: conflict.fact.epoch, sequence: conflict.fact.sequence }) : null;
   return h("tr", { "data-conflict": conflict.conflict, "data-kind": conflict.kind },
-    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.kind))),
+    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.mismatch === "COUNT_OUTDATED" ? conflict.mismatch : conflict.kind))),
     h("td", {}, conflict.location),
     h("td", {}, conflict.sku ?? muted("–")),
     right(conflict.quantity === 0 ? muted("–") : number(conflict.quantity)),
@@ -83,9 +90,27 @@ function conflictsTable({ conflicts, nextPageToken }) {
 
 function draw(panel) {
   const [stores, conflicts] = last;
-  panel.hidden = stores.length === 0;
-  panel.querySelector("#stores").replaceChildren(...storesTable(stores));
+  // A location without an agent can have conflicts too.
+  panel.hidden = stores.length === 0 && conflicts.conflicts.length === 0;
+  panel.querySelector("#stores").replaceChildren(...(stores.length ? storesTable(stores) : []));
   panel.querySelector("#conflicts").replaceChildren(...conflictsTable(conflicts));
+}
+
+/** What is wrong with the stores, as pairs of a severity and a sentence. */
+export function storeProblems() {
+  if (!isAnswered) return [["warn", t("verdictStoresUnknown")]];
+  const [stores, { conflicts, nextPageToken }] = last;
+  const about = (severity, key, matches) => {
+    const ids = stores.filter(matches).map((store) => store.location);
+    const names = [...ids.slice(0, NAMED), ...(ids.length > NAMED ? ["…"] : [])].join(", ");
+    return ids.length > 0 && [severity, t(key, { count: ids.length, names })];
+  };
+  return [
+    about("bad", "verdictFrozen", (store) => store.state === "FROZEN"),
+    about("warn", "verdictSilent", isSilent),
+    conflicts.length > 0 && ["warn", t(nextPageToken ? "verdictManyConflicts" : "verdictConflicts", { count: conflicts.length })],
+    about("warn", "verdictQuarantine", (store) => store.quarantined > 0),
+  ].filter(Boolean);
 }
 
 /** Asks now and then, and shows what has changed; a cluster without such stores shows nothing of them. */
@@ -93,8 +118,10 @@ export async function refreshStores(panel) {
   const now = performance.now();
   if (now - askedAt > EVERY) {
     askedAt = now;
-    const [stores, conflicts] = await Promise.all([list("/v1/stores", "stores"), get(`/v1/conflicts?page_size=${CONFLICTS}`)]);
+    const [stores, conflicts] = await Promise.all([list("/v1/stores", "stores"), get(`/v1/conflicts?page_size=${CONFLICTS}`)])
+      .catch((failure) => { isAnswered = false; throw failure; });
     last = [stores.rows, conflicts.data];
+    isAnswered = true;
   }
   if (!last) return;
   const key = JSON.stringify([last, document.documentElement.lang]);
@@ -358,6 +385,7 @@ import { checkout } from "./checkout.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
 import { learn, lineList, sum, titleOf } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
 import { problem } from "./problem.js";
 import { stepper } from "./product.js";
 import { clock, t } from "./text.js";
@@ -371,7 +399,9 @@ export function basket(root, navigate) {
   const result = h("div", { class: "result" });
   const content = h("div");
   const form = checkout((work) => run(work)());
-  root.replaceChildren(h("div", { class: "narrow" }, heading, content, form.node, result));
+  // The checkout form has its own notice, about the store that is selected there.
+  const offline = new OfflineNotice(() => (cart.phase === "held" && form.node.hidden ? cart.lines : []));
+  root.replaceChildren(h("div", { class: "narrow" }, heading, offline.node, content, form.node, result));
   const { ordered } = cart;
   let shown = "";
   let isGone = false;
@@ -439,6 +469,7 @@ export function basket(root, navigate) {
     if (cart.phase === "expired" && wasHeld) { result.replaceChildren(); announce(t("expiredAnnounce")); }
     if (cart.phase !== "held" && wasHeld) content.querySelector("h2[tabindex]")?.focus();
     wasHeld = cart.phase === "held";
+    offline.refresh();
     tick();
   }
 
@@ -457,7 +488,7 @@ export function basket(root, navigate) {
 
   cart.addEventListener("change", draw);
   draw();
-  return { title: t("cartTitle"), heading, end() { isGone = true; clearTimeout(ticking); cart.removeEventListener("change", draw); } };
+  return { title: t("cartTitle"), heading, end() { isGone = true; clearTimeout(ticking); offline.end(); form.end(); cart.removeEventListener("change", draw); } };
 }
 
 """##
@@ -713,10 +744,11 @@ text: ##"""
 import { get, segment } from "./api.js";
 import { announce, glow, h, say } from "./dom.js";
 import { signIn } from "./signin.js";
-import { availability, canWatch, gathered, shelf, watch } from "./stock.js";
+import { availability, canWatch, gathered, needsLocations, shelf, watch, withReservable } from "./stock.js";
 import { certify, showFreshness } from "./freshness.js";
 import { filters, itemsPath } from "./filters.js";
 import { hasPicture, picture } from "./picture.js";
+import { locationsOf } from "./places.js";
 import { money, t } from "./text.js";
 
 const PAGE = 24;
@@ -798,9 +830,26 @@ export function catalogue(root, wish, navigate) {
     news = t("changedTo", { title: card.name, stock: t(key, values) });
   }
 
-  function show(entry, isLive) {
+  function draw(entry, isLive) {
     const card = cards.get(entry.sku);
     if (card?.show(entry, isLive) && isLive) tell(card, entry);
+  }
+
+  /** By SKU, the latest totals that include an offline store. Only the list of shops says how much of each can be reserved. */
+  const unresolved = new Map();
+  const resolve = gathered(() => Promise.all([...unresolved].map(async ([sku, total]) => {
+    const found = await locationsOf(sku, position).catch(() => null);
+    if (isGone || unresolved.get(sku) !== total) return;
+    if (!found) return void setTimeout(resolve, 2000);
+    unresolved.delete(sku);
+    draw(withReservable(total.entry, found.locations), total.isLive);
+  })));
+
+  function show(entry, isLive) {
+    unresolved.delete(entry.sku);
+    if (!needsLocations(entry)) return draw(entry, isLive);
+    unresolved.set(entry.sku, { entry, isLive });
+    resolve();
   }
 
   function told(kind, data) {
@@ -1004,18 +1053,20 @@ name: "checkout.js",
 text: ##"""
 // Who gets the order, and how: picked up at a shop that has all of it, or delivered.
 import { cart } from "./cart.js";
-import { h } from "./dom.js";
+import { h, say } from "./dom.js";
 import { placesOf } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
 import { noteRecipient } from "./order.js";
 import { locationsOf, nameOf } from "./places.js";
 import { settings } from "./settings.js";
+import { reservable } from "./stock.js";
 import { t } from "./text.js";
 
 /** Stores that have everything, with what the cart holds there already. */
 async function storesFor(lines) {
   const lists = await Promise.all([...new Set(lines.map((line) => line.sku))].map(async (sku) => {
     const missing = (place) => lines.filter((line) => line.sku === sku && line.location !== place.location).reduce((sum, line) => sum + line.quantity, 0);
-    return (await locationsOf(sku)).locations.filter((place) => place.kind === "STORE" && place.available >= missing(place));
+    return (await locationsOf(sku)).locations.filter((place) => place.kind === "STORE" && reservable(place) >= missing(place));
   }));
   return lists.reduce((all, list) => all.filter((place) => list.some((one) => one.location === place.location)));
 }
@@ -1030,6 +1081,11 @@ export function checkout(run) {
   const contact = input("contact", "email", 120);
   const address = input("address", "street-address", 200);
   const store = h("select", { id: "store" });
+  const submit = h("button", { type: "submit", class: "button primary" }, t("placeOrder"));
+  /** The cart's lines, at the places that the order would come from. */
+  const orderLines = () => cart.lines.map((line) => ({ ...line, location: (!store.disabled && store.value) || line.location }));
+  const offline = new OfflineNotice(() => (node.hidden ? [] : orderLines()),
+    () => say(submit, t(offline.locations.length ? "placeOrderAnyway" : "placeOrder")));
   const text = (control) => control.value.replace(/\s+/g, " ").trim();
   contact.addEventListener("input", () => contact.setCustomValidity(isContact(text(contact)) ? "" : t("contactWrong")));
 
@@ -1041,7 +1097,10 @@ export function checkout(run) {
 
   async function order() {
     const recipient = { name: text(name), contact: text(contact), address: address.disabled ? "" : text(address) };
+    const acknowledged = offline.locations;
     if (!store.disabled && store.value) await cart.moveTo(store.value);
+    // The customer must have seen the warning before a pick-up at an offline store is confirmed.
+    if (!store.disabled && !(await offline.verify(acknowledged))) return offline.node.scrollIntoView({ block: "nearest" });
     noteRecipient(cart.hold.reservation, recipient);
     await cart.confirm(recipient);
   }
@@ -1050,8 +1109,9 @@ export function checkout(run) {
     h("h2", {}, t("yourDetails")), field("yourName", name), field("yourContact", contact),
     settings.delivery && h("div", { class: "ways", role: "radiogroup", "aria-label": t("handover") }, way("pickUp", store), way("deliver", address)),
     field("pickUpAt", store), field("deliverTo", address),
-    h("p", { class: "muted small" }, t("checkoutNote")), h("button", { type: "submit", class: "button primary" }, t("placeOrder")));
+    h("p", { class: "muted small" }, t("checkoutNote")), offline.node, submit);
   use(store);
+  node.addEventListener("change", ({ target }) => { if (target === store || target.name === "way") offline.refresh(); });
 
   /** Offers the stores that fit the cart as it is now; without any, its parts wait where they are. */
   async function refresh() {
@@ -1062,11 +1122,12 @@ export function checkout(run) {
       .map((place) => h("option", { value: place.location, selected: place.location === chosen }, nameOf(place))));
   }
 
-  return { node, refresh, async open() {
+  return { node, refresh, end: () => offline.end(), async open() {
     await refresh();
     node.hidden = false;
     name.focus({ preventScroll: true });
     node.scrollIntoView();
+    offline.refresh();
   } };
 }
 
@@ -1518,7 +1579,11 @@ export const portuguese = {
   "With INSUFFICIENT_STOCK: the lines that can't be had.": "Com INSUFFICIENT_STOCK: as linhas em falta.",
   "With RESERVATION_CLOSED: what has become of it.": "Com RESERVATION_CLOSED: o que aconteceu com ela.",
   "With HOLD_QUOTA_EXCEEDED.": "Com HOLD_QUOTA_EXCEEDED.",
-  "Units that can be sold, as far as customers are told.": "Unidades à venda, até o limite mostrado aos clientes.",
+  "Units on the shelf as the ledger last knew it, up to 100.": "Unidades na prateleira segundo o último registro, até 100.",
+  "The part of `available` that can be promised without asking any store.": "A parte de `available` que pode ser prometida sem consultar nenhuma loja.",
+  "False if a store is offline. Then only `guaranteed` units are sure to be reservable.": "Falso se uma loja está offline. Nesse caso, só é certo poder reservar as unidades de `guaranteed`.",
+  "The stores' sales up to this time are included. Null without an agent, or before its first report.": "As vendas das lojas até este momento estão incluídas. Nulo sem agente, ou antes do primeiro contato dele.",
+  "Further units that are allotted to a store that can't be reached.": "Outras unidades, alocadas a uma loja que está sem conexão.",
   "There may be more than `available`.": "Pode haver mais que `available`.",
   "What people call it.": "Como as pessoas o chamam.",
   "Named properties.": "Propriedades com nome.",
@@ -2312,27 +2377,29 @@ let last = 0;
 
 function refusal({ reason, detail, lines }) {
   const short = lines?.slice(0, 3).map((line) => h("span", { class: "move" },
-    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t("shortLine", line)}`));
+    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t(line.unreachable ? "shortLineUnreachable" : "shortLine", line)}`));
   return [h("code", { class: "move" }, reason), " ", short ?? h("span", { lang: "en" }, detail)];
 }
 
 function effect(entry) {
   if (entry.refusal) return refusal(entry.refusal);
-  const buckets = ["onHand", "reserved", "unavailable", "incoming"];
+  const buckets = ["onHand", "reserved", "allotted", "unavailable", "incoming"];
   const moves = entry.movements.slice(0, 3).map((movement) => {
     const changes = buckets.filter((bucket) => movement[bucket] !== 0)
-      .map((bucket) => `${t(bucket === "incoming" ? "onItsWay" : bucket)} ${number(movement[bucket], { signDisplay: "always" })}`);
+      .map((bucket) => `${t({ incoming: "onItsWay", allotted: "allottedUnits" }[bucket] ?? bucket)} ${number(movement[bucket], { signDisplay: "always" })}`);
     return h("span", { class: "move" }, `${movement.sku} @ ${movement.location} `, h("span", { class: "number" }, changes.join(", ")));
   });
   if (entry.movements.length > 3) moves.push(h("span", { class: "muted" }, `+ ${number(entry.movements.length - 3)}`));
   return moves.length ? moves : h("span", { class: "muted" }, entry.document ?? entry.fact?.location ?? entry.reason ?? "–");
 }
 
+const kindName = (entry) => named(entry.kind === "SUBMIT_FACTS" && entry.reason === "CONNECTED" ? "storeConnected" : entry.kind);
+
 function row(entry) {
   return h("tr", { class: entry.sequence > last && last > 0 ? "new" : null, "data-kind": entry.kind },
     h("td", { class: "number right" }, number(entry.position)),
     h("td", { class: "number" }, timeOfDay(new Date(entry.time))),
-    h("td", {}, h("span", { class: "kind" }, named(entry.kind)), entry.refused ? h("span", { class: "bad" }, ` ${t("refused")}`) : null),
+    h("td", {}, h("span", { class: "kind" }, kindName(entry)), entry.refused ? h("span", { class: "bad" }, ` ${t("refused")}`) : null),
     h("td", { class: "who" }, entry.actor ?? h("span", { class: "muted" }, t(entry.curedBy ? "lateFact" : "expiry"))),
     h("td", { class: "effect" }, effect(entry)));
 }
@@ -2342,7 +2409,7 @@ const isFiltered = () => filters.refused.checked || wanted().length > 0;
 
 function passes(entry) {
   const places = [...entry.movements, ...entry.refusal?.lines ?? []].flatMap(({ sku, location }) => [sku, location]);
-  const text = [named(entry.kind), entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
+  const text = [kindName(entry), entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
     .join(" ").toLowerCase();
   return (entry.refused || !filters.refused.checked) && wanted().every((word) => text.includes(word));
 }
@@ -2514,6 +2581,117 @@ export function table(caption, columns, rows, right = []) {
   return h("table", {}, h("caption", { class: "hidden" }, t(caption)),
     h("thead", {}, h("tr", {}, columns.map((column, index) => h("th", { scope: "col", class: right.includes(index) ? "right" : null }, t(column))))),
     h("tbody", {}, rows));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "offline.js",
+text: ##"""
+// Warns a customer when a cart or an order depends on a store that is offline.
+import { get, segment } from "./api.js";
+import { h } from "./dom.js";
+import { learn, placesOf } from "./lines.js";
+import { knownAt } from "./stock.js";
+import { t } from "./text.js";
+
+const POLL_INTERVAL_MS = 2000;
+
+/** @typedef {{ sku: string, location: string }} Line */
+/** @typedef {Line & { knownThrough: string | null }} OfflineLine */
+
+/**
+ * Returns one line for each offline store that the lines name.
+ *
+ * @param {Line[]} lines
+ * @param {boolean} isLinearizable
+ * @returns {Promise<OfflineLine[]>}
+ */
+async function findOffline(lines, isLinearizable) {
+  const skuByLocation = new Map(lines.map(({ sku, location }) => [location, sku]));
+  const consistency = isLinearizable ? "&consistency=linearizable" : "";
+  const found = await Promise.all([...skuByLocation].map(async ([location, sku]) => {
+    const { data } = await get(`/v1/availability?sku=${segment(sku)}&location=${segment(location)}${consistency}`);
+    const { connected, knownThrough } = data.items[0];
+    return connected === false ? [{ sku, location, knownThrough }] : [];
+  }));
+  return found.flat();
+}
+
+/** A notice that names the offline stores among some lines, and updates itself until `end` is called. */
+export class OfflineNotice {
+  /** The element is empty while all the stores are connected. */
+  node = h("div", { class: "offline-notice", role: "status" });
+  /**
+   * The ids of the stores that the notice names now.
+   *
+   * @type {string[]}
+   */
+  locations = [];
+  #getLines;
+  #onChange;
+  #timer;
+  #latestQuery = 0;
+
+  /**
+   * @param {() => Line[]} getLines Returns the lines that matter at the moment.
+   * @param {() => void} [onChange] Is called after the notice has changed.
+   */
+  constructor(getLines, onChange = () => {}) {
+    this.#getLines = getLines;
+    this.#onChange = onChange;
+    this.#timer = setInterval(() => { if (!document.hidden) this.refresh(); }, POLL_INTERVAL_MS);
+  }
+
+  /**
+   * Updates the notice. If the node doesn't answer, the notice stays as it is until the next poll.
+   *
+   * @returns {Promise<void>}
+   */
+  async refresh() {
+    await this.#query(false).catch(() => {});
+  }
+
+  /**
+   * Updates the notice from the cluster's latest state, and throws if that can't be read.
+   *
+   * @param {string[]} acknowledged The ids of the stores that the customer knows to be offline.
+   * @returns {Promise<boolean>} Whether no other store is offline.
+   */
+  async verify(acknowledged) {
+    const offline = await this.#query(true);
+    return offline.every(({ location }) => acknowledged.includes(location));
+  }
+
+  /** @returns {void} */
+  end() { clearInterval(this.#timer); }
+
+  /**
+   * @param {boolean} isLinearizable
+   * @returns {Promise<OfflineLine[]>}
+   */
+  async #query(isLinearizable) {
+    const query = ++this.#latestQuery;
+    const offline = await findOffline(this.#getLines(), isLinearizable);
+    await learn(offline);
+    // A slow poll may be about a store that is no longer selected.
+    if (isLinearizable || query === this.#latestQuery) this.#draw(offline);
+    return offline;
+  }
+
+  /**
+   * @param {OfflineLine[]} offline
+   * @returns {void}
+   */
+  #draw(offline) {
+    this.locations = offline.map(({ location }) => location);
+    const texts = offline.map((line) => t(line.knownThrough ? "storeOfflineSince" : "storeOffline", { place: placesOf([line]), when: knownAt(line) }));
+    if (texts.length) texts.push(t("storeOfflineOrder"));
+    // A screen reader would announce the same text again if it were replaced.
+    if (texts.join("") === this.node.textContent) return;
+    this.node.replaceChildren(...texts.map((text) => h("p", {}, text)));
+    this.#onChange();
+  }
 }
 
 """##
@@ -2720,7 +2898,7 @@ name: "ops.js",
 text: ##"""
 // The operations page: asks its node once a second, and only looks.
 import "./opswords.js";
-import { refreshStores } from "./agents.js";
+import { refreshStores, storeProblems } from "./agents.js";
 import { get, moment, since } from "./api.js";
 import { announce, h, say } from "./dom.js";
 import { refreshJournal } from "./journal.js";
@@ -2761,11 +2939,20 @@ function problems() {
   return found;
 }
 
+/** The verdict on the nodes, preceded by what is wrong with the stores. */
+function overallVerdict() {
+  const [kind, text, lasted] = verdict(state);
+  // While nothing can be written, every store falls silent, and only the nodes need attention.
+  const found = kind === "bad" ? [] : storeProblems();
+  if (!found.length) return [kind, text, lasted];
+  return [found.some(([severity]) => severity === "bad") ? "bad" : "warn", [...found.map(([, sentence]) => sentence), text].join(" "), lasted];
+}
+
 function drawNotices() {
   const found = problems();
   document.body.classList.toggle("unheard", heard !== null && since(heard) > 3000);
   const isKnown = state && !refusal && since(heard) <= 3000;
-  const [kind, text, lasted] = isKnown ? verdict(state) : ["unknown", ""];
+  const [kind, text, lasted] = isKnown ? overallVerdict() : ["unknown", ""];
   element("verdict").dataset.kind = kind;
   say(element("verdict"), text);
   say(element("since"), lasted ? t("since", { time: timeOfDay(heard.wall - lasted), age: duration(lasted) }) : "");
@@ -2879,6 +3066,12 @@ Object.assign(words.en, {
   verdictSome: "{up} of {all} nodes are up, and writes go on. Start {lost} again, or replace it.",
   verdictLast: "{up} of {all} nodes are up: one more failure stops writes. Start {lost} again, or replace it.",
   verdictStopped: "{up} of {all} nodes are up: nothing can be written. Start {lost} again.",
+  verdictFrozen: { one: "{count} store is frozen ({names}).", other: "{count} stores are frozen ({names})." },
+  verdictSilent: { one: "{count} store has been silent for over a minute ({names}).", other: "{count} stores have been silent for over a minute ({names})." },
+  verdictConflicts: { one: "{count} conflict is open.", other: "{count} conflicts are open." },
+  verdictManyConflicts: "More than {count} conflicts are open.",
+  verdictQuarantine: { one: "{count} store has facts in quarantine ({names}).", other: "{count} stores have facts in quarantine ({names})." },
+  verdictStoresUnknown: "The state of the stores can’t be read.",
   noLeaderHint: "Writes are refused until one is elected; reads go on, with their age.",
   nodeGone: "This node doesn’t answer. Last heard {age} ago.",
   writeRefused: "This node refuses writes: {why}",
@@ -2938,6 +3131,7 @@ Object.assign(words.en, {
   clockAhead: "The clock of {node} is {by} ahead. Check its time service.",
   clockBehind: "The clock of {node} is {by} behind. Check its time service.",
   shortLine: "{requested} asked for, {available} to be had",
+  shortLineUnreachable: "{requested} asked for, {available} to be had, {unreachable} in a store that can’t be reached",
   journalWords: "Item, shop, kind, who or why",
   onlyRefused: "Only refused",
   journalReach: "Positions {from} to {to}",
@@ -2971,9 +3165,10 @@ Object.assign(words.en, {
   ACTIVE: "active", FROZEN: "frozen",
   OVERSOLD: "more promised than there is", NEGATIVE_ON_HAND: "less than nothing on hand", UNKNOWN_ITEM: "unknown item",
   UNMATCHED: "document doesn’t match", EDIT: "price changed on both sides", FORK: "two databases for one store",
+  COUNT_OUTDATED: "stock moved around a count",
   cluster: "Cluster {id}",
   programVersion: "Version",
-  onHand: "on hand", reserved: "reserved", unavailable: "set aside", onItsWay: "on its way",
+  onHand: "on hand", reserved: "reserved", allottedUnits: "allotted", unavailable: "set aside", onItsWay: "on its way",
   UPSERT_ITEM: "item", UPSERT_LOCATION: "location", RECEIVE: "receipt", ADJUST: "adjustment", SELL: "sale",
   RESERVE: "hold", EXTEND: "extension", CONFIRM: "confirmation", FULFILL: "handover", RELEASE: "release", EXPIRE: "expiry",
   MARK_UNAVAILABLE: "set aside", WRITE_OFF: "write-off", SET_STOCK_POLICY: "policy", RETURN: "return", COUNT: "count",
@@ -2982,6 +3177,7 @@ Object.assign(words.en, {
   REGISTER_STORE: "store’s agent", SUBMIT_FACTS: "facts", GRANT_ALLOTMENT: "allotment", RECALL_ALLOTMENT: "recall",
   REVOKE_ALLOTMENT: "revocation", RESOLVE_CONFLICT: "decision", REPLAY_FACT: "replayed fact", RETURN_ALLOTMENT: "rights given back",
   SET_ASIDE_FACT: "fact put aside", SET_RETENTION: "days kept", REOPEN: "reopened for a return",
+  DISCONNECT_STORE: "store offline", storeConnected: "store connected",
 });
 
 Object.assign(words["pt-BR"], {
@@ -3012,6 +3208,12 @@ Object.assign(words["pt-BR"], {
   verdictSome: "{up} de {all} nós estão no ar, e a escrita continua. Inicie {lost} de novo, ou substitua.",
   verdictLast: "{up} de {all} nós estão no ar: mais uma falha interrompe a escrita. Inicie {lost} de novo, ou substitua.",
   verdictStopped: "{up} de {all} nós estão no ar: nada pode ser escrito. Inicie {lost} de novo.",
+  verdictFrozen: { one: "{count} loja está congelada ({names}).", other: "{count} lojas estão congeladas ({names})." },
+  verdictSilent: { one: "{count} loja está sem comunicação há mais de um minuto ({names}).", other: "{count} lojas estão sem comunicação há mais de um minuto ({names})." },
+  verdictConflicts: { one: "{count} conflito está aberto.", other: "{count} conflitos estão abertos." },
+  verdictManyConflicts: "Mais de {count} conflitos estão abertos.",
+  verdictQuarantine: { one: "{count} loja tem fatos em quarentena ({names}).", other: "{count} lojas têm fatos em quarentena ({names})." },
+  verdictStoresUnknown: "Não foi possível ler o estado das lojas.",
   noLeaderHint: "Escritas são recusadas até um ser eleito; leituras continuam, com sua idade.",
   nodeGone: "Este nó não responde. Última notícia: {age} atrás.",
   writeRefused: "Este nó recusa escritas: {why}",
@@ -3071,6 +3273,7 @@ Object.assign(words["pt-BR"], {
   clockAhead: "O relógio de {node} está {by} adiantado. Verifique o serviço de hora.",
   clockBehind: "O relógio de {node} está {by} atrasado. Verifique o serviço de hora.",
   shortLine: "pedido {requested}, disponível {available}",
+  shortLineUnreachable: "pedido {requested}, disponível {available}, {unreachable} em uma loja sem conexão",
   journalWords: "Item, loja, tipo, quem ou por quê",
   onlyRefused: "Só recusados",
   journalReach: "Posições {from} a {to}",
@@ -3104,9 +3307,10 @@ Object.assign(words["pt-BR"], {
   ACTIVE: "ativa", FROZEN: "congelada",
   OVERSOLD: "prometido mais do que há", NEGATIVE_ON_HAND: "menos que nada em mãos", UNKNOWN_ITEM: "item desconhecido",
   UNMATCHED: "documento não confere", EDIT: "preço mudado dos dois lados", FORK: "dois bancos de dados para uma loja",
+  COUNT_OUTDATED: "estoque movimentado perto de uma contagem",
   cluster: "Cluster {id}",
   programVersion: "Versão",
-  onHand: "em mãos", reserved: "reservado", unavailable: "separado", onItsWay: "a caminho",
+  onHand: "em mãos", reserved: "reservado", allottedUnits: "alocado", unavailable: "separado", onItsWay: "a caminho",
   UPSERT_ITEM: "item", UPSERT_LOCATION: "local", RECEIVE: "recebimento", ADJUST: "ajuste", SELL: "venda",
   RESERVE: "reserva", EXTEND: "prorrogação", CONFIRM: "confirmação", FULFILL: "entrega", RELEASE: "devolução", EXPIRE: "vencimento",
   MARK_UNAVAILABLE: "separação", WRITE_OFF: "baixa", SET_STOCK_POLICY: "política", RETURN: "retorno", COUNT: "contagem",
@@ -3115,6 +3319,7 @@ Object.assign(words["pt-BR"], {
   REGISTER_STORE: "agente da loja", SUBMIT_FACTS: "fatos", GRANT_ALLOTMENT: "alocação", RECALL_ALLOTMENT: "pedido de volta",
   REVOKE_ALLOTMENT: "revogação", RESOLVE_CONFLICT: "decisão", REPLAY_FACT: "fato retomado", RETURN_ALLOTMENT: "direitos devolvidos",
   SET_ASIDE_FACT: "fato posto de lado", SET_RETENTION: "dias guardados", REOPEN: "reaberto para devolução",
+  DISCONNECT_STORE: "loja sem conexão", storeConnected: "loja conectada",
 });
 
 """##
@@ -3128,6 +3333,7 @@ import { cart } from "./cart.js";
 import { announce, h, say } from "./dom.js";
 import { showFreshness } from "./freshness.js";
 import { learn, lineList, placesOf, sum } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
 import { settings } from "./settings.js";
 import { t } from "./text.js";
 
@@ -3176,7 +3382,9 @@ export function order(root, id) {
   const heading = h("h1", {}, t("loading"));
   const content = h("div");
   const trouble = h("p", { class: "muted", role: "status" });
-  root.replaceChildren(h("div", { class: "narrow" }, heading, trouble, content));
+  let waitingLines = [];
+  const offline = new OfflineNotice(() => waitingLines);
+  root.replaceChildren(h("div", { class: "narrow" }, heading, trouble, offline.node, content));
   let version = 0;
   let isGone = false;
 
@@ -3189,6 +3397,8 @@ export function order(root, id) {
     version = hold.version;
     say(heading, t(title));
     content.replaceChildren(details(hold, hint));
+    waitingLines = openLines(hold);
+    offline.refresh();
   }
 
   async function ask() {
@@ -3204,7 +3414,7 @@ export function order(root, id) {
   }
 
   draw(cart.ordered?.reservation === id ? cart.ordered : null).then(ask);
-  return { title: t("order"), heading, end() { isGone = true; } };
+  return { title: t("order"), heading, end() { isGone = true; offline.end(); } };
 }
 
 """##
@@ -3242,8 +3452,8 @@ import { list, segment } from "./api.js";
 import { stockLine } from "./catalogue.js";
 import { h, say } from "./dom.js";
 import { earliest } from "./freshness.js";
-import { silentSince } from "./silence.js";
-import { calendarDay, t, time } from "./text.js";
+import { reservable } from "./stock.js";
+import { calendarDay, t } from "./text.js";
 
 /** Shops that a note names; the picker has all. */
 const NAMED = 3;
@@ -3255,13 +3465,6 @@ export async function locationsOf(sku, position) {
   return { locations: rows, stamp: earliest(answers.map(({ stamp }) => stamp)) };
 }
 
-/** What is said of a store that doesn't report: what is still promised is out of its reach. */
-function silence(place) {
-  const then = silentSince(place.location);
-  if (!then) return "";
-  return t(place.availableCapped ? "notReportingMany" : "notReporting", { time: time(then), count: place.available });
-}
-
 /** A choice of where the units come from: any shop, which is "", or one. */
 export function picker(choose) {
   const rows = new Map();
@@ -3271,12 +3474,11 @@ export function picker(choose) {
   function row(id, name, hint) {
     const stock = stockLine("stock place-stock");
     const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
-    const note = h("span", { class: "place-silent" });
     // A finger has chosen, and the button is near again; arrow keys only pass by.
     const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
     group.append(h("label", { class: "place", onclick }, radio,
-      h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint), note), stock.node));
-    rows.set(id, { radio, stock, note });
+      h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint)), stock.node));
+    rows.set(id, { radio, stock });
     return rows.get(id);
   }
   row("", t("anywhere"), t("anywhereHint"));
@@ -3290,7 +3492,6 @@ export function picker(choose) {
       for (const place of locations) {
         const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
         one.stock.show(place, isLive);
-        say(one.note, silence(place));
       }
     },
   };
@@ -3302,14 +3503,14 @@ function comingDay(text) {
   return /^\d{4}-\d\d-\d\d$/.test(text) && end >= new Date() ? calendarDay(end) : null;
 }
 
-/** Where there is some, and where and when there will be. */
-export function prospects(item, locations, select) {
+/** Where there is some, and where and when there will be. `isOffline`: the chosen shelf is in a store that is offline. */
+export function prospects(item, locations, isOffline, select) {
   const coming = locations.filter((place) => place.incoming).slice(0, NAMED).map((place) => t("onItsWayTo", { place: nameOf(place) }));
   const day = comingDay(item.attributes?.restock);
   if (day) coming.push(t("expected", { day }));
   return h("div", { class: "prospects" },
-    (coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),
-    locations.filter((place) => place.available > 0).slice(0, NAMED).map((place) => (
+    (isOffline ? [t("offlineHint")] : coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),
+    locations.filter((place) => reservable(place) > 0).slice(0, NAMED).map((place) => (
       h("button", { type: "button", class: "button", onclick: () => select(place.location) }, t("takeFrom", { place: nameOf(place) })))));
 }
 
@@ -3337,11 +3538,16 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   const short = failure.reason === "INSUFFICIENT_STOCK" ? failure.problem.lines ?? [] : [];
   const lines = short.map((line) => {
     const title = titleOf(line.sku);
+    if (line.unreachable) {
+      return h("li", {}, t("unreachableUnits", { title, count: line.unreachable }),
+        line.available > 0 && ` ${t("unreachableRest", { count: line.available, asked: line.requested })}`);
+    }
     return h("li", {}, line.available > 0
       ? t("insufficientSome", { title, count: line.available, asked: line.requested })
       : t("insufficientNone", { title }));
   });
-  const title = short.length && seemedThere ? t("someoneFaster")
+  const title = short.some((line) => line.unreachable) ? t("storeUnreachable")
+    : short.length && seemedThere ? t("someoneFaster")
     : short.some((line) => line.available > 0) ? t("notThatMany")
     // The nodes are in the middle of an upgrade.
     : failure.problem.violations?.[0].field === "command" ? t("notYet")
@@ -3350,7 +3556,7 @@ export function problem(failure, { titleOf, retry = null, takeLeft = null, added
   return h("div", { class: "problem", role: "alert", "data-reason": failure.reason },
     h("p", { class: "problem-title" }, title),
     lines.length ? h("ul", {}, lines) : null,
-    left > 0 && takeLeft ? h("button", { type: "button", class: "button", onclick: () => takeLeft(left) }, t("takeLeft", { count: left })) : null,
+    left > 0 && takeLeft ? h("button", { type: "button", class: "button", onclick: () => takeLeft(left) }, t(short[0].unreachable ? "takeReachable" : "takeLeft", { count: left })) : null,
     retry ? h("button", { type: "button", class: "button", onclick: retry }, t("tryAgain")) : null);
 }
 
@@ -3369,13 +3575,12 @@ import { hasPicture, picture } from "./picture.js";
 import { locationsOf, picker, prospects } from "./places.js";
 import { problem } from "./problem.js";
 import { entitle } from "./settings.js";
-import { askSilence } from "./silence.js";
-import { availability, gathered, shelf, watch } from "./stock.js";
+import { availability, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
 import { money, t } from "./text.js";
 
 const QUANTITY_MAX = 99;
-/** How often a page that nothing happens on looks whether a store has fallen silent. */
-const SILENCE_EVERY = 15_000;
+/** How often the shops are listed again. The stream doesn't cover a shop that gets the product for the first time. */
+const RELIST_EVERY = 15_000;
 
 /** A number with a step down and a step up beside it. */
 export function stepper(value, most, changed, label = t("quantity")) {
@@ -3413,13 +3618,14 @@ export function product(root, sku) {
   async function look(kept) {
     const [item, total, places] = await Promise.all([
       get(including(position, `/v1/items/${segment(sku)}`)), availability([sku], position),
-      kept ?? locationsOf(sku, position), askSilence().catch(() => {})]);
+      kept ?? locationsOf(sku, position)]);
     if (!kept) certify(earliest([item.stamp, total.stamp, places.stamp]));
     const newest = (place) => {
       const event = events.get(place.location);
       return event?.position > places.stamp.position ? { ...place, ...event } : place;
     };
-    return { item: item.data, entry: total.found.get(sku), locations: places.locations.map(newest), places };
+    const locations = places.locations.map(newest);
+    return { item: item.data, entry: withReservable(total.found.get(sku), locations), locations, places };
   }
 
   async function load() {
@@ -3486,7 +3692,7 @@ export function product(root, sku) {
       // Only the list says what is on its way to an empty shelf.
       return data.available > 0 ? refresh() : ask();
     };
-    listener = setInterval(() => { if (!document.hidden) ask(); }, SILENCE_EVERY);
+    listener = setInterval(() => { if (!document.hidden) ask(); }, RELIST_EVERY);
     // By places, since a sum that is capped doesn't move with each of them.
     stop = watch([sku], { told, ask }, first.locations.map((place) => place.location));
   }
@@ -3511,18 +3717,19 @@ function orderForm(item) {
 
   function draw(isLive = false) {
     const { kind, key } = shelf(chosen());
+    const isOffline = kind === "offline";
     stock.show(chosen(), isLive);
     // Not `disabled`, which would drop the focus of whoever has just taken the last one.
-    button.setAttribute("aria-disabled", String(isHolding || kind === "out"));
-    say(button, t(isHolding ? "holding" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
-    const next = key === "outOfStock"
-      ? prospects(known.item, known.locations, (id) => { where.select(id); button.focus(); })
+    button.setAttribute("aria-disabled", String(isHolding || isOffline || kind === "out"));
+    say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
+    const next = isOffline || key === "outOfStock"
+      ? prospects(known.item, known.locations, isOffline, (id) => { where.select(id); button.focus(); })
       : h("p", { class: "muted small" }, kind !== "out" && t("holdNote"));
     if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
   }
 
   async function hold(amount, isRepeated = false) {
-    const seemedThere = chosen()?.available - taken >= amount;
+    const seemedThere = chosen() && reservable(chosen()) - taken >= amount;
     isHolding = true;
     draw();
     result.replaceChildren();
@@ -3552,7 +3759,7 @@ function orderForm(item) {
   return { node, told: where.told, show(found, isLive) {
     where.show(found.entry, found.locations, isLive);
     const { key, values } = shelf(found.entry);
-    if (isLive && (key !== shelf(known.entry).key || values.count !== known.entry?.available)) {
+    if (isLive && JSON.stringify(shelf(found.entry)) !== JSON.stringify(shelf(known.entry))) {
       announce(t("changedTo", { title: item.title || item.sku, stock: t(key, values) }));
     }
     known = found;
@@ -3669,38 +3876,12 @@ export function offerSignOut() {
 """##
         ),
         EmbeddedFile(
-name: "silence.js",
-text: ##"""
-// Stores that were not heard of for a while: what they have sold since, nobody else knows.
-import { list, moment, since } from "./api.js";
-
-const SILENT = 60_000;
-const EVERY = 15_000;
-let asked = null;
-let agents = new Map();
-
-/** Asks when agents of stores were last heard of, if that was not asked just now. */
-export async function askSilence() {
-  if (asked && since(asked) < EVERY) return;
-  const at = asked = moment();
-  const { rows } = await list("/v1/locations", "locations");
-  agents = new Map(rows.filter((place) => place.agent).map((place) => [place.location, { ...place.agent, at }]));
-}
-
-/** Since when a store is silent; null when it is not, or has no agent. */
-export function silentSince(location) {
-  const agent = agents.get(location);
-  return agent && agent.silentMs + since(agent.at) > SILENT ? new Date(agent.lastSeen) : null;
-}
-
-"""##
-        ),
-        EmbeddedFile(
 name: "stock.js",
 text: ##"""
 // What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
 import { get, including, moment, segment } from "./api.js";
 import { OLD, certify, earliest } from "./freshness.js";
+import { number, shortDay, t, time } from "./text.js";
 
 /** SKUs in one question; the node takes no more. */
 const BATCH = 100;
@@ -3817,9 +3998,45 @@ export function gathered(work, pause = 120) {
   return () => { timer ??= setTimeout(run, pause); };
 }
 
+/** The units that a customer can reserve now. A total over all shops needs `withReservable` first. */
+export const reservable = (entry) => entry.reservable ?? (entry.connected === false ? entry.guaranteed : entry.available);
+
+/** Whether a total over all shops may include units that can't be reserved. */
+export const needsLocations = (total) => total?.connected === false && total.guaranteed < total.available;
+
+/**
+ * Adds to a total over all shops how many of its units can be reserved.
+ *
+ * The total's own `guaranteed` is too low for that: it leaves out the allotments of the stores that are still connected.
+ */
+export function withReservable(total, locations) {
+  if (!needsLocations(total)) return total;
+  return { ...total, reservable: Math.min(total.available, locations.reduce((sum, place) => sum + reservable(place), 0)) };
+}
+
+/** The time up to which a store's sales are known: "at 14:05", with the day if that isn't today. */
+export function knownAt({ knownThrough }) {
+  if (!knownThrough) return t("atLastReport");
+  const date = new Date(knownThrough);
+  return t(date.toDateString() === new Date().toDateString() ? "atTime" : "onDayAtTime", { day: shortDay(date), time: time(date) });
+}
+
+/** The words and the kind for an offline store's shelf. The kind is "offline" if none of it can be reserved. */
+function offlineShelf(entry) {
+  const count = reservable(entry);
+  const units = entry.availableCapped ? t("orMore", { count: entry.available }) : number(entry.available);
+  // A shop's own texts for the `notReporting` keys may use `{time}`.
+  const values = { units, count, when: knownAt(entry), time: entry.knownThrough && time(new Date(entry.knownThrough)) };
+  if (count === 0) return { kind: "offline", key: entry.available > 0 ? "offlineNone" : "offlineEmpty", values };
+  return { kind: "partly", key: entry.availableCapped && count === entry.available ? "notReportingMany" : "notReporting", values };
+}
+
 /** The words and the kind of a status. */
 export function shelf(entry) {
   if (!entry) return { kind: "unknown", key: "stockUnknown", values: {} };
+  // An offline store changes nothing about a total whose units can all be reserved.
+  const isOffline = entry.connected === false && (entry.location || reservable(entry) < entry.available);
+  if (isOffline && ["IN_STOCK", "LOW_STOCK", "OUT_OF_STOCK"].includes(entry.status)) return offlineShelf(entry);
   const values = { count: entry.available };
   switch (entry.status) {
     case "IN_STOCK": return { kind: "in", key: entry.availableCapped ? "inStockMany" : "inStock", values };
@@ -3905,6 +4122,8 @@ html { scroll-padding-bottom: 5rem; }
 .stock[data-kind="low"] { color: var(--warn); font-weight: 600; }
 .stock[data-kind="low"] .stock-mark { background: linear-gradient(var(--warn) 0 0) bottom / 100% 50% no-repeat; border: 1.5px solid var(--warn); }
 .stock[data-kind="out"] .stock-mark { background: none; border: 1.5px solid var(--muted); }
+.stock:is([data-kind="offline"], [data-kind="partly"]) { color: var(--warn); }
+.stock:is([data-kind="offline"], [data-kind="partly"]) .stock-mark { background: none; border: 1.5px dashed var(--warn); }
 .stock[data-kind="back"] .stock-mark { background: var(--muted); border-radius: 1px; transform: rotate(45deg); }
 .stock[data-kind="unknown"] .stock-mark { background: var(--line); }
 /* What can't be confirmed doesn't look confirmed. */
@@ -3935,7 +4154,7 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .place-name { display: flex; flex-direction: column; line-height: 1.3; flex: 1 1 8rem; }
 .place-name .muted, .small { font-size: .875rem; }
 .place-stock { align-self: center; padding: .1rem .3rem; }
-.place-silent:not(:empty) { color: var(--warn); font-size: .875rem; font-weight: 600; margin-top: .15rem; }
+.place-stock:is([data-kind="offline"], [data-kind="partly"]) { flex-basis: 100%; padding-left: 1.95rem; }
 .order { display: grid; gap: .75rem; }
 .order-row { display: flex; gap: .75rem; flex-wrap: wrap; }
 .wide { flex: 1 1 14rem; }
@@ -3984,6 +4203,12 @@ main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; borde
 .orders { margin-top: 2rem; }
 .done p + p { margin-top: .5rem; }
 .notice { background: var(--warn-soft); border-color: var(--warn); margin: 1.25rem 0; }
+.offline-notice:not(:empty) { display: grid; gap: .25rem; padding: .9rem 1.1rem; border: 1px solid var(--warn); border-radius: 10px; background: var(--warn-soft); }
+.offline-notice p:not(:last-child) { font-weight: 600; }
+.narrow > .offline-notice:not(:empty) { margin-top: 1.25rem; }
+.narrow:has(.checkout:not([hidden])) > .offline-notice { display: none; }
+/* An empty notice takes no room, but stays in the page so that screen readers announce its text. */
+.checkout .offline-notice:empty { margin-top: -1rem; }
 .done { background: var(--accent-soft); border-color: var(--accent); margin: 1.25rem 0; }
 .notice h2, .done h2 { font-size: 1.5rem; margin-bottom: .5rem; outline: none; }
 h1:focus { outline: none; }
@@ -4060,8 +4285,8 @@ text: ##"""
 <link rel="modulepreload" href="/assets/problem.js">
 <link rel="modulepreload" href="/assets/cart.js">
 <link rel="modulepreload" href="/assets/catalogue.js">
-<link rel="modulepreload" href="/assets/silence.js">
 <link rel="modulepreload" href="/assets/product.js">
+<link rel="modulepreload" href="/assets/offline.js">
 <link rel="modulepreload" href="/assets/basket.js">
 <link rel="modulepreload" href="/assets/checkout.js">
 <link rel="modulepreload" href="/assets/order.js">
@@ -4339,6 +4564,7 @@ export function clock(milliseconds) {
 }
 
 export const time = (date) => format(Intl.DateTimeFormat, { timeStyle: "short" }).format(date);
+export const shortDay = (date) => format(Intl.DateTimeFormat, { day: "numeric", month: "short" }).format(date);
 export const calendarDay = (date) => format(Intl.DateTimeFormat, { dateStyle: "long" }).format(date);
 export const timeOfDay = (date) => format(Intl.DateTimeFormat, { timeStyle: "medium" }).format(date);
 
@@ -4405,7 +4631,7 @@ fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .find input { width: 100%; min-height: 48px; padding: .4rem .8rem; border: 2px solid var(--field); border-radius: 12px; background: var(--surface); }
 .find input::placeholder { color: var(--muted); opacity: 1; }
 .items { list-style: none; margin: 0; padding: 0; display: grid; gap: .4rem; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); }
-.item { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .1rem .75rem; width: 100%; height: 100%; text-align: left; padding: .5rem .8rem; border: 1px solid var(--line); border-radius: 12px; background: var(--surface); cursor: pointer; align-content: start; }
+.item { display: grid; grid-template-columns: minmax(0, 1fr) fit-content(60%); gap: .1rem .75rem; width: 100%; height: 100%; text-align: left; padding: .5rem .8rem; border: 1px solid var(--line); border-radius: 12px; background: var(--surface); cursor: pointer; align-content: start; }
 .item:hover { border-color: var(--accent); }
 .item-title { font: 600 1.05rem/1.25 var(--serif); overflow-wrap: anywhere; }
 .item-price { font-weight: 600; font-variant-numeric: tabular-nums lining-nums; text-align: right; }
@@ -4428,6 +4654,10 @@ fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .waiting ul { margin: .4rem 0 .8rem; padding-left: 1.1rem; }
 .waiting .receipt { font: 600 .95rem/1.5 var(--mono); }
 .waiting .button { width: 100%; min-height: 50px; }
+.waiting .buttons .button { flex: 1 1 12rem; }
+.guide { padding: .3rem 0 .5rem; border-bottom: 1px solid var(--line); }
+.guide h3 { font-size: 1.05rem; margin-bottom: .2rem; overflow-wrap: anywhere; }
+.guide p { font-size: .88rem; line-height: 1.3; }
 .slip-hint { color: var(--muted); padding: 1.25rem 0; text-align: center; }
 .field { display: grid; gap: .3rem; margin-bottom: 1rem; font-weight: 600; }
 .field select { min-height: 46px; padding: .4rem; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); color: inherit; font: inherit; font-weight: 400; width: 100%; }
@@ -4449,6 +4679,15 @@ fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
 .remove { width: 44px; min-height: 44px; border: 0; background: none; border-radius: 10px; color: var(--muted); font-size: 1.2rem; cursor: pointer; }
 .remove:hover { background: var(--bad-soft); color: var(--bad); }
 .line[data-last] { box-shadow: inset 4px 0 var(--accent); }
+.line[data-split] { grid-template: "title" "left" "tools" / minmax(0, 1fr); }
+.line[data-split] .line-sum { display: none; }
+.line[data-split] .line-tools { align-items: end; }
+.line[data-split] .remove { flex: none; width: clamp(26px, 8vw, 44px); }
+.captioned { flex: 0 1 9.6rem; min-width: 0; display: grid; grid-template-columns: minmax(0, 1fr); }
+.captioned > span { font-size: .8rem; color: var(--muted); }
+.captioned .stepper > * { min-width: 26px; padding: 0; }
+.condition { grid-column: 1 / -1; grid-template-columns: auto minmax(0, 1fr); gap: .6rem; align-items: center; margin: 0; font-size: .85rem; }
+.condition[data-condition="damaged"] select { border-color: var(--warn); background: var(--warn-soft); font-weight: 600; }
 .slip-end { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .3rem .5rem; padding: .4rem var(--side) .6rem; border-top: 1px solid var(--line); }
 .pay, .total { grid-column: 1 / -1; }
 .pay { display: grid; grid-template-columns: 1.2fr 1fr auto; gap: .5rem; align-items: end; }
@@ -4474,6 +4713,11 @@ hr { border: 0; border-top: 1px dashed; }
 .question::backdrop { background: rgb(0 0 0 / .4); }
 .question h2 { font-size: 1.25rem; margin-bottom: 1rem; }
 .question .button { flex: auto; }
+.summary { list-style: none; margin: 0 0 .75rem; padding: 0; max-height: 50dvh; overflow-y: auto; line-height: 1.35; }
+.summary li { padding: .5rem .6rem; border-top: 1px solid var(--line); overflow-wrap: anywhere; }
+.summary li[data-over] { background: var(--warn-soft); }
+.summary-end { margin-bottom: .75rem; }
+.lost { grid-template-columns: minmax(0, 1fr) 5.5rem; align-items: center; margin: .3rem 0 0; }
 
 .told { margin-bottom: .5rem; border-radius: 12px; padding: .6rem .9rem; border: 1px solid; overflow-y: auto; }
 .told h3 { font-size: 1.15rem; }
@@ -4484,6 +4728,9 @@ hr { border: 0; border-top: 1px dashed; }
 .told[data-kind="refused"] { border-color: var(--bad); background: var(--bad-soft); }
 .told[data-kind="unknown"] { border-color: var(--warn); background: var(--warn-soft); }
 .told > .button { margin-top: .5rem; line-height: 1.2; }
+@media (max-width: 39.99rem) {
+  .line[data-long]:not([data-split]) { grid-template: "title sum" "left left" "tools tools" / minmax(0, 1fr) auto; }
+}
 @media (max-width: 30rem) {
   .brand span { position: absolute; clip-path: inset(50%); pointer-events: none; }
   .find input::placeholder, .told { font-size: .88rem; }
@@ -4493,6 +4740,8 @@ hr { border: 0; border-top: 1px dashed; }
   .modes { grid-template-columns: repeat(8, 1fr); }
   .mode { min-height: 42px; }
   .line { grid-template: "title tools sum" "left tools sum" / minmax(0, 1fr) auto minmax(6.5rem, auto); font-size: 1.1rem; }
+  .line[data-split] { grid-template: "title tools" "left tools" / minmax(0, 1fr) auto; }
+  .captioned { width: 9.6rem; }
   .button[aria-keyshortcuts]::after, [data-shortcut]::after { content: attr(aria-keyshortcuts) attr(data-shortcut) / ""; margin-left: .4rem; padding: .1rem .25rem; border: 1px solid; border-radius: 4px; font: 400 .7rem/1 var(--mono); }
 }
 @media (max-width: 59.99rem) {
@@ -4582,6 +4831,11 @@ text: ##"""
 <link rel="modulepreload" href="/assets/tillpaper.js">
 <link rel="modulepreload" href="/assets/tillsend.js">
 <link rel="modulepreload" href="/assets/tillstate.js">
+<link rel="modulepreload" href="/assets/tillstock.js">
+<link rel="modulepreload" href="/assets/tilltransfer.js">
+<link rel="modulepreload" href="/assets/tilltransferask.js">
+<link rel="modulepreload" href="/assets/tilltransferplan.js">
+<link rel="modulepreload" href="/assets/tilltransfersend.js">
 <link rel="modulepreload" href="/assets/tillview.js">
 <script type="module" src="/assets/till.js"></script>
 </head>
@@ -4637,6 +4891,7 @@ text: ##"""
             <option value="spoiled" data-text="tillSpoiled">Spoiled</option>
             <option value="faulty" data-text="tillFaulty">Faulty</option>
           </select></label>
+        <div id="guide" class="guide" hidden><h3 id="guide-title"></h3><p id="guide-text" class="muted"></p></div>
         <ul id="lines" class="lines"></ul>
         <div id="view"></div>
       </fieldset>
@@ -4656,9 +4911,14 @@ text: ##"""
           <input id="cash" type="text" inputmode="decimal" autocomplete="off" aria-keyshortcuts="F6"></label>
         <button id="discount" type="button" class="button" aria-keyshortcuts="F8" data-text="tillDiscount">Discount</button>
       </div>
+      <label class="field condition" hidden><span data-text="tillCondition" data-shortcut="F4">Scans count as</span>
+        <select id="condition" aria-keyshortcuts="F4">
+          <option value="good" data-text="tillGood">Good</option>
+          <option value="damaged" data-text="tillDamagedUnits">Damaged</option>
+        </select></label>
       <p id="total" class="total"><span id="total-name">Total</span><span id="total-note"></span><strong id="due">–</strong></p>
       <button id="do" type="button" class="button primary do" aria-keyshortcuts="F2" disabled>Sell</button>
-      <button id="undo" type="button" class="button quiet undo" data-text="tillClear">Clear</button>
+      <button id="undo" type="button" class="button quiet undo">Clear</button>
     </fieldset>
   </section>
   <noscript><p class="empty">This till is drawn by a script from this server. Programs sell over /v1/sales.</p></noscript>
@@ -4686,8 +4946,10 @@ import { startScanner } from "./tillscanner.js";
 import { settled, unknownView } from "./tillsend.js";
 import { look, startShelf } from "./tillshelf.js";
 import { choose } from "./tillslip.js";
-import { onChange, slip, tell } from "./tillstate.js";
+import { isLocked, onChange, slip, tell } from "./tillstate.js";
 import { drawStatus, onStatus, startStatus } from "./tillstatus.js";
+import { shelfNotes } from "./tillstock.js";
+import { isTransferOpen } from "./tilltransfer.js";
 import { draw } from "./tillview.js";
 import { askWaiting, startWaiting } from "./tillwaiting.js";
 
@@ -4706,7 +4968,7 @@ const shelf = startShelf((item) => {
 onChange(draw);
 startWaiting(draw);
 startKeys();
-tell(slip.request ? unknownView : null);
+tell(isLocked() ? unknownView : null);
 if (slip.mode === "count") askCount();
 startStatus();
 offerSignOut();
@@ -4723,7 +4985,8 @@ onStatus(() => {
     await shelf.ask();
     await askWaiting();
     // One after another, so that a scan never waits behind them.
-    if (slip.mode === "sell") for (const line of slip.lines.slice(-10)) await look(line.sku).catch(() => null);
+    const lines = isTransferOpen() ? slip.transfer.lines : slip.mode === "count" ? [] : slip.lines;
+    for (const { sku } of [...lines.slice(-10), ...shelfNotes().map((note) => note.dataset)]) await look(sku).catch(() => null);
     draw();
   }, 120);
 });
@@ -4744,7 +5007,8 @@ import { home } from "./tillask.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
 import { beep } from "./tillscanner.js";
 import { titleOf } from "./tillshelf.js";
-import { isLocked, tell } from "./tillstate.js";
+import { isLocked, slip, tell } from "./tillstate.js";
+import { shelfNote, shortageText } from "./tillstock.js";
 
 /** Whether nobody knows what became of a request: the agent says of these that it did nothing. */
 const isUnknown = (failure) => failure.isUncertain
@@ -4775,20 +5039,33 @@ export function complain(failure) {
 export function done(said, receipt) {
   const { payment, lines } = receipt;
   const name = payment?.receipt ?? receipt.sale;
-  const item = (key, line, count) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }));
+  const item = (key, line, count, note) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }), note);
   return h("div", { class: "told", "data-kind": "done", tabindex: 0 },
     h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
     payment && paidRows(receipt),
     name ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, name)) : null,
     h("ul", {},
       lines.filter((line) => line.overdrawn > 0).map((line) => item("tillOverdrawn", line, line.overdrawn)),
-      lines.map((line) => item("tillNowOnShelf", line, line.onHand))));
+      lines.map((line) => item("tillNowOnShelf", line, line.onHand, shelfNote(line)))));
 }
 
 function shortLine(failure, line) {
   const values = { title: titleOf(line.sku), count: line.available, asked: line.requested };
-  if (failure.reason !== "INSUFFICIENT_STOCK") return t("tillExceeds", values);
-  return t(failure.problem.cutOffSince ? "tillShortCutOff" : "tillShortLine", values);
+  if (failure.reason !== "INSUFFICIENT_STOCK") return t(failure.reason === "EXCEEDS_SOLD_QUANTITY" ? "tillExceeds" : "tillExceedsOpen", values);
+  const wasOffline = Boolean(failure.problem.cutOffSince);
+  const key = slip.mode === "deliveries" ? "tillShortToShip" : wasOffline ? "tillShortCutOff" : "tillShortLine";
+  return `${t(key, values)}. ${shortageText(line, wasOffline)}`;
+}
+
+/** Returns the sentence for a refusal that has no lines. */
+function explanation({ reason, problem, message }) {
+  const isSale = slip.mode === "sell";
+  switch (reason) {
+    case "ITEM_ARCHIVED": return t(isSale ? "tillArchivedSale" : "tillArchivedReceipt", { title: titleOf(problem.sku) });
+    case "LOCATION_CLOSED": return t(isSale ? "tillClosedSale" : "tillClosedReceipt");
+    case "TRANSFER_NOT_FOUND": return t("tillTransferGone");
+    default: return problem.state ? t("tillFrozen", { reason: named(problem.state) }) : message;
+  }
 }
 
 /** Refused, or not known: `again` sends the very same request. */
@@ -4801,10 +5078,10 @@ export function failed(failure, again, more) {
   const lines = failure.problem.lines ?? [];
   const isShort = failure.reason === "INSUFFICIENT_STOCK";
   return h("div", { class: "told", "data-kind": "refused", "data-reason": failure.reason, role: "alert" },
-    h("h3", {}, t(isShort ? "tillShort" : "tillRefused")),
+    h("h3", {}, t(!isShort ? "tillRefused" : slip.mode === "deliveries" ? "tillShortShipment" : "tillShort")),
     failure.reason === "COUNT_OUTDATED" ? h("p", {}, t("tillCountMoved")) : lines.length
       ? h("ul", {}, lines.map((line) => h("li", {}, shortLine(failure, line))))
-      : h("p", {}, failure.problem.state ? t("tillFrozen", { reason: named(failure.problem.state) }) : failure.message),
+      : h("p", {}, explanation(failure)),
     more);
 }
 
@@ -4847,6 +5124,9 @@ export function question(title, yes, ...parts) {
 
 /** Beyond it a quantity is asked about, also in a shop that has set no bound. */
 export const bound = () => agent.status?.quantityBound || 999;
+
+/** The largest number that a quantity field accepts. No barcode is as short as five digits. */
+export const quantityMax = () => Math.max(99_999, bound());
 
 /** Whether the quantities of these lines are meant. */
 export async function areMeant(lines) {
@@ -5009,14 +5289,25 @@ export async function askCount() {
   }
 }
 
+const differs = (line) => line.quantity !== 0 || line.damaged !== line.bookDamaged;
+
+/** Shows one comparison with the books; `current` is the stock now, to which booking adds the difference. */
+const comparison = (label, found, book, current) => h("p", { class: "row" },
+  h("span", { class: "muted" }, `${t(label)}: ${t("tillCountLine", { counted: found, book, after: current + found - book })}`), " ",
+  h("b", {}, number(found - book, { signDisplay: "exceptZero" })));
+
+/** A part that another program submitted may have no number of damaged units. */
+const comparisons = (line) => (typeof line.damaged !== "number" ? comparison("tillAllUnits", line.counted, line.book, line.onHand) : [
+  comparison("tillGood", line.counted - line.damaged, line.book - line.bookDamaged, line.onHand - line.unavailable),
+  comparison("tillDamagedUnits", line.damaged, line.bookDamaged, line.unavailable),
+]);
+
 export function countView() {
-  const differing = counted.filter((line) => line.quantity !== 0);
+  const differing = counted.filter(differs);
   return h("div", { class: "differences" },
     h("div", { class: "row" }, h("p", {}, t("tillCountSoFar", { count: counted.length, differing: differing.length })),
       h("button", { type: "button", class: "button quiet", onclick: askCount }, t("tillRefresh"))),
-    h("ul", { class: "lines" }, differing.map((line) => h("li", {},
-      h("p", { class: "row" }, h("b", {}, line.title), " ", h("b", {}, number(line.quantity, { signDisplay: "always" }))),
-      h("p", { class: "muted" }, t("tillCountLine", { ...line, after: line.onHand + line.quantity }))))));
+    h("ul", { class: "lines" }, differing.map((line) => h("li", {}, h("p", {}, h("b", {}, line.title)), comparisons(line)))));
 }
 
 /** Lines leave the open count with the request that books them, so that none is booked twice, whoever asks. */
@@ -5029,7 +5320,7 @@ async function end(step) {
       const lines = shown.slice(first, first + LINES_MAX).map((line) => ({ sku: line.sku, counted: line.counted, book: line.book }));
       booked.push(...(await post("/v1/counts", { step, lines, really: true }, 10000, { "idempotency-key": uuid() })).data.lines);
     }
-    const lines = booked.map((line, index) => ({ ...line, title: shown[index].title })).filter((_, index) => shown[index].quantity !== 0);
+    const lines = booked.map((line, index) => ({ ...line, title: shown[index].title })).filter((_, index) => differs(shown[index]));
     if (step === "BOOK") now.told = () => done("tillCounted", { lines });
   } catch (failure) {
     now.told = () => failed(failure, () => { tell(null); askCount(); });
@@ -5116,6 +5407,7 @@ import { askDiscount, methods } from "./tillmoney.js";
 import { isReviewing, send } from "./tillsend.js";
 import { nameReceipt, openSale, pick } from "./tillslip.js";
 import { change, empty, MODES, slip } from "./tillstate.js";
+import { closeTransfer, isTransferOpen } from "./tilltransfer.js";
 import { part } from "./tillview.js";
 
 let turn = Promise.resolve();
@@ -5128,12 +5420,16 @@ function finish() {
   // A quantity that is refused as its field is left must be looked at first.
   const isRight = document.activeElement.validity?.valid ?? true;
   home();
-  if (isRight) inTurn(send);
+  if (isRight) inTurn(() => send());
 }
 
 const KEYS = {
   F2: finish,
-  F4: () => change(() => { slip.method = beside(methods, slip.method, 1); }),
+  F4: () => {
+    if (part("condition").parentNode.hidden) change(() => { slip.method = beside(methods, slip.method, 1); });
+    // The scans that are still queued must keep their condition.
+    else inTurn(() => change(() => { slip.condition = beside(["good", "damaged"], slip.condition, 1); }));
+  },
   F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
   F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
   F8: () => inTurn(() => { if (slip.mode === "sell") part("discount").click(); }),
@@ -5145,9 +5441,9 @@ export function startKeys() {
   const on = (id, kind, listener) => part(id).addEventListener(kind, listener);
   const onEnter = (id, act) => on(id, "keydown", (event) => { if (event.key === "Enter" && !event.ctrlKey) { event.preventDefault(); act(); } });
   on("do", "click", finish);
-  on("undo", "click", () => { home(); if (isReviewing()) discardCount(); else change(empty); });
+  on("undo", "click", () => { home(); if (isTransferOpen()) closeTransfer(); else if (isReviewing()) discardCount(); else change(empty); });
   on("discount", "click", askDiscount);
-  for (const id of ["reason", "method", "cash"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  for (const id of ["reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
   onEnter("cash", finish);
   onEnter("receipt", home);
   on("receipt", "input", () => change(() => nameReceipt(part("receipt").value)));
@@ -5182,69 +5478,94 @@ import { h, say } from "./dom.js";
 import { money, t } from "./text.js";
 import { bound, home } from "./tillask.js";
 import { priceOf } from "./tillmoney.js";
-import { inStock, known } from "./tillshelf.js";
+import { known } from "./tillshelf.js";
 import { least, most, remove, set } from "./tillslip.js";
 import { slip, soldLine } from "./tillstate.js";
+import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
 
 const list = document.getElementById("lines");
 const rows = new Map();
 
 function note(line) {
   const item = known.get(line.sku);
-  if (line.quantity > bound()) return [t("tillReally"), true];
+  if (line.quantity + (slip.mode === "count" ? line.damaged : 0) > bound()) return [t("tillReally"), true];
   if (slip.sale) return [t("tillSoldLine", soldLine(line.sku)), false];
   // Who counts isn't told what to find.
   if (!item || slip.mode === "count") return ["", false];
-  return [t("tillLeft", { count: inStock(item) }), slip.mode === "sell" && line.quantity > inStock(item)];
+  if (slip.mode !== "sell") return [stockText(item), false];
+  return [saleText(item), line.quantity > sellable(item) || item.state === "ARCHIVED"];
 }
 
-function makeRow(line) {
+/** How the slip's own lines are shown and edited. A transfer has an editor with the same members. */
+const slipEditor = {
+  note,
+  set: (line, units, field) => set(line, units, field),
+  remove: (line) => remove(line),
+  least: () => least(),
+  most: (line) => most(line.sku),
+  last: () => slip.last,
+  hasDamaged: () => slip.mode === "count",
+  sum: (line) => (slip.mode === "sell" && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity)),
+};
+
+function makeRow(line, editor) {
+  const hasDamaged = editor.hasDamaged();
   const button = (label, sign, act, kind) => h("button", {
     type: "button", class: kind, "aria-label": t(label, line), onclick: () => { act(); home(); },
   }, sign);
-  const input = h("input", {
-    type: "number", inputmode: "numeric", "aria-label": t("tillQuantity", line),
-    onfocus: () => input.select(),
-    onblur: () => { if (rows.has(line)) set(line, input.valueAsNumber); input.value = line.quantity; },
-    onkeydown: (event) => { if (event.key === "Enter") { event.preventDefault(); home(); } },
-  });
+  function stepper(field, label, less, more) {
+    const input = h("input", {
+      type: "number", inputmode: "numeric", "aria-label": t(label, line),
+      onfocus: () => input.select(),
+      onblur: () => { if (rows.has(line)) editor.set(line, input.valueAsNumber, field); input.value = line[field]; },
+      onkeydown: (event) => { if (event.key === "Enter") { event.preventDefault(); home(); } },
+    });
+    const step = (units) => () => editor.set(line, line[field] + units, field);
+    return { field, input, shown: null, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
+  }
+  const steppers = hasDamaged
+    ? [stepper("quantity", "tillGoodQuantity", "tillLess", "tillMoreOf"), stepper("damaged", "tillDamagedQuantity", "tillLessDamaged", "tillMoreDamaged")]
+    : [stepper("quantity", "tillQuantity", "tillLess", "tillMoreOf")];
+  const captioned = ({ field, node }) => h("div", { class: "captioned" },
+    h("span", { "aria-hidden": "true" }, t(field === "damaged" ? "tillDamagedUnits" : "tillGood")), node);
   const [sum, left] = [h("span", { class: "line-sum" }), h("span", { class: "line-left" })];
-  const node = h("li", { class: "line", "data-sku": line.sku }, h("span", { class: "line-title" }, line.title), sum, left,
+  const node = h("li", { class: "line", "data-sku": line.sku, "data-split": hasDamaged }, h("span", { class: "line-title" }, line.title), sum, left,
     h("div", { class: "line-tools" },
-      h("div", { class: "stepper" },
-        button("tillLess", "−", () => set(line, line.quantity - 1)), input, button("tillMoreOf", "+", () => set(line, line.quantity + 1))),
-      button("tillRemove", "×", () => remove(line), "remove")));
-  let shown = null;
+      hasDamaged ? steppers.map(captioned) : steppers[0].node,
+      button("tillRemove", "×", () => editor.remove(line), "remove")));
   let drawnOf = [];
   /** Whether its quantity is new. */
   function draw() {
     // A scan changes one line of up to 200.
-    const of = [line.quantity, line.price, slip.last === line.sku, slip.mode, slip.sale, known.get(line.sku), bound()];
+    const isLast = editor.last() === line.sku;
+    const of = [line.quantity, line.damaged, line.expected, line.limit, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
     if (of.every((one, index) => one === drawnOf[index])) return false;
     drawnOf = of;
-    const [text, isOver] = note(line);
+    const [text, isOver] = editor.note(line);
     say(left, text);
-    say(sum, slip.mode === "sell" && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity));
+    say(sum, editor.sum(line));
     node.toggleAttribute("data-over", isOver);
-    node.toggleAttribute("data-last", slip.last === line.sku);
-    Object.assign(input, { min: least(), max: most(line.sku) });
-    if (shown === line.quantity) return false;
-    input.value = shown = line.quantity;
-    return true;
+    // On a phone, only a few words fit beside the stepper.
+    node.toggleAttribute("data-long", text.length > 18);
+    node.toggleAttribute("data-last", isLast);
+    for (const { input } of steppers) Object.assign(input, { min: editor.least(), max: editor.most(line) });
+    const changed = steppers.filter((one) => one.shown !== line[one.field]);
+    for (const one of changed) one.input.value = one.shown = line[one.field];
+    return changed.length > 0;
   }
   list.append(node);
-  return { node, draw };
+  return { node, draw, hasDamaged };
 }
 
-export function drawLines(lines) {
+export function drawLines(lines, editor = slipEditor) {
   for (const [line, row] of rows) {
-    if (lines.includes(line)) continue;
+    if (lines.includes(line) && row.hasDamaged === editor.hasDamaged()) continue;
     rows.delete(line);
     row.node.remove();
   }
-  for (const line of lines) if (!rows.has(line)) rows.set(line, makeRow(line));
+  for (const line of lines) if (!rows.has(line)) rows.set(line, makeRow(line, editor));
   const changed = lines.filter((line) => rows.get(line).draw());
-  rows.get(changed.find((line) => line.sku === slip.last))?.node.scrollIntoView({ block: "nearest" });
+  rows.get(changed.find((line) => line.sku === editor.last()))?.node.scrollIntoView({ block: "nearest" });
 }
 
 """##
@@ -5504,7 +5825,13 @@ import { NUMBER } from "./tillbars.js";
 import { askCount, bookCount, counted } from "./tillcount.js";
 import { askPrice, bill, payment } from "./tillmoney.js";
 import { beep } from "./tillscanner.js";
+import { lookAll } from "./tillshelf.js";
 import { empty, filled, isLocked, MODES, now, slip, tell } from "./tillstate.js";
+import { isTransferOpen } from "./tilltransfer.js";
+import { bookTransfer, canBookTransfer, sendSteps } from "./tilltransfersend.js";
+
+/** The refusals of a sale that `inHand` overrides. */
+const OVERRIDABLE = ["INSUFFICIENT_STOCK", "ITEM_ARCHIVED", "LOCATION_CLOSED"];
 
 let sending = Promise.resolve();
 /** Waits until what is being sent has come to its end. */
@@ -5512,14 +5839,15 @@ export const settled = () => sending;
 
 /** Whether the open count stands in the slip's place. */
 export const isReviewing = () => slip.mode === "count" && slip.lines.length === 0 && counted.length > 0;
-export const canSend = () => isReviewing() || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
+export const canSend = () => isReviewing() || (isTransferOpen() && canBookTransfer())
+  || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
 
 function body() {
   const lines = filled().map(({ sku, quantity }) => ({ sku, quantity }));
   switch (slip.mode) {
     case "sell": return { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), payment: payment() };
     case "return": return { lines, sale: slip.sale?.sale ?? slip.receipt.trim(), payment: payment() };
-    case "count": return { lines: filled().map(({ sku, quantity, book }) => ({ sku, counted: quantity, book })), step: "PART" };
+    case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
     case "receive": return { lines, really: true };
     default: return { lines, reason: slip.reason };
   }
@@ -5546,14 +5874,16 @@ async function deliver(more) {
     if (staysUnknown(failure, wasUnknown)) told = unknownView;
     else {
       Object.assign(slip, { request: null, body: null });
-      told = () => failed(failure, null, failure.reason === "INSUFFICIENT_STOCK" && offer("tillInHand", () => start({ inHand: true })));
+      // The refusal is explained with the item's stock, which must be as recent as the refusal.
+      if (failure.reason === "INSUFFICIENT_STOCK") await lookAll(failure.problem.lines.map((line) => line.sku)).catch(() => {});
+      told = () => failed(failure, null, slip.mode === "sell" && OVERRIDABLE.includes(failure.reason) && offer("tillInHand", () => start({ inHand: true })));
     }
   }
   now.isSending = false;
   tell(told);
 }
 
-function start(more) { if (!now.isSending) sending = deliver(more); }
+function start(more) { if (!now.isSending) sending = isTransferOpen() ? sendSteps(true) : deliver(more); }
 
 export const unknownView = () => failed({ isUncertain: true }, () => start());
 
@@ -5568,7 +5898,8 @@ async function checkAndDeliver() {
   else if (await areMeant(slip.lines)) await deliver();
 }
 
-export function send() { if (!isLocked() && canSend()) sending = checkAndDeliver(); }
+/** `refusal` is the shortage of a shipment that staff want to override. */
+export function send(refusal) { if (!isLocked() && canSend()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver(); }
 
 """##
         ),
@@ -5579,6 +5910,7 @@ text: ##"""
 import { get, segment } from "./api.js";
 import { h } from "./dom.js";
 import { money, t } from "./text.js";
+import { isOffline, saleText } from "./tillstock.js";
 
 const list = document.getElementById("items");
 const note = document.getElementById("items-note");
@@ -5605,6 +5937,11 @@ export async function look(sku) {
   }
 }
 
+/** Looks up many items, a few at a time, so that no request times out in the browser's queue. */
+export async function lookAll(skus) {
+  for (let first = 0; first < skus.length; first += 4) await Promise.all(skus.slice(first, first + 4).map(look));
+}
+
 const level = (count) => (count <= 0 ? "none" : count <= LOW ? "low" : "enough");
 
 /** The one number: what is here, fit for sale, and not put by for anybody. */
@@ -5616,12 +5953,14 @@ function card(item, choose) {
     h("span", { class: "item-title" }, item.title || item.sku),
     h("span", { class: "item-price" }, money(item.price)),
     h("span", { class: "item-sku" }, item.sku),
-    h("span", { class: "item-stock", "data-level": level(inStock(item)) }, t("tillLeft", { count: inStock(item) }))));
+    h("span", { class: "item-stock", "data-level": level(inStock(item)) }, saleText(item))));
 }
 
 /** The shelf; `choose` gets an item that was picked, and `enter` a text that was typed. */
 export function startShelf(choose, enter) {
+  let wasOffline = false;
   function draw() {
+    wasOffline = isOffline();
     const focused = document.activeElement?.dataset?.sku;
     list.replaceChildren(...shown.map((item) => card(item, choose)));
     if (focused) list.querySelector(`[data-sku="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
@@ -5640,7 +5979,7 @@ export function startShelf(choose, enter) {
       const isSame = shown.length > 0 && JSON.stringify(shown) === JSON.stringify(data.items);
       shown = data.items;
       for (const item of shown) known.set(item.sku, item);
-      if (!isSame) draw();
+      if (!isSame || wasOffline !== isOffline()) draw();
     } catch { /* the strip above says that the agent doesn't answer */ }
   }
 
@@ -5687,24 +6026,25 @@ import { get, segment } from "./api.js";
 import { announce } from "./dom.js";
 import { t } from "./text.js";
 import { refuse } from "./tillanswer.js";
-import { bound } from "./tillask.js";
+import { quantityMax } from "./tillask.js";
 import { askCount, LINES_MAX } from "./tillcount.js";
 import { methods } from "./tillmoney.js";
 import { send, settled } from "./tillsend.js";
 import { look } from "./tillshelf.js";
 import { change, MODES, slip, soldLine } from "./tillstate.js";
+import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
 import { forgetWaiting } from "./tillwaiting.js";
 
 const lineOf = (sku) => slip.lines.find((line) => line.sku === sku);
 /** Price and book are those of the first scan: what the customer saw, and what counting began with. */
-const newLine = (item) => ({ sku: item.sku, title: item.title || item.sku, price: item.price, book: item.onHand, quantity: 0 });
+const newLine = (item) => ({ sku: item.sku, title: item.title || item.sku, price: item.price, book: item.onHand, quantity: 0, damaged: 0 });
 
 export const least = () => (slip.mode === "count" || slip.sale ? 0 : 1);
 
-/** Of a sale no more comes back than is left; and no barcode is as short as five digits. */
+/** Of a sale no more comes back than is left. */
 export function most(sku) {
   const sold = soldLine(sku);
-  return sold ? sold.quantity - sold.returned : slip.sale ? 0 : Math.max(99_999, bound());
+  return sold ? sold.quantity - sold.returned : slip.sale ? 0 : quantityMax();
 }
 
 function fits({ sku, title }, quantity) {
@@ -5713,26 +6053,30 @@ function fits({ sku, title }, quantity) {
   return false;
 }
 
-export function set(line, quantity) {
-  if (quantity !== line.quantity && fits(line, quantity)) change(() => { line.quantity = Math.max(least(), quantity); });
+export function set(line, quantity, field) {
+  if (quantity !== line[field] && fits(line, quantity)) change(() => { line[field] = Math.max(least(), quantity); });
 }
 
 export const remove = (line) => change(() => { slip.lines = slip.lines.filter((one) => one !== line); });
 
 /** Puts units of an item on it. */
 export async function choose(item, units = 1) {
+  if (isTransferOpen()) return addToTransfer(item, units);
+  const { condition } = slip;
+  const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
   const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
   if (isFull() && slip.mode === "count") {
     send();
     await settled();
+    slip.condition = condition;
   }
   const line = lineOf(item.sku) ?? newLine(item);
   if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
-  else if (fits(line, line.quantity + units)) {
+  else if (fits(line, line[field] + units)) {
     change(() => {
       if (!MODES[slip.mode].path) slip.mode = "sell";
       if (!lineOf(item.sku)) slip.lines.push(line);
-      line.quantity += units;
+      line[field] += units;
       slip.last = line.sku;
       announce(t("tillAdded", line));
     });
@@ -5748,7 +6092,10 @@ export function nameReceipt(receipt) {
 export function pick(mode) {
   forgetWaiting();
   change(() => {
-    if (mode !== slip.mode) nameReceipt("");
+    if (mode !== slip.mode) {
+      nameReceipt("");
+      slip.condition = "good";
+    }
     slip.mode = mode;
     if (mode === "count") askCount();
   });
@@ -5797,14 +6144,18 @@ export const MODES = {
  */
 const fresh = () => ({
   lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
+  condition: "good",
 });
-export const slip = { mode: "sell", ...fresh() };
+/** `transfer` is the draft of tilltransfer.js, which outlasts the sales that are made in between. */
+export const slip = { mode: "sell", transfer: null, ...fresh() };
 /** `told` makes what was said last, in the language of the moment. */
 export const now = { isSending: false, told: null };
 
 try {
   const kept = JSON.parse(sessionStorage.getItem(KEY));
   if (MODES[kept.mode] && Array.isArray(kept.lines)) Object.assign(slip, kept);
+  // A slip that an earlier release stored has no damaged units.
+  for (const line of slip.lines) line.damaged ??= 0;
 } catch { /* a new one then */ }
 
 let draw = () => {};
@@ -5817,7 +6168,7 @@ export function tell(told) {
   draw();
 }
 
-export const isLocked = () => now.isSending || slip.request !== null;
+export const isLocked = () => now.isSending || slip.request !== null || slip.transfer?.steps.length > 0;
 
 export function change(body) {
   if (isLocked()) return;
@@ -5955,6 +6306,575 @@ export function startStatus() {
 """##
         ),
         EmbeddedFile(
+name: "tillstock.js",
+text: ##"""
+// Describes an item's stock so that the numbers on the screen add up:
+// on the shelf = in stock + damaged + reserved, and while offline, in stock = set aside + open to online orders.
+import { h, say } from "./dom.js";
+import { t } from "./text.js";
+import { inStock, known } from "./tillshelf.js";
+import { agent } from "./tillstatus.js";
+
+/** @typedef {{onHand: number, unavailable: number, reserved: number, allotted: number, state: string}} Stock */
+
+/** @returns {boolean} */
+export const isOffline = () => agent.status?.state === "CUT_OFF";
+
+/**
+ * Returns the units that the till can sell without an override.
+ * @param {Stock} item
+ * @returns {number}
+ */
+export const sellable = (item) => (isOffline() ? Math.min(item.allotted, inStock(item)) : inStock(item));
+
+/**
+ * Lists the units that are on the shelf but not in stock, such as "1 damaged".
+ * @param {Stock} item
+ * @returns {string[]}
+ */
+const withheld = (item) => [["tillUnitsDamaged", item.unavailable], ["tillUnitsReserved", item.reserved]]
+  .filter(([, count]) => count > 0).map(([key, count]) => t(key, { count }));
+
+/**
+ * Returns a text such as "26 in stock (27 on the shelf − 1 damaged)".
+ * @param {Stock} item
+ * @returns {string}
+ */
+export function stockText(item) {
+  const text = t("tillLeft", { count: inStock(item) });
+  const parts = withheld(item);
+  return parts.length ? `${text} (${[t("tillOnShelf", { count: item.onHand }), ...parts].join(" − ")})` : text;
+}
+
+/**
+ * Returns the stock text for a seller, with the reason why less than the stock can be sold.
+ * @param {Stock} item
+ * @returns {string}
+ */
+export function saleText(item) {
+  if (item.state === "ARCHIVED") return `${stockText(item)}: ${t("tillNoLongerSold")}`;
+  const rest = inStock(item) - sellable(item);
+  return rest > 0 ? `${stockText(item)}: ${t("tillOfflineSplit", { count: sellable(item), rest })}` : stockText(item);
+}
+
+/**
+ * Explains the difference between the stock and the `available` of an INSUFFICIENT_STOCK refusal.
+ * @param {{sku: string, available: number}} line
+ * @param {boolean} wasOffline
+ * @returns {string} Empty if there is nothing to explain.
+ */
+export function shortageText(line, wasOffline) {
+  const item = known.get(line.sku);
+  if (!item) return "";
+  const count = inStock(item) - line.available;
+  if (count > 0) return t(wasOffline ? "tillRestOffline" : "tillRestUnconfirmed", { count, stock: inStock(item) });
+  return count === 0 && withheld(item).length ? `${stockText(item)}.` : "";
+}
+
+/**
+ * Makes a placeholder that splits a result's "on the shelf now" into its parts. A reply carries only `onHand`,
+ * so `drawShelfNotes` fills the placeholder once the item has been looked up again.
+ * @param {{sku: string, onHand: number}} line
+ * @returns {HTMLElement}
+ */
+export const shelfNote = (line) => h("span", { class: "shelf-note", "data-sku": line.sku, "data-on-hand": line.onHand });
+
+/** Each note costs a lookup after every change at the store, so a long result explains only its first lines. */
+const NOTES_MAX = 20;
+
+/** @returns {HTMLElement[]} */
+export const shelfNotes = () => [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".shelf-note"))].slice(0, NOTES_MAX);
+
+/** @returns {void} */
+export function drawShelfNotes() {
+  for (const note of shelfNotes()) {
+    const item = known.get(note.dataset.sku);
+    // After a later movement, the item's parts no longer add up to the number in the result.
+    const parts = item?.onHand === Number(note.dataset.onHand) ? withheld(item) : [];
+    say(note, parts.length ? ` (${[t("tillLeft", { count: inStock(item) }), ...parts].join(" + ")})` : "");
+  }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilltransfer.js",
+text: ##"""
+// The transfer that staff are packing or unpacking. It is stored beside the slip's lines, so a sale can be made in between.
+import { announce } from "./dom.js";
+import { t } from "./text.js";
+import { refuse } from "./tillanswer.js";
+import { quantityMax } from "./tillask.js";
+import { inStock, known, lookAll, titleOf } from "./tillshelf.js";
+import { change, slip } from "./tillstate.js";
+import { stockText } from "./tillstock.js";
+import { splitArrival } from "./tilltransferplan.js";
+
+/** @typedef {import("./tilltransferplan.js").TransferLine} TransferLine */
+/** @typedef {{sku: string, expected: number, limit: number}} OpenLine */
+
+/**
+ * @typedef {object} Draft The value of `slip.transfer`.
+ * @property {"ship" | "arrive"} act
+ * @property {string} id
+ * @property {string} title The other location.
+ * @property {TransferLine[]} lines
+ * @property {string} last The SKU that was scanned last.
+ * @property {boolean} isWhole Whether an "All of it" button filled in the numbers.
+ * @property {import("./tilltransferplan.js").Step[]} steps The confirmed requests that have not been answered yet.
+ * @property {{sku: string, onHand: number}[]} booked The lines of the replies so far.
+ */
+
+/** @returns {Draft} */
+export const currentDraft = () => slip.transfer;
+
+/** @returns {boolean} */
+export const isTransferOpen = () => slip.mode === "deliveries" && slip.transfer !== null;
+
+/** @returns {boolean} */
+const isShipment = () => currentDraft().act === "ship";
+
+/**
+ * @param {OpenLine} open
+ * @returns {TransferLine}
+ */
+const newLine = (open) => ({ ...open, title: titleOf(open.sku), quantity: 0, damaged: 0 });
+
+/**
+ * Opens a card of the deliveries list, with all numbers at zero unless `isWhole` is set.
+ * @param {{act: "ship" | "arrive", id: string, title: string, open: OpenLine[]}} card
+ * @param {boolean} isWhole
+ * @returns {Promise<void>}
+ */
+export async function openTransfer({ act, id, title, open }, isWhole) {
+  await lookAll(open.map((line) => line.sku).filter((sku) => act === "ship" || !known.has(sku)));
+  const lines = open.map((line) => ({ ...newLine(line), quantity: isWhole ? line.expected : 0 }));
+  change(() => {
+    slip.transfer = { act, id, title, lines, last: lines[0].sku, isWhole, steps: [], booked: [] };
+    slip.condition = "good";
+  });
+}
+
+/** @returns {void} */
+export const closeTransfer = () => change(() => { slip.transfer = null; });
+
+/**
+ * Replaces the draft's expected numbers with the current ones, and keeps what staff entered.
+ * @param {OpenLine[]} open
+ * @returns {boolean} Whether any number changed.
+ */
+export function updateExpected(open) {
+  const { lines } = currentDraft();
+  const before = JSON.stringify(lines);
+  const current = new Map(open.map((line) => [line.sku, line]));
+  for (const line of lines) Object.assign(line, current.get(line.sku) ?? { expected: 0, limit: 0 });
+  return JSON.stringify(lines) !== before;
+}
+
+/**
+ * @param {TransferLine} line
+ * @returns {number}
+ */
+const most = (line) => (isShipment() ? line.limit : Math.max(line.limit, quantityMax()));
+
+/**
+ * Sets the good or the damaged units of a line, or shows why that number is not possible.
+ * @param {TransferLine} line
+ * @param {number} units
+ * @param {"quantity" | "damaged"} field
+ * @returns {boolean} Whether the line has that number now.
+ */
+function set(line, units, field) {
+  if (units === line[field]) return true;
+  if (!Number.isInteger(units) || units > most(line)) {
+    const key = !isShipment() || !Number.isInteger(units) ? "tillNoQuantity" : line.limit ? "tillShipLimit" : "tillNotToShip";
+    refuse(key, { title: line.title, count: most(line) });
+    return false;
+  }
+  change(() => {
+    line[field] = Math.max(0, units);
+    if (!currentDraft().lines.includes(line)) currentDraft().lines.push(line);
+    currentDraft().last = line.sku;
+  });
+  return true;
+}
+
+/**
+ * Adds scanned units. An item that is not on the transfer can arrive as surplus, but can't be shipped.
+ * @param {{sku: string}} item
+ * @param {number} units
+ * @returns {void}
+ */
+export function addToTransfer({ sku }, units) {
+  const line = currentDraft().lines.find((one) => one.sku === sku) ?? newLine({ sku, expected: 0, limit: 0 });
+  const field = !isShipment() && slip.condition === "damaged" ? "damaged" : "quantity";
+  if (set(line, line[field] + units, field)) announce(t("tillAdded", line));
+}
+
+/**
+ * @param {TransferLine} line
+ * @returns {[string, boolean]} The text under the line's title, and whether it is a warning.
+ */
+function note(line) {
+  if (isShipment()) {
+    const item = known.get(line.sku);
+    const texts = [t("tillToShip", { count: line.expected }), item && stockText(item)];
+    return [texts.filter(Boolean).join(" · "), Boolean(item) && line.quantity > Math.max(0, inStock(item))];
+  }
+  const { missing, early: { total: early }, surplus: { total: surplus } } = splitArrival(line);
+  const texts = [
+    line.limit ? t("tillExpected", { count: line.expected }) : t("tillNotOnTransfer"),
+    missing > 0 && t("tillMissing", { count: missing }),
+    early > 0 && t("tillEarly", { count: early }),
+    surplus > 0 && t("tillSurplus", { count: surplus }),
+  ];
+  return [texts.filter(Boolean).join(" · "), surplus > 0 || early > 0];
+}
+
+/** How `drawLines` shows and edits the lines of a transfer. */
+export const transferEditor = {
+  note, set, most,
+  least: () => 0,
+  sum: () => "",
+  last: () => currentDraft().last,
+  hasDamaged: () => !isShipment(),
+  /** @param {TransferLine} line */
+  remove: (line) => change(() => {
+    // A line of the transfer stays visible, because its units are missing now.
+    if (line.limit > 0) Object.assign(line, { quantity: 0, damaged: 0 });
+    else currentDraft().lines = currentDraft().lines.filter((one) => one !== line);
+  }),
+};
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilltransferask.js",
+text: ##"""
+// The questions that staff answer before a shipment or an arrival is booked.
+import { h } from "./dom.js";
+import { t } from "./text.js";
+import { areMeant, question } from "./tillask.js";
+import { inStock, known } from "./tillshelf.js";
+import { shortageText, stockText } from "./tillstock.js";
+import { planArrival, planShipment, splitArrival } from "./tilltransferplan.js";
+
+/** @typedef {import("./tilltransfer.js").Draft} Draft */
+/** @typedef {import("./tilltransferplan.js").Step} Step */
+/** @typedef {{lines?: {sku: string, available: number}[], cutOffSince?: string}} Shortage An INSUFFICIENT_STOCK problem. */
+
+/**
+ * Lists the lines, with the warnings first so that a long list doesn't hide them.
+ * @param {{isWarning: boolean, content: unknown[]}[]} rows
+ * @returns {HTMLElement}
+ */
+const summary = (rows) => h("ul", { class: "summary" }, [true, false].map((isWarning) => (
+  rows.filter((row) => row.isWarning === isWarning).map((row) => h("li", { "data-over": isWarning }, row.content)))));
+
+/**
+ * Asks whether to ship. If the stock doesn't cover a line, the question shows the stock and asks if the units are in hand.
+ * @param {Draft} draft
+ * @param {Shortage} refusal The agent's last refusal, if any.
+ * @returns {Promise<Step[] | null>} Null if the answer is no.
+ */
+export async function askShipment({ id, title, lines }, refusal) {
+  const short = new Set();
+  const rows = lines.filter((line) => line.quantity > 0).map((line) => {
+    const item = known.get(line.sku);
+    const refused = refusal.lines?.find((one) => one.sku === line.sku);
+    const free = Math.max(0, refused?.available ?? (item ? inStock(item) : 0));
+    if (line.quantity > free) short.add(line.sku);
+    return {
+      isWarning: short.has(line.sku),
+      content: [h("b", {}, t("tillTimes", { count: line.quantity, title: line.title })),
+        item && h("p", {}, stockText(item)),
+        short.has(line.sku) && h("p", {}, t("tillShipBeyond", { count: line.quantity - free })),
+        refused && item && inStock(item) > free && h("p", {}, shortageText(refused, Boolean(refusal.cutOffSince)))],
+    };
+  });
+  const rest = lines.reduce((sum, line) => sum + Math.max(0, line.expected - line.quantity), 0);
+  const answer = await question(t(short.size ? "tillAskShipShort" : "tillAskShip", { title }), short.size ? "tillShipInHand" : "tillShip",
+    summary(rows), rest > 0 && h("p", { class: "summary-end" }, t("tillShipLater", { count: rest })));
+  return answer && planShipment(id, lines, short);
+}
+
+/**
+ * Asks whether to book an arrival, and how many of the missing units are lost.
+ * @param {Draft} draft
+ * @returns {Promise<Step[] | null>} Null if the answer is no.
+ */
+export async function askArrival({ id, title, lines }) {
+  const shown = lines.filter((line) => line.expected + line.quantity + line.damaged > 0);
+  const rows = shown.map((line, index) => {
+    const { missing, early: { total: early }, surplus: { total: surplus } } = splitArrival(line);
+    return {
+      isWarning: missing + early + surplus > 0,
+      content: [h("b", {}, line.title), h("p", {}, t("tillArrivalLine", line)),
+        early > 0 && h("p", {}, t("tillEarly", { count: early })),
+        surplus > 0 && h("p", {}, t("tillSurplusBooked", { count: surplus })),
+        missing > 0 && h("label", { class: "field lost" }, t("tillHowManyLost", { count: missing }), h("input", {
+          name: `lost${index}`, type: "number", inputmode: "numeric", min: 0, max: missing, value: 0, required: true,
+          onfocus: (/** @type {{target: HTMLInputElement}} */ { target }) => target.select(),
+        }))],
+    };
+  });
+  const isShort = shown.some((line) => splitArrival(line).missing > 0);
+  const answer = await question(t("tillAskArrive", { title }), "tillBookArrival",
+    summary(rows), isShort && h("p", { class: "summary-end" }, t("tillStillToCome")));
+  if (!answer || !await areMeant(shown.map((line) => ({ title: line.title, quantity: splitArrival(line).surplus.total })))) return null;
+  return planArrival(id, lines, new Map(shown.map((line, index) => [line.sku, Number(answer[`lost${index}`] ?? 0)])));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilltransferplan.js",
+text: ##"""
+// Turns the numbers that staff entered for a transfer into requests to the agent.
+import { segment, uuid } from "./api.js";
+import { LINES_MAX } from "./tillcount.js";
+
+/**
+ * @typedef {object} TransferLine
+ * @property {string} sku
+ * @property {string} title
+ * @property {number} expected The units that are still to be shipped, or that are in transit.
+ * @property {number} limit The most units that the transfer accepts. For an arrival this exceeds `expected`
+ *   if the sender has not booked the whole shipment yet, or if an offline store has not learned of it.
+ * @property {number} quantity The good units that staff entered.
+ * @property {number} damaged The damaged units that staff entered.
+ */
+
+/**
+ * @typedef {object} Step One request, which is repeated unchanged until its outcome is known.
+ * @property {string} path
+ * @property {object} body
+ * @property {string} key The idempotency key.
+ * @property {{sku: string, quantity: number, damaged: number}[]} covers The entered units that the request books.
+ */
+
+/** @typedef {{quantity: number, damaged: number, total: number}} Units Good units, damaged units, and their sum. */
+/** @typedef {Units & {sku: string, lost: number}} Part */
+
+/**
+ * Splits an arrival into the units that were in transit, those that the transfer has but not as shipped yet,
+ * the surplus, and the missing units. Damaged units are assigned first, so that the transfer's record shows the damage.
+ * @param {TransferLine} line
+ * @returns {{inTransit: Units, early: Units, surplus: Units, missing: number}}
+ */
+export function splitArrival({ expected, limit, quantity, damaged }) {
+  const left = { quantity, damaged };
+  /** @type {(capacity: number) => Units} */
+  const take = (capacity) => {
+    const taken = { quantity: 0, damaged: Math.min(left.damaged, capacity) };
+    taken.quantity = Math.min(left.quantity, capacity - taken.damaged);
+    left.damaged -= taken.damaged;
+    left.quantity -= taken.quantity;
+    return { ...taken, total: taken.quantity + taken.damaged };
+  };
+  const inTransit = take(expected);
+  return { inTransit, early: take(limit - expected), surplus: take(Infinity), missing: expected - inTransit.total };
+}
+
+/**
+ * Makes one step for each batch of lines that fits into a request.
+ * @template {{sku: string}} Line
+ * @param {string} path
+ * @param {Line[]} lines
+ * @param {(batch: Line[]) => object} body
+ * @param {(line: Line) => {quantity: number, damaged: number}} covered
+ * @returns {Step[]}
+ */
+function batched(path, lines, body, covered) {
+  const steps = [];
+  for (let first = 0; first < lines.length; first += LINES_MAX) {
+    const batch = lines.slice(first, first + LINES_MAX);
+    steps.push({ path, key: uuid(), body: body(batch), covers: batch.map((line) => ({ sku: line.sku, ...covered(line) })) });
+  }
+  return steps;
+}
+
+/**
+ * @param {string} id
+ * @param {TransferLine[]} lines
+ * @param {Set<string>} inHand The SKUs that staff confirmed to have, although the stock doesn't cover them.
+ * @returns {Step[]}
+ */
+export function planShipment(id, lines, inHand) {
+  // `inHand` applies to a whole request. The other lines go first and without it, so the agent still checks them.
+  return [false, true].flatMap((isInHand) => batched(`/v1/transfers/${segment(id)}/ship`,
+    lines.filter((line) => line.quantity > 0 && inHand.has(line.sku) === isInHand),
+    (batch) => ({ lines: batch.map(({ sku, quantity }) => ({ sku, quantity })), ...(isInHand && { inHand: true }) }),
+    ({ quantity }) => ({ quantity, damaged: 0 })));
+}
+
+/**
+ * @param {string} id
+ * @param {TransferLine[]} lines
+ * @param {Map<string, number>} lostUnits The missing units that will never arrive, by SKU.
+ * @returns {Step[]}
+ */
+export function planArrival(id, lines, lostUnits) {
+  /** @type {(kind: "inTransit" | "early" | "surplus") => Part[]} */
+  const partsOf = (kind) => lines.map((line) => ({ sku: line.sku, lost: 0, ...splitArrival(line)[kind] }));
+  /** @type {(part: Part) => {quantity: number, damaged: number}} */
+  const covered = ({ quantity, damaged }) => ({ quantity, damaged });
+  /** @type {(parts: Part[]) => Step[]} */
+  const arrive = (parts) => batched(`/v1/transfers/${segment(id)}/arrive`, parts.filter((part) => part.total + part.lost > 0),
+    (batch) => ({ lines: batch.map(({ sku, quantity, damaged, lost }) => ({ sku, ok: quantity, rejected: damaged, lost })) }), covered);
+  const surplus = partsOf("surplus").filter((part) => part.total > 0);
+  return [
+    ...arrive(partsOf("inTransit").map((part) => ({ ...part, lost: lostUnits.get(part.sku) ?? 0 }))),
+    // The ledger turns a whole request into a conflict if it exceeds what was shipped, so these units go separately.
+    ...arrive(partsOf("early")),
+    ...batched("/v1/receipts", surplus,
+      (batch) => ({ lines: batch.map((part) => ({ sku: part.sku, quantity: part.total })), document: id, really: true }), covered),
+    // A receipt has no damaged units, so they are marked after it.
+    ...batched("/v1/damage", surplus.filter((part) => part.damaged > 0),
+      (batch) => ({ lines: batch.map((part) => ({ sku: part.sku, quantity: part.damaged })), document: id, reason: "broken" }),
+      () => ({ quantity: 0, damaged: 0 })),
+  ];
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilltransfersend.js",
+text: ##"""
+// Books the open transfer. The confirmed requests are stored with their idempotency keys before the first one is sent,
+// and the till stays locked until each has a known outcome, also after a reload.
+import { post } from "./api.js";
+import { announce, h } from "./dom.js";
+import { t } from "./text.js";
+import { complain, done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
+import { beep } from "./tillscanner.js";
+import { send, unknownView } from "./tillsend.js";
+import { lookAll } from "./tillshelf.js";
+import { now, slip, tell } from "./tillstate.js";
+import { closeTransfer, currentDraft, updateExpected } from "./tilltransfer.js";
+import { askArrival, askShipment } from "./tilltransferask.js";
+import { askWaiting, fetchOpenLines } from "./tillwaiting.js";
+
+/** @typedef {import("./tilltransferask.js").Shortage} Shortage */
+
+/**
+ * Returns whether the large button is enabled. An arrival can be booked without units, because all of them may be lost.
+ * @returns {boolean}
+ */
+export const canBookTransfer = () => currentDraft().act === "arrive" || currentDraft().lines.some((line) => line.quantity > 0);
+
+/**
+ * Reads the transfer and the stock again. If another till has booked the same units meanwhile,
+ * they would otherwise be received a second time as surplus.
+ * @returns {Promise<boolean>} Whether the transfer is still as staff saw it.
+ */
+async function isCurrent() {
+  const { act, id, lines } = currentDraft();
+  now.isSending = true;
+  tell(null);
+  try {
+    if (act === "ship") await lookAll(lines.filter((line) => line.quantity > 0).map((line) => line.sku));
+    return !updateExpected(await fetchOpenLines(id, act));
+  } finally {
+    now.isSending = false;
+    tell(null);
+  }
+}
+
+/**
+ * Asks for confirmation, then books what staff entered.
+ * @param {Shortage} [refusal] The INSUFFICIENT_STOCK problem that staff want to override.
+ * @returns {Promise<void>}
+ */
+export async function bookTransfer(refusal = {}) {
+  const draft = currentDraft();
+  const { isWhole } = draft;
+  draft.isWhole = false;
+  try {
+    if (!await isCurrent()) return refuse("tillTransferChanged");
+  } catch (failure) {
+    return complain(failure);
+  }
+  const steps = await (draft.act === "ship" ? askShipment(draft, refusal) : askArrival(draft));
+  if (steps?.length) {
+    Object.assign(draft, { steps, booked: [] });
+    await sendSteps(false);
+  } else if (steps) refuse("tillNothingEntered");
+  // Later scans must not be added to numbers that nobody counted.
+  else if (isWhole) closeTransfer();
+}
+
+/**
+ * Removes the first step, and its units from the draft, so that they aren't booked again if a later step is refused.
+ * @param {{sku: string, onHand: number}[]} replyLines
+ * @returns {void}
+ */
+function completeStep(replyLines) {
+  const draft = currentDraft();
+  for (const { sku, quantity, damaged } of draft.steps.shift().covers) {
+    const line = draft.lines.find((one) => one.sku === sku);
+    line.quantity -= quantity;
+    line.damaged -= damaged;
+  }
+  draft.booked = [...new Map([...draft.booked, ...replyLines].map((line) => [line.sku, line])).values()];
+}
+
+/**
+ * Drops the remaining steps after a refusal, and leaves their units in the draft for staff to correct.
+ * @param {import("./api.js").Failure} failure
+ * @returns {Promise<() => HTMLElement>} The view of the refusal.
+ */
+async function abandonSteps(failure) {
+  const draft = currentDraft();
+  const isPartlyBooked = draft.booked.length > 0;
+  draft.steps = [];
+  // If this read fails, the next attempt to book repeats it.
+  if (isPartlyBooked) await fetchOpenLines(draft.id, draft.act).then(updateExpected, () => {});
+  const isShort = draft.act === "ship" && failure.reason === "INSUFFICIENT_STOCK";
+  const shortage = /** @type {Shortage} */ (failure.problem);
+  if (isShort) await lookAll(shortage.lines.map((line) => line.sku)).catch(() => {});
+  return () => failed(failure, null, [
+    isPartlyBooked && h("p", {}, t("tillPartlyBooked")),
+    isShort && offer("tillShipInHand", () => send(shortage)),
+  ]);
+}
+
+/**
+ * Sends the stored steps in order.
+ * @param {boolean} isRetry Whether the first step may have reached the agent before.
+ * @returns {Promise<void>}
+ */
+export async function sendSteps(isRetry) {
+  const draft = currentDraft();
+  const retried = isRetry ? draft.steps[0] : null;
+  const heading = draft.act === "ship" ? "tillShipped" : "tillArrived";
+  let view;
+  now.isSending = true;
+  try {
+    while (draft.steps.length > 0) {
+      // This stores the progress, so a reload continues at the request that is in flight.
+      tell(null);
+      const { path, body, key } = draft.steps[0];
+      completeStep((await post(path, body, 10000, { "idempotency-key": key })).data.lines);
+    }
+    // The stored draft still has its last step until the list is current, and repeating that step is harmless.
+    await askWaiting();
+    slip.transfer = null;
+    view = () => done(heading, { lines: draft.booked });
+    announce(t(heading));
+  } catch (failure) {
+    beep();
+    // A temporary refusal in the middle keeps the remaining steps too, so that the booking can be completed.
+    const isStarted = draft.steps[0] === retried || draft.booked.length > 0;
+    view = staysUnknown(failure, isStarted) ? unknownView : await abandonSteps(failure);
+  }
+  now.isSending = false;
+  tell(view);
+}
+
+"""##
+        ),
+        EmbeddedFile(
 name: "tillview.js",
 text: ##"""
 // Shows the slip. Its fields and buttons stand in the page for good, so that the keyboard stays where it is.
@@ -5968,6 +6888,8 @@ import { bill } from "./tillmoney.js";
 import { paidRows, printReceipt } from "./tillpaper.js";
 import { canSend, isReviewing } from "./tillsend.js";
 import { isLocked, MODES, now, slip } from "./tillstate.js";
+import { drawShelfNotes } from "./tillstock.js";
+import { isTransferOpen, transferEditor } from "./tilltransfer.js";
 import { drawWaiting, waitingAnswer, waitingCount } from "./tillwaiting.js";
 
 export const part = (id) => document.getElementById(id);
@@ -6002,7 +6924,8 @@ const paidView = () => h("div", { class: "paid" }, paidRows(slip.sale),
 function drawBody() {
   const { mode, lines, sale } = slip;
   const { waiting, hint } = MODES[mode];
-  if (waiting) fill("view", {}, () => drawWaiting(mode));
+  if (isTransferOpen()) fill("view", null);
+  else if (waiting) fill("view", {}, () => drawWaiting(mode));
   else if (mode === "day") fill("view", mode, dayView);
   else if (isReviewing()) fill("view", counted, countView);
   else if (sale?.payment) fill("view", sale, paidView);
@@ -6013,18 +6936,31 @@ function drawBody() {
   else fill("answer", now.told, now.told);
 }
 
+/** Says what to scan. It stays above the lines, because a count is wrong if people count different things. */
+function drawGuide() {
+  const transfer = isTransferOpen() ? slip.transfer : null;
+  const [title, text] = !transfer ? ["tillWhatToCount", "tillCountGuide"]
+    : transfer.act === "ship" ? ["tillShipTitle", "tillShipGuide"] : ["tillArriveTitle", "tillArriveGuide"];
+  part("guide").hidden = !transfer && (slip.mode !== "count" || isReviewing());
+  say(part("guide-title"), t(title, transfer ?? {}));
+  say(part("guide-text"), t(text));
+}
+
 function drawEnd() {
   const { currency, due, off, back, isMixed } = bill() ?? {};
   const amount = (minor) => money({ amount: minor, currency });
   const isSale = slip.mode === "sell";
+  const act = isTransferOpen() ? slip.transfer.act : null;
   part("pay").hidden = part("total").hidden = !isSale && !slip.sale;
+  part("condition").parentNode.dataset.condition = slip.condition;
   part("cash").parentNode.hidden = part("discount").hidden = !isSale;
   part("cash").disabled = slip.method !== "CASH";
   part("discount").disabled = !currency;
   say(part("total-name"), t(isSale ? "tillTotal" : "tillRefund"));
   say(part("total-note"), [off > 0 && `${t("tillDiscount")} ${amount(off)}`, back > 0 && `${t("tillChange")} ${amount(back)}`].filter(Boolean).join("\n"));
   say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(due) : "–");
-  say(part("do"), t(now.isSending ? "tillDoing" : isReviewing() ? "tillDoCount" : MODES[slip.mode].go));
+  say(part("do"), t(now.isSending ? "tillDoing" : isReviewing() ? "tillDoCount" : { ship: "tillShip", arrive: "tillBookArrival" }[act] ?? MODES[slip.mode].go));
+  say(part("undo"), t(act ? "tillCancel" : "tillClear"));
   part("do").disabled = !canSend();
 }
 
@@ -6033,12 +6969,16 @@ export function draw() {
   part("fields").disabled = part("end").disabled = isLocked();
   part("receipt").parentNode.hidden = slip.mode !== "return";
   part("reason").parentNode.hidden = slip.mode !== "damage";
-  part("end").hidden = !hasLines;
-  for (const id of ["receipt", "reason", "method", "cash"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act === "arrive");
+  part("end").hidden = !hasLines && !isTransferOpen();
+  for (const id of ["receipt", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();
-  if (hasLines) drawEnd();
-  drawLines(hasLines ? slip.lines : []);
+  drawGuide();
+  if (!part("end").hidden) drawEnd();
+  if (isTransferOpen()) drawLines(slip.transfer.lines, transferEditor);
+  else drawLines(hasLines ? slip.lines : []);
   drawBody();
+  drawShelfNotes();
 }
 
 """##
@@ -6051,10 +6991,14 @@ import { get, post, segment, uuid } from "./api.js";
 import { announce, h } from "./dom.js";
 import { number, t } from "./text.js";
 import { done, failed, staysUnknown } from "./tillanswer.js";
+import { home } from "./tillask.js";
 import { LINES_MAX } from "./tillcount.js";
+import { inTurn } from "./tillkeys.js";
 import { seeOrders, tellOrders } from "./tillnews.js";
+import { send } from "./tillsend.js";
 import { known, look } from "./tillshelf.js";
 import { agent } from "./tillstatus.js";
+import { isTransferOpen, openTransfer } from "./tilltransfer.js";
 
 const KEY = "estoque.till.waiting";
 const PAGE = 100;
@@ -6062,8 +7006,8 @@ const PAGE = 100;
 /** Why a card stands in a list, and what is done with it. */
 const ACTS = {
   handOver: { path: (id) => `/v1/pickups/${segment(id)}/fulfill`, go: "tillDoHandOver", said: "tillHandedOver" },
-  ship: { path: (id) => `/v1/transfers/${segment(id)}/ship`, go: "tillDoShip", said: "tillShipped" },
-  arrive: { path: (id) => `/v1/transfers/${segment(id)}/arrive`, go: "tillDoArrive", said: "tillArrived" },
+  ship: { go: "tillDoShip", scan: "tillScanShipment" },
+  arrive: { go: "tillDoArrive", scan: "tillScanArrival" },
 };
 
 let cards = { pickups: [], deliveries: [] };
@@ -6098,13 +7042,23 @@ function pickUp(found, place) {
   return { act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines, recipient: found.recipient };
 }
 
+/** Returns the lines of a transfer that can still be shipped or received. */
+const openLines = (found, act) => found.lines.map((line) => {
+  const unshipped = line.requested - line.shipped;
+  const expected = act === "ship" ? unshipped : line.inTransit;
+  return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped };
+}).filter((line) => line.limit > 0);
+
 function delivery(found, place) {
-  if (found.to === place) {
-    const lines = filled(found.lines.map((line) => ({ sku: line.sku, quantity: line.inTransit })));
-    if (lines.length) return { act: "arrive", id: found.transfer, title: found.from, about: "tillFrom", lines };
-  }
-  const lines = found.from === place ? filled(found.lines.map((line) => ({ sku: line.sku, quantity: line.requested - line.shipped }))) : [];
-  return { act: "ship", id: found.transfer, title: found.to, about: "tillTo", lines };
+  const [act, title, about] = found.to === place ? ["arrive", found.from, "tillFrom"] : ["ship", found.to, "tillTo"];
+  const open = openLines(found, act);
+  return { act, id: found.transfer, title, about, open, lines: filled(open.map(({ sku, expected }) => ({ sku, quantity: expected }))) };
+}
+
+/** Reads a transfer's open lines from the agent. A closed or cancelled transfer has none. */
+export async function fetchOpenLines(id, act) {
+  const found = (await all("/v1/transfers", "transfers")).find((one) => one.transfer === id);
+  return found ? openLines(found, act) : [];
 }
 
 /** Asks for both lists. */
@@ -6119,7 +7073,7 @@ export async function askWaiting() {
       pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
       deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
     };
-    // A card that comes back is about other goods, such as a transfer's second shipment.
+    // A card that comes back is about other goods.
     const listed = new Set(Object.values(cards).flat().map((card) => pending(card.act, card.id)));
     for (const name of Object.keys(requests)) if (!listed.has(name)) delete requests[name];
     keep();
@@ -6149,7 +7103,7 @@ async function act(list, card, earlier = requests[pending(card.act, card.id)]) {
     for (; request.lines.length; request = { key: uuid(), lines: request.lines.slice(LINES_MAX) }) {
       requests[name] = request;
       keep();
-      const lines = request.lines.slice(0, LINES_MAX).map(({ sku, quantity }) => (card.act === "arrive" ? { sku, ok: quantity } : { sku, quantity }));
+      const lines = request.lines.slice(0, LINES_MAX).map(({ sku, quantity }) => ({ sku, quantity }));
       booked.push(...(await post(path(card.id), { lines }, 10000, { "idempotency-key": request.key })).data.lines);
     }
     delete requests[name];
@@ -6166,6 +7120,15 @@ async function act(list, card, earlier = requests[pending(card.act, card.id)]) {
   redraw();
 }
 
+/** A transfer is booked only after a question, whether staff scan its units or accept all of them. */
+function transferButtons(card, heading) {
+  const button = (label, kind, isWhole) => h("button", {
+    type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${heading}`,
+    onclick: () => { home(); inTurn(async () => { await openTransfer(card, isWhole); if (isWhole && isTransferOpen()) send(); }); },
+  }, t(label));
+  return h("div", { class: "buttons" }, button(ACTS[card.act].scan, "button primary", false), button(ACTS[card.act].go, "button", true));
+}
+
 function cardView(list, card) {
   const { recipient } = card;
   const { go } = ACTS[recipient?.address ? "ship" : card.act];
@@ -6178,7 +7141,7 @@ function cardView(list, card) {
       h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
     ],
     h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, number(line.quantity)), ` × ${known.get(line.sku)?.title || line.sku}`))),
-    h("button", {
+    list === "deliveries" ? transferButtons(card, heading) : h("button", {
       type: "button", class: "button primary", "data-key": `act ${card.id}`, disabled: sending !== null,
       "aria-label": `${t(go)}: ${heading}`, onclick: () => act(list, card),
     }, t(isSending ? "tillDoing" : go)));
@@ -6347,7 +7310,7 @@ export const tillWords = {
     tillFinishFirst: "That is a receipt. Finish or clear these products first.",
     tillDoHandIn: "Show differences",
     tillCountSoFar: "Products counted by everybody: {count}. With a difference: {differing}.",
-    tillCountLine: "counted {counted}, expected {book}, stock afterwards {after}",
+    tillCountLine: "counted {counted}, expected {book}, afterwards {after}",
     tillCountMoved: "Somebody has changed the count meanwhile. Look at the differences again.",
     tillAllCounted: "Has everybody finished counting these products?",
     tillDiscardCount: "Throw away what everybody has counted?",
@@ -6360,6 +7323,63 @@ export const tillWords = {
     tillPaper: "Paper",
     tillPrint: "Print",
     tillPrintCodes: "Print codes for paying",
+
+    tillOnShelf: "{count} on the shelf",
+    tillUnitsDamaged: "{count} damaged",
+    tillUnitsReserved: "{count} reserved",
+    tillNoLongerSold: "no longer sold",
+    tillOfflineSplit: "{count} to sell while offline + {rest} kept for online orders",
+    tillRestOffline: "The rest of the {stock} in stock ({count}) may have been ordered online since the connection was lost.",
+    tillRestUnconfirmed: "Head office hasn’t released the rest of the {stock} in stock ({count}). Try again in a moment.",
+    tillExceedsOpen: "{title}: {count} still open, {asked} entered",
+    tillArchivedSale: "{title} is no longer sold: head office has archived it.",
+    tillArchivedReceipt: "{title} can’t be received: head office has archived it. Take it off the list, or ask head office to restore it.",
+    tillClosedSale: "Head office has closed this shop for sales.",
+    tillClosedReceipt: "This shop can’t receive goods until head office makes it active again.",
+
+    tillGood: "Good",
+    tillDamagedUnits: "Damaged",
+    tillAllUnits: "All units",
+    tillCondition: "Scans count as",
+    tillGoodQuantity: "Good units of {title}",
+    tillDamagedQuantity: "Damaged units of {title}",
+    tillLessDamaged: "One damaged unit less of {title}",
+    tillMoreDamaged: "One damaged unit more of {title}",
+    tillWhatToCount: "Count every unit in the shop",
+    tillCountGuide: "Good: all that can be sold, including units reserved for orders. Damaged: all that can’t, even if already marked. Damaged units that nobody counts leave the stock.",
+
+    tillScanShipment: "Scan what leaves",
+    tillScanArrival: "Scan what arrived",
+    tillShipTitle: "Shipment to {title}",
+    tillArriveTitle: "Delivery from {title}",
+    tillShipGuide: "Scan each unit that you pack, or type the numbers. The rest can be shipped later.",
+    tillArriveGuide: "Scan each unit that arrived, or type the numbers. Include damaged and extra units.",
+    tillShip: "Ship",
+    tillBookArrival: "Book arrival",
+    tillToShip: "{count} to ship",
+    tillExpected: "{count} expected",
+    tillMissing: "{count} missing",
+    tillSurplus: "{count} extra",
+    tillEarly: "{count} not yet marked as shipped",
+    tillNotOnTransfer: "Not on this transfer",
+    tillShipLimit: "{title}: this transfer has only {count} left to ship.",
+    tillNotToShip: "{title} is not to be shipped with this transfer.",
+    tillAskShip: "Ship this to {title}?",
+    tillAskShipShort: "Ship more to {title} than is available?",
+    tillShipBeyond: "That is {count} more than is available.",
+    tillShipInHand: "It’s all here: ship anyway",
+    tillShipLater: "Units left to ship later: {count}.",
+    tillShortShipment: "There aren’t that many to ship",
+    tillShortToShip: "{title}: {count} available, {asked} to ship",
+    tillAskArrive: "Did this arrive from {title}?",
+    tillArrivalLine: "{quantity} good, {damaged} damaged, {expected} expected",
+    tillSurplusBooked: "{count} extra, added to this shop’s stock.",
+    tillHowManyLost: "{count} missing. How many are lost for good?",
+    tillStillToCome: "Missing units that aren’t lost are still to come.",
+    tillNothingEntered: "Nothing was booked: no unit has arrived or is lost.",
+    tillTransferChanged: "This transfer has changed, perhaps at another till. Check the numbers, so that nothing is booked twice.",
+    tillTransferGone: "This transfer has been completed or cancelled.",
+    tillPartlyBooked: "The other units are booked. The numbers above show only what is left.",
   },
   "pt-BR": {
     tillTitle: "Caixa",
@@ -6495,7 +7515,7 @@ export const tillWords = {
     tillFinishFirst: "Isso é um recibo. Conclua ou limpe estes produtos primeiro.",
     tillDoHandIn: "Ver diferenças",
     tillCountSoFar: "Produtos contados por todos: {count}. Com diferença: {differing}.",
-    tillCountLine: "contado {counted}, no sistema {book}, estoque depois {after}",
+    tillCountLine: "contado {counted}, no sistema {book}, depois {after}",
     tillCountMoved: "Alguém alterou a contagem. Confira as diferenças de novo.",
     tillAllCounted: "Todos já terminaram de contar estes produtos?",
     tillDiscardCount: "Descartar o que todos contaram?",
@@ -6508,6 +7528,63 @@ export const tillWords = {
     tillPaper: "Papel",
     tillPrint: "Imprimir",
     tillPrintCodes: "Imprimir códigos de pagamento",
+
+    tillOnShelf: "{count} na prateleira",
+    tillUnitsDamaged: "{count} com avaria",
+    tillUnitsReserved: "{count} em reserva",
+    tillNoLongerSold: "fora de linha",
+    tillOfflineSplit: "{count} para vender off-line + {rest} para pedidos on-line",
+    tillRestOffline: "O restante do estoque ({count} de {stock}) pode ter sido pedido on-line desde que a conexão caiu.",
+    tillRestUnconfirmed: "A central não liberou o restante do estoque ({count} de {stock}). Tente de novo em instantes.",
+    tillExceedsOpen: "{title}: {count} em aberto, quantidade informada {asked}",
+    tillArchivedSale: "{title} não é mais vendido: a central arquivou o produto.",
+    tillArchivedReceipt: "{title} não pode ser recebido: a central arquivou o produto. Tire-o da lista ou peça à central que o reative.",
+    tillClosedSale: "A central fechou esta loja para vendas.",
+    tillClosedReceipt: "Esta loja não pode receber mercadorias até que a central a reative.",
+
+    tillGood: "Em bom estado",
+    tillDamagedUnits: "Com avaria",
+    tillAllUnits: "Todas as unidades",
+    tillCondition: "Ler como",
+    tillGoodQuantity: "Unidades em bom estado de {title}",
+    tillDamagedQuantity: "Unidades com avaria de {title}",
+    tillLessDamaged: "Uma unidade com avaria a menos de {title}",
+    tillMoreDamaged: "Uma unidade com avaria a mais de {title}",
+    tillWhatToCount: "Conte todas as unidades da loja",
+    tillCountGuide: "Em bom estado: tudo o que pode ser vendido, inclusive o reservado para pedidos. Com avaria: tudo o que não pode, mesmo se já marcado. Avarias que ninguém contar saem do estoque.",
+
+    tillScanShipment: "Conferir o que sai",
+    tillScanArrival: "Conferir o que chegou",
+    tillShipTitle: "Envio para {title}",
+    tillArriveTitle: "Entrega de {title}",
+    tillShipGuide: "Leia cada unidade que embalar ou digite as quantidades. O restante pode ser enviado depois.",
+    tillArriveGuide: "Leia cada unidade que chegou ou digite as quantidades. Inclua as avariadas e as excedentes.",
+    tillShip: "Enviar",
+    tillBookArrival: "Registrar chegada",
+    tillToShip: "{count} a enviar",
+    tillExpected: "{count} a receber",
+    tillMissing: "{count} em falta",
+    tillSurplus: "{count} a mais",
+    tillEarly: "{count} ainda sem registro de envio",
+    tillNotOnTransfer: "Não consta desta transferência",
+    tillShipLimit: "{title}: esta transferência tem só {count} a enviar.",
+    tillNotToShip: "{title} não deve ser enviado nesta transferência.",
+    tillAskShip: "Enviar isto para {title}?",
+    tillAskShipShort: "Enviar para {title} mais do que há disponível?",
+    tillShipBeyond: "Isso passa em {count} do disponível.",
+    tillShipInHand: "Está tudo aqui: enviar",
+    tillShipLater: "Unidades para enviar depois: {count}.",
+    tillShortShipment: "Não há tantos para enviar",
+    tillShortToShip: "{title}: {count} à disposição, {asked} a enviar",
+    tillAskArrive: "Foi isto que chegou de {title}?",
+    tillArrivalLine: "{quantity} em bom estado, {damaged} com avaria, {expected} a receber",
+    tillSurplusBooked: "{count} a mais, com entrada no estoque desta loja.",
+    tillHowManyLost: "{count} em falta. Quantas unidades se perderam de vez?",
+    tillStillToCome: "As unidades em falta que não se perderam continuam a caminho.",
+    tillNothingEntered: "Nada foi registrado: nenhuma unidade chegou nem se perdeu.",
+    tillTransferChanged: "Esta transferência mudou, talvez em outro caixa. Confira as quantidades para não registrar nada duas vezes.",
+    tillTransferGone: "Esta transferência foi concluída ou cancelada.",
+    tillPartlyBooked: "As outras unidades foram registradas. As quantidades acima mostram só o que falta registrar.",
   },
 };
 
@@ -6646,8 +7723,20 @@ export const words = {
     held: { one: "{count} is held for you.", other: "{count} are held for you." },
     toCart: "To the cart",
     changedTo: "{title}: {stock}",
-    notReporting: { one: "Store not reporting since {time}, {count} unit guaranteed", other: "Store not reporting since {time}, {count} units guaranteed" },
-    notReportingMany: "Store not reporting since {time}, {count} units or more guaranteed",
+    atTime: "at {time}",
+    onDayAtTime: "on {day} at {time}",
+    atLastReport: "at the last update",
+    orMore: "{count} or more",
+    offlineNone: "{units} in store {when}; can’t be reserved right now",
+    notReporting: { one: "{units} in store {when}; {count} can be reserved right now", other: "{units} in store {when}; {count} can be reserved right now" },
+    notReportingMany: "{units} in store {when}; {count} or more can be reserved right now",
+    offlineEmpty: "None in store {when}",
+    cannotReserve: "Can’t be reserved right now",
+    offlineHint: "The store is offline, so we can’t check its shelf. This page updates when the store is back.",
+    storeOffline: "{place} is offline.",
+    storeOfflineSince: "{place} is offline. Its last update was {when}.",
+    storeOfflineOrder: "Your items stay reserved, but the store may not see your order until it is back online. For a pick-up, check with the store before you go.",
+    placeOrderAnyway: "Place order anyway",
 
     cartTitle: "Your cart",
     cartEmpty: "Nothing is held for you",
@@ -6712,6 +7801,10 @@ export const words = {
     notThatMany: "There aren’t that many.",
     insufficientNone: "{title}: none are left.",
     insufficientSome: { one: "{title}: only {count} is left, you asked for {asked}.", other: "{title}: only {count} are left, you asked for {asked}." },
+    storeUnreachable: "We can’t reach the store right now.",
+    unreachableUnits: { one: "{title}: {count} is in a store that can’t be reached.", other: "{title}: {count} are in a store that can’t be reached." },
+    unreachableRest: { one: "Only {count} can be reserved; you asked for {asked}.", other: "Only {count} can be reserved; you asked for {asked}." },
+    takeReachable: "Hold {count} instead",
     takeLeft: { one: "Hold the {count} that is left", other: "Hold the {count} that are left" },
     ITEM_NOT_FOUND: "This product isn’t sold any more.",
     ITEM_ARCHIVED: "This product isn’t sold any more.",
@@ -6815,8 +7908,20 @@ export const words = {
     held: { one: "{count} está reservado para você.", other: "{count} estão reservados para você." },
     toCart: "Ir ao carrinho",
     changedTo: "{title}: {stock}",
-    notReporting: { one: "Loja sem dar notícia desde {time}, {count} unidade garantida", other: "Loja sem dar notícia desde {time}, {count} unidades garantidas" },
-    notReportingMany: "Loja sem dar notícia desde {time}, {count} ou mais unidades garantidas",
+    atTime: "às {time}",
+    onDayAtTime: "em {day} às {time}",
+    atLastReport: "na última atualização",
+    orMore: "{count} ou mais",
+    offlineNone: "{units} na loja {when}; não é possível reservar agora",
+    notReporting: { one: "{units} na loja {when}; {count} pode ser reservado agora", other: "{units} na loja {when}; {count} podem ser reservados agora" },
+    notReportingMany: "{units} na loja {when}; {count} ou mais podem ser reservados agora",
+    offlineEmpty: "Nenhum na loja {when}",
+    cannotReserve: "Não é possível reservar agora",
+    offlineHint: "A loja está sem conexão, e não podemos conferir a prateleira. Esta página se atualiza quando a loja voltar.",
+    storeOffline: "{place} está sem conexão.",
+    storeOfflineSince: "{place} está sem conexão. A última atualização foi {when}.",
+    storeOfflineOrder: "Seus itens continuam reservados, mas a loja talvez só veja o pedido quando a conexão voltar. Para retirar, confirme com a loja antes de ir.",
+    placeOrderAnyway: "Fazer pedido mesmo assim",
 
     cartTitle: "Seu carrinho",
     cartEmpty: "Nada está reservado para você",
@@ -6881,6 +7986,10 @@ export const words = {
     notThatMany: "Não há tantos.",
     insufficientNone: "{title}: não há mais nenhum.",
     insufficientSome: { one: "{title}: só resta {count}, você pediu {asked}.", other: "{title}: só restam {count}, você pediu {asked}." },
+    storeUnreachable: "Não conseguimos falar com a loja agora.",
+    unreachableUnits: { one: "{title}: {count} está em uma loja sem conexão.", other: "{title}: {count} estão em uma loja sem conexão." },
+    unreachableRest: { one: "Só {count} pode ser reservado; você pediu {asked}.", other: "Só {count} podem ser reservados; você pediu {asked}." },
+    takeReachable: "Reservar só {count}",
     takeLeft: { one: "Reservar o {count} que resta", other: "Reservar os {count} que restam" },
     ITEM_NOT_FOUND: "Este produto não é mais vendido.",
     ITEM_ARCHIVED: "Este produto não é mais vendido.",

@@ -1,0 +1,223 @@
+import AgentCore
+import AgentTesting
+import Ledger
+import Testing
+
+/// The agent's allotment follows what is on the shelf, and what the cluster needs of it.
+@Suite struct ShelfTests {
+    private static let reason = Reference(unchecked: "TEST")
+    private static let transfer = TransferID(unchecked: "out")
+    private var shop = Shop()
+
+    /// Ten cups, of which eight are allotted, and a hundred teas.
+    init() {
+        shop.centre.usesStoreLinks = true
+        shop.pass(5_000)
+    }
+
+    private static func cups(_ quantity: Quantity) -> [StockLine] {
+        [Shop.line(quantity, Shop.cup)]
+    }
+
+    private mutating func atHeadOffice(_ command: Command) {
+        #expect(!shop.centre.apply(command).isRefusal)
+        shop.settle()
+    }
+
+    private mutating func recallCups() {
+        let all = ItemLine(sku: Shop.cup, quantity: LedgerLimits.quantityMax)
+        atHeadOffice(.recallAllotment(RecallAllotment(location: Shop.location, lines: [all])))
+    }
+
+    private static func count(_ counted: Quantity, book: Quantity) -> Command {
+        .count(
+            Count(lines: [
+                CountLine(sku: Shop.cup, location: Shop.location, counted: counted, book: book)
+            ])
+        )
+    }
+
+    private func refusal(asked: Quantity, available: Quantity) -> Refusal {
+        .insufficientStock([
+            Shortage(sku: Shop.cup, location: Shop.location, requested: asked, available: available)
+        ])
+    }
+
+    @Test mutating func `recalled units aren't taken back until the request has had its turn`() {
+        recallCups()
+        #expect(shop.level(Shop.cup).allotted == 0)
+        let sale = shop.sell(1, Shop.cup)
+        #expect(sale.receipt != nil && shop.level(Shop.cup).allotted == 0)
+        shop.pass(2_900)
+        #expect(shop.level(Shop.cup).allotted == 0)
+        shop.pass(100)
+        #expect(shop.level(Shop.cup).allotted == 8)
+        shop.expectAgreement()
+    }
+
+    @Test(
+        arguments: [(count(0, book: 10), 0), (.adjust(Adjust(lines: cups(-7), reason: reason)), 3)]
+            as [(Command, Quantity)]
+    )
+    mutating func `an allotment shrinks with the stock`(loss: Command, left: Quantity) {
+        atHeadOffice(loss)
+        #expect(shop.level(Shop.cup).allotted == left && shop.centre.conflicts.isEmpty)
+        let sale = shop.sell(5, Shop.cup)
+        #expect(sale.refusal == refusal(asked: 5, available: left))
+        shop.expectAgreement()
+    }
+
+    @Test mutating func `a grant that crosses a sale in hand is returned`() throws {
+        atHeadOffice(.receive(Receive(lines: Self.cups(8))))
+        _ = shop.begin(.sell(Sell(lines: Self.cups(10))))
+        let grant = try #require(shop.calls.last)
+        shop.cut()
+        _ = shop.centre.answer(grant.question)
+        shop.ask(.sell(Sell(lines: Self.cups(10)))) { $0.isInHand = true }
+        shop.mend()
+        #expect(shop.level(Shop.cup).onHand == 8 && shop.level(Shop.cup).allotted == 8)
+        #expect(shop.centre.conflicts.isEmpty && shop.core.counts.conflicts == 0)
+    }
+
+    @Test mutating func `a new online share takes effect at once`() {
+        let settings = StoreSettings(onlineShare: 50)
+        atHeadOffice(
+            .registerStore(
+                RegisterStore(
+                    location: Shop.location,
+                    instance: shop.core.head.instance,
+                    settings: settings
+                )
+            )
+        )
+        #expect(shop.level(Shop.cup).allotted == 5)
+    }
+
+    @Test mutating func `an archived item is neither sold nor received`() {
+        atHeadOffice(Self.count(0, book: 10))
+        atHeadOffice(.upsertItem(UpsertItem(sku: Shop.cup, title: "Cup", state: .archived)))
+        let (sale, receipt) = (
+            shop.sell(1, Shop.cup), shop.ask(.receive(Receive(lines: Self.cups(1))))
+        )
+        #expect(
+            sale.refusal == .itemArchived(Shop.cup) && receipt.refusal == .itemArchived(Shop.cup)
+        )
+        let inHand = shop.ask(.sell(Sell(lines: Self.cups(1)))) { $0.isInHand = true }
+        #expect(inHand.receipt?.lines.map(\.overdrawn) == [1])
+    }
+
+    @Test(arguments: [Location.State.draining, .closed])
+    mutating func `a draining store only sells, and a closed one neither sells nor receives`(
+        state: Location.State
+    ) {
+        let place = Location(
+            id: Shop.location,
+            name: "shop",
+            kind: .store,
+            priority: 0,
+            sellsOnline: true,
+            state: state,
+            version: 2
+        )
+        shop.handle([.described(place)])
+        let (sale, receipt) = (
+            shop.sell(10, Shop.cup), shop.ask(.receive(Receive(lines: Self.cups(1))))
+        )
+        #expect(sale.refusal == (state == .closed ? .locationClosed(Shop.location) : nil))
+        #expect(receipt.refusal == .locationClosed(Shop.location))
+    }
+
+    @Test(arguments: [true, false])
+    mutating func `no more is shipped than there is, unless it is in hand`(isConnected: Bool) {
+        let lines = { [ItemLine(sku: Shop.cup, quantity: $0)] }
+        let depot = LocationID(unchecked: "depot")
+        atHeadOffice(
+            .createTransfer(
+                CreateTransfer(
+                    transfer: Self.transfer,
+                    from: Shop.location,
+                    to: depot,
+                    lines: lines(40)
+                )
+            )
+        )
+        if !isConnected { shop.cut() }
+        let all = shop.ask(.shipTransfer(ShipTransfer(transfer: Self.transfer)))
+        #expect(all.refusal == refusal(asked: 40, available: 10))
+        let part = shop.ask(.shipTransfer(ShipTransfer(transfer: Self.transfer, lines: lines(10))))
+        #expect(part.receipt?.lines.map(\.onHand) == [0])
+        let rest = shop.ask(.shipTransfer(ShipTransfer(transfer: Self.transfer))) {
+            $0.isInHand = true
+        }
+        #expect(rest.receipt?.lines.map(\.onHand) == [-30])
+    }
+
+    @Test mutating func `an order that is handed over offline is no longer reserved`() {
+        let id = ReservationID(unchecked: "order")
+        let owner = Owner(kind: .customer, reference: Self.reason)
+        atHeadOffice(
+            .reserve(
+                Reserve(
+                    reservation: id,
+                    owner: owner,
+                    lines: Self.cups(2),
+                    ttl: LedgerLimits.ttlMax
+                )
+            )
+        )
+        shop.cut()
+        shop.ask(.fulfill(Fulfill(reservation: id)))
+        let stock = shop.stock(Shop.cup)
+        #expect((stock.onHand, stock.reserved, stock.rights) == (8, 0, 8))
+    }
+
+    @Test mutating func `a sale right after a count at head office opens no conflict`() {
+        atHeadOffice(Self.count(9, book: 10))
+        shop.sell(1, Shop.cup)
+        #expect(shop.level(Shop.cup).onHand == 8 && shop.centre.conflicts.isEmpty)
+    }
+
+    @Test(arguments: [true, false])
+    mutating func `an offline count opens a conflict only if a node has moved the stock meanwhile`(
+        isSoldAtNode: Bool
+    ) throws {
+        shop.cut()
+        let agent = try #require(shop.centre.agent(Shop.location))
+        atHeadOffice(
+            .disconnectStore(
+                DisconnectStore(
+                    location: Shop.location,
+                    expectedVersion: agent.version,
+                    knownThrough: agent.knownThrough
+                )
+            )
+        )
+        if isSoldAtNode { atHeadOffice(.sell(Sell(lines: Self.cups(2)))) }
+        shop.ask(Self.count(8, book: 10)) { $0.countStep = .part }
+        shop.sell(1, Shop.cup)
+        shop.ask(Self.count(8, book: 10)) { $0.countStep = .book }
+        shop.mend()
+        #expect(shop.level(Shop.cup).onHand == (isSoldAtNode ? 5 : 7))
+        #expect(shop.centre.conflicts.map(\.quantity) == (isSoldAtNode ? [2] : []))
+    }
+
+    /// One of ten is marked as damaged, and nine good ones are counted.
+    @Test(arguments: [0, 1, 3] as [Quantity], [true, false])
+    mutating func `a count with damaged units leaves the good ones for sale`(
+        damaged: Quantity,
+        inParts: Bool
+    ) {
+        shop.ask(.markUnavailable(MarkUnavailable(lines: Self.cups(1), reason: Self.reason)))
+        let count = Self.count(9 + damaged, book: 10)
+        shop.ask(count) {
+            $0.damaged = [ItemLine(sku: Shop.cup, quantity: damaged)]
+            $0.countStep = inParts ? .part : nil
+        }
+        if inParts { shop.ask(count) { $0.countStep = .book } }
+        #expect(
+            shop.level(Shop.cup).onHand == 9 + damaged
+                && shop.level(Shop.cup).unavailable == damaged
+        )
+        shop.expectAgreement()
+    }
+}

@@ -1,0 +1,82 @@
+import Ledger
+import Testing
+
+@testable import Replica
+
+/// What the digital channel is shown of stores with agents.
+@Suite struct ShelfAvailabilityTests {
+    private static let watermark = SalesWatermark(
+        time: LogTime(microseconds: 900),
+        position: Position(10)
+    )
+
+    /// A shelf whose agent, if it has one, last reported at the time 100.
+    private func shelf(
+        _ id: String,
+        onHand: Quantity,
+        allotment: Quantity = 0,
+        connected: Bool?,
+        since: UInt64 = 5
+    ) -> LocatedLevel {
+        let location = Location(
+            id: LocationID(unchecked: id),
+            name: id,
+            kind: .store,
+            priority: 0,
+            sellsOnline: true,
+            state: .active,
+            version: 1
+        )
+        var place = Place(location)
+        place.agent = connected.map {
+            Place.Agent(
+                isConnected: $0,
+                since: Position(since),
+                knownThrough: LogTime(microseconds: 100)
+            )
+        }
+        var level = StockLevel()
+        (level.onHand, level.allotted) = (onHand, allotment)
+        return LocatedLevel(place: place, level: level, allotment: allotment)
+    }
+
+    private func shown(_ levels: LocatedLevel..., at location: String? = nil) -> String {
+        let view = ItemView(item: Item(blank: SKU(unchecked: "tea")), levels: levels)
+        let shown = Availability(
+            view,
+            at: location.map(LocationID.init(unchecked:)),
+            watermark: Self.watermark
+        )
+        return
+            "\(shown.available) \(shown.guaranteed) \(shown.isConnected) \(shown.knownThrough?.microseconds ?? 0)"
+    }
+
+    @Test func `allotted units are shown, and aren't guaranteed`() {
+        #expect(
+            shown(shelf("a", onHand: 7, allotment: 7, connected: true), at: "a") == "7 0 true 900"
+        )
+        #expect(
+            shown(shelf("a", onHand: 10, allotment: 8, connected: false), at: "a")
+                == "10 2 false 100"
+        )
+        #expect(shown(shelf("a", onHand: 10, connected: nil), at: "a") == "10 10 true 0")
+    }
+
+    @Test func `over all locations, only the stores that have units make the number stale`() {
+        let connected = shelf("a", onHand: 7, allotment: 7, connected: true)
+        #expect(shown(connected, shelf("b", onHand: 0, connected: false)) == "7 0 true 900")
+        #expect(
+            shown(connected, shelf("b", onHand: 3, allotment: 2, connected: false))
+                == "10 1 false 100"
+        )
+        #expect(
+            shown(shelf("a", onHand: 0, connected: true), shelf("b", onHand: 3, connected: nil))
+                == "3 3 true 0"
+        )
+    }
+
+    @Test func `the watermark says nothing of a store that connected after it`() {
+        let late = shelf("a", onHand: 7, allotment: 7, connected: true, since: 11)
+        #expect(shown(late) == "7 0 true 100" && shown(late, at: "a") == "7 0 true 100")
+    }
+}
