@@ -9,12 +9,12 @@ import time
 
 from checks.agents import has_told_all
 from checks.apart import apart
-from checks.asking import ask, level, line, new_id, new_item, new_location
+from checks.asking import ask, line, new_id, new_item, new_location
 from checks.backup import run
 from checks.http_reads import http_ask
 from checks.recalls import availability, hold, node_flag
 from checks.runner import check, eventually
-from checks.store_agent import Link, StoreAgent
+from checks.store_agent import Link, StoreAgent, current_level
 
 ROUNDS = int(os.environ.get("CLIENTS_RACES", "120"))
 STORES = 4
@@ -76,7 +76,7 @@ def race(cluster, node, agent, link, chance, rounds):
     for sku, futures in rivals.items():
         web, till = (future.result() for future in futures)
         assert not (web and till), f"the last unit of {sku} had two winners ({fault})"
-        books = level(node, sku, store)
+        books = current_level(node, sku, store)
         assert (books.on_hand, books.reserved) == (1 - till, int(web)), (fault, web, till, books)
         assert availability(node, sku, store)["available"] == 1 - web - till, (fault, web, till, books)
         eventually(lambda sku=sku, till=till: http_ask(agent, f"/v1/items/{sku}").json["onHand"] == 1 - till, 30, "the till agrees")

@@ -1,12 +1,16 @@
 """This program and the released one in one cluster; `Tests/Released/run` builds that one, and asks for these."""
 import os
+import signal
 import subprocess
 import types
 
+from checks.apart import apart
 from checks.archive import back_up, new_folder, restore
 from checks.asking import ask, level, line, stocked
 from checks.backup import founded, joined, kill, run
+from checks.recalls import availability, hold, node_flag
 from checks.runner import check, eventually
+from checks.store_agent import StoreAgent
 
 RELEASED = os.environ.get("CLIENTS_RELEASED")
 
@@ -49,5 +53,36 @@ def both_programs_give_each_other_copies_and_step_back_until_something_new_is_us
             assert not any("is damaged;" in node.log for node in (first, old, new))
 
 
+def both_programs_share_a_shelf_when_only_the_nodes_are_upgraded(cluster):
+    with apart(types.SimpleNamespace(binary=RELEASED, nodes=cluster.nodes)) as own:
+        node = own.nodes[0]
+        sku, store = stocked(node, 5)
+        with StoreAgent(own, store, binary=RELEASED) as agent:
+            agent.wait_for_allotment(node, sku)
+            for member in own.nodes:
+                kill(member)
+                member.start(cluster.binary, own.members)
+                own.wait_ready(member, 30)
+            assert agent.sell(sku, 1).status == 200
+            eventually(lambda: availability(node, sku, store)["available"] == 4, 60, "the sale is booked and the allotment is shown")
+
+            # Going offline puts a kind of row into the agent's feed that the released program doesn't know.
+            assert agent.wait_for_allotment(node, sku) == 4
+            agent.process.send_signal(signal.SIGSTOP)
+            assert hold(node, sku, store, 4).json["lines"][0]["unreachable"] == 4
+            eventually(lambda: not availability(node, sku, store)["connected"], 10, "the store is offline")
+            agent.process.send_signal(signal.SIGCONT)
+            eventually(lambda: availability(node, sku, store)["connected"], 60, "the store is connected")
+
+            assert agent.sell(sku, 1).status == 200
+            eventually(lambda: level(node, sku, store).on_hand == 3, 60, "the second sale is booked")
+            assert agent.wait_for_allotment(node, sku) == 3
+            answer = hold(node, sku, store, 3)
+            assert answer.status == 201, answer.body
+            assert agent.sell(sku, 1).status == 409
+        assert run(cluster, "cluster", "verify", *node_flag(own))["isWell"]
+
+
 if RELEASED:
+    check(both_programs_share_a_shelf_when_only_the_nodes_are_upgraded)
     check(both_programs_give_each_other_copies_and_step_back_until_something_new_is_used)

@@ -15,7 +15,7 @@ from checks.asking import ask, level, line, new_id, new_item, new_location, refu
 from checks.backup import run
 from checks.feed import Stream
 from checks.http_reads import http_ask
-from checks.runner import check
+from checks.runner import check, eventually
 from checks.store_agent import StoreAgent
 
 SAMPLE = pathlib.Path(__file__).parents[3] / "cluster/sample"
@@ -31,7 +31,8 @@ def hold(node, sku, location, quantity, request_id=None):
 
 def availability(node, sku, location=None):
     query = f"sku={sku}&consistency=linearizable" + (f"&location={location}" if location else "")
-    return http_ask(node, f"/v1/availability?{query}").json["items"][0]
+    # A linearizable read is refused while the quorum is slow to answer.
+    return eventually(lambda: http_ask(node, f"/v1/availability?{query}").json.get("items"), 30, "the node has a quorum")[0]
 
 
 def node_flag(cluster):

@@ -5,10 +5,21 @@ import socket
 import subprocess
 import threading
 
+import grpc
+
 from checks.asking import level, new_id, new_name
 from checks.cluster import listens, reserve_ports
 from checks.http_reads import http_ask
 from checks.runner import eventually
+
+
+def current_level(node, sku, location):
+    """Reads the stock level linearizably, and repeats the read if the quorum is slow to answer."""
+    def read():
+        with contextlib.suppress(grpc.RpcError):
+            return level(node, sku, location)
+
+    return eventually(read, 30, f"{node.name} returns the level of {sku}")
 
 
 class StoreAgent:
@@ -52,7 +63,7 @@ class StoreAgent:
     def wait_for_allotment(self, node, sku):
         """Waits until the ledger and the agent agree on an allotment of the item, and returns its size."""
         def agreed():
-            allotted = level(node, sku, self.location).allotted
+            allotted = current_level(node, sku, self.location).allotted
             return http_ask(self, f"/v1/items/{sku}").json.get("allotted") == allotted and allotted
 
         return eventually(agreed, 60, f"{self.location} has an allotment of {sku}")
