@@ -54,7 +54,7 @@ package struct ItemView: Equatable, Sendable {
     /// About what it takes in memory.
     package var memoryBytes: Int {
         let details = item.barcodes.reduce(item.image.utf8.count) { $0 + 32 + $1.utf8.count }
-        // The texts of places are shared by all items. Not by the array's capacity, which a copy changes unasked.
+        // Places are shared by all items. Not by the array's capacity, which a copy changes unasked.
         let rows = MemoryLayout<LocatedLevel>.stride * levels.count + 80 * offers.count
         return item.attributes.reduce(
             192 + item.title.utf8.count + details + rows
@@ -97,42 +97,6 @@ extension ItemView {
             level.place = place
             set(level)
         }
-    }
-}
-
-/// What a reader must know of a location beside what is there.
-package struct Place: Equatable, Sendable {
-    package var location: LocationID
-    package var name: String
-    package var kind: Location.Kind
-    /// The location's `sells_online` and state ACTIVE: it counts for the digital channel.
-    package var sellsOnline: Bool
-    /// Rises with every change of the location, and of its agent's epoch or connection.
-    package var version: UInt64
-    /// Nil where the ledger itself keeps the books, so that they are never behind.
-    package var agent: Agent?
-
-    package struct Agent: Equatable, Sendable {
-        package var isConnected: Bool
-        /// The entry that last connected or disconnected it.
-        package var since: Position
-        /// As the log had it when the place was read; 0 if the agent has never reported.
-        package var knownThrough: LogTime
-    }
-
-    package init(_ location: Location, agent: StoreAgent? = nil) {
-        self.location = location.id
-        name = location.name
-        kind = location.kind
-        sellsOnline = location.sellsOnline && location.state == .active
-        version = location.version
-        guard let agent else { return }
-        version += UInt64(agent.epoch) + agent.link.version
-        self.agent = Agent(
-            isConnected: agent.link.isConnected,
-            since: agent.link.since,
-            knownThrough: agent.knownThrough
-        )
     }
 }
 

@@ -216,6 +216,7 @@ extension ReplicaLoop {
         checkpointedPosition = storedPosition
         counters.snapshotsInstalled += 1
         shared.view.removeAll(at: storedPosition)
+        places = [:]
         shared.changes.reset(to: core.state.header)
         logger.notice(
             "installed a copy of the state",

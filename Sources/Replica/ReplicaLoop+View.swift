@@ -35,8 +35,10 @@ extension ReplicaLoop {
     }
 
     private func place(_ key: LocationKey) throws(SQLiteLedgerState.Failure) -> Place? {
+        if let place = places[key] { return place }
         guard let location = try core.state.location(key) else { return nil }
-        return Place(location, agent: links.epochs[key] == nil ? nil : try agent(of: key))
+        places[key] = Place(location, agent: try agent(of: key))
+        return places[key]
     }
 
     /// Brings what changed since the last time into the readers' view, and lets them know how
@@ -44,11 +46,8 @@ extension ReplicaLoop {
     func bringViewUpToDate() {
         guard !isStateAway else { return }
         let position = Position(core.appliedIndex.rawValue)
-        do {
-            // A new epoch freezes allotments without changing any level, so the items are read again.
-            for store in core.changes.stores where try noteLink(of: store) {
-                shared.view.removeAll(at: position)
-            }
+        do throws(SQLiteLedgerState.Failure) {
+            try notePlaceChanges(at: position)
             let changes = shared.view.count == 0 ? [] : try viewChanges()
             shared.view.advance(to: position, by: changes)
         } catch {
@@ -64,6 +63,15 @@ extension ReplicaLoop {
             isSoleAuthority: withCore { $0.isSoleAuthority },
             isStored: storedPosition == position
         )
+    }
+
+    private func notePlaceChanges(at position: Position) throws(SQLiteLedgerState.Failure) {
+        for key in core.changes.locations + core.changes.stores { places[key] = nil }
+        for store in core.changes.stores {
+            // A new epoch freezes allotments without changing any level, so the items are read again.
+            let isNewEpoch = try noteLink(of: store)
+            if isNewEpoch { shared.view.removeAll(at: position) }
+        }
     }
 
     /// What changed of the items in the view, as it is now.

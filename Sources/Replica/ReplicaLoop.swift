@@ -54,6 +54,8 @@ final class ReplicaLoop {
     /// The last promotion that was given up here.
     var givenUp: GivenUpPromotion?
     var peersAsOf = PeersAsOf()
+    /// The locations that the readers' view has levels of, until they or their agents' links change.
+    var places: [LocationKey: Place] = [:]
     var links = StoreLinks()
     var recalls = RecallWaiters()
     var contactsToldAt = NodeInstant(nanoseconds: 0)

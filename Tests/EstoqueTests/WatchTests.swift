@@ -176,7 +176,7 @@ private func edit(_ kind: String, _ document: String) throws -> JournalEntry {
         #expect(line.hasPrefix("       17  1970-01-01T00:00:01.000Z  SELL"))
         #expect(
             line.hasSuffix(
-                "TEA@store-7                                      -2          8          3"
+                "TEA@store-7                                      -2          8          3          0"
             )
         )
         #expect(table.header?.hasPrefix(" POSITION  TIME") == true)

@@ -13,6 +13,35 @@ import Testing
         return node
     }
 
+    @Test func `follow an agent's allotment, and are read again if the bucket has other units`() {
+        let agent = StoreAgent(
+            location: "x",
+            epoch: 1,
+            instance: Reference(unchecked: "a"),
+            settings: StoreSettings(),
+            lastSeen: LogTime(microseconds: 1)
+        )
+        var before = StockLevel()
+        (before.onHand, before.allotted) = (9, 5)
+        var grant = Movement(key: LevelKey(rawValue: 1), after: before.returning(-3))
+        grant.allotted = 3
+        for (allotment, movesHold, expected) in [(5, false, 8), (5, true, nil), (4, false, nil)]
+            as [(Quantity, Bool, Quantity?)]
+        {
+            var items = FeedItems(countMax: 10, bytesMax: 10_000)
+            let shelf = LocatedLevel(
+                place: Place(place("x"), agent: agent),
+                level: before,
+                allotment: allotment
+            )
+            let view = ItemView(item: Item(blank: "a"), levels: [shelf])
+            items.set(FeedItems.Known(view: view, asOf: Position(10)), for: "a")
+            let isKnown = items.apply(grant, movesHold: movesHold, of: "a", at: "x", Position(11))
+            let after = isKnown ? items["a"]?.view?.levels[0].allotment : nil
+            #expect(after == expected)
+        }
+    }
+
     @Test func `are told each movement at its own position`() {
         var items = FeedItems(countMax: 10, bytesMax: 10_000)
         var view = ItemView(
@@ -62,12 +91,12 @@ import Testing
         #expect(!items.contains("asked-about") && !items.contains("0"))
     }
 
-    /// An item at one shop takes some 400 bytes, and one at 200 shops 23,000.
+    /// An item at one shop takes some 400 bytes, and one at 200 shops 16,500.
     @Test(arguments: [(1, 50...100), (200, 5...12)])
     func `are bounded by their count and by their bytes`(shops: Int, kept: ClosedRange<Int>) {
         let view = shop(["a"], shops: shops).with { $0.items["a"] }
         let skus = (0..<1_000).map { SKU(unchecked: "item-\($0)") }
-        var items = FeedItems(countMax: 100, bytesMax: 230_000)
+        var items = FeedItems(countMax: 100, bytesMax: 165_000)
         for sku in skus {
             // Reading one anew takes no more room.
             for _ in 0..<3 { items.set(.init(view: view, asOf: Position(1)), for: sku) }

@@ -1,9 +1,9 @@
 import Ledger
 import NIOCore
+import Replica
 import Testing
 
 @testable import LedgerHTTP
-@testable import Replica
 
 @Suite struct `pages that are kept` {
     private let page = "/v1/availability?" + (0..<20).map { "sku=K\($0)" }.joined(separator: "&")
@@ -42,11 +42,15 @@ import Testing
     @Test func `are made again when the stores' sales are known for longer`() async throws {
         let node = node()
         var shelf = level("x", onHand: 3)
-        shelf.place.agent = Place.Agent(
-            isConnected: true,
-            since: Position(1),
-            knownThrough: LogTime(microseconds: 1)
+        var agent = StoreAgent(
+            location: shelf.place.location,
+            epoch: 1,
+            instance: Reference(unchecked: "a"),
+            settings: StoreSettings(),
+            lastSeen: LogTime(microseconds: 1)
         )
+        agent.link.isConnected = true
+        shelf.place = Place(place("x"), agent: agent)
         node.put("K0", levels: [shelf])
         try await withServer(node) { server in
             for second in UInt64(1)...2 {

@@ -100,10 +100,10 @@ import Testing
         #expect(statuses == [.inStock, .lowStock, .outOfStock, .backorder])
     }
 
-    @Test func `an item takes less than 120 bytes for each shop, also for one that is added`() {
+    @Test func `an item takes less than 90 bytes for each shop, also for one that is added`() {
         var view = ItemView(item: item("a"), levels: (0..<200).map { level("l\($0)", onHand: 1) })
         view.set(level("new", onHand: 1))
-        #expect(100..<120 ~= view.memoryBytes / 201)
+        #expect(70..<90 ~= view.memoryBytes / 201)
     }
 
     @Test func `no more entries are kept than allowed`() {

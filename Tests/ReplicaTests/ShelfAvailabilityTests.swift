@@ -27,14 +27,16 @@ import Testing
             state: .active,
             version: 1
         )
-        var place = Place(location)
-        place.agent = connected.map {
-            Place.Agent(
-                isConnected: $0,
-                since: Position(since),
-                knownThrough: LogTime(microseconds: 100)
-            )
-        }
+        var agent = StoreAgent(
+            location: location.id,
+            epoch: 1,
+            instance: Reference(unchecked: "a"),
+            settings: StoreSettings(),
+            lastSeen: LogTime(microseconds: 100)
+        )
+        agent.knownThrough = agent.lastSeen
+        (agent.link.isConnected, agent.link.since) = (connected == true, Position(since))
+        let place = Place(location, agent: connected == nil ? nil : agent)
         var level = StockLevel()
         (level.onHand, level.allotted) = (onHand, allotment)
         return LocatedLevel(place: place, level: level, allotment: allotment)

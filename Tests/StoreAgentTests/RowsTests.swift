@@ -205,7 +205,12 @@ struct RowsTests {
         for kind in AgentKey.Kind.allCases {
             let bytes = samples.record(kind, "N1").encoded()
             #expect(throws: AgentCodecError.self) { _ = try AgentRecord(kind, bytes + [0]) }
-            for end in 0..<bytes.count {
+            // A line of a count is whole without its damaged units, as earlier releases stored it.
+            var whole = bytes.count
+            if case .counted(let line)? = try? AgentRecord(kind, bytes) {
+                whole = AgentRecord.counted(OpenCountLine(total: line.total)).encoded().count
+            }
+            for end in 0..<bytes.count where end != whole {
                 #expect(throws: AgentCodecError.self) {
                     _ = try AgentRecord(kind, Array(bytes[..<end]))
                 }

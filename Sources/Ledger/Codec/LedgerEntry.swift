@@ -142,7 +142,10 @@ extension LedgerEntry {
         let marked = try cursor.byte(bytes)
         let kind = marked & ~(Layout.pacing | Layout.linking | Layout.skippingRecall)
         let skipsRecall = marked & Layout.skippingRecall != 0
-        guard Layout.request...Layout.movingWithCopies ~= kind else { throw .unknownKind(marked) }
+        let isRequest = kind != Layout.tick && kind != Layout.boundary
+        guard Layout.request...Layout.movingWithCopies ~= kind, isRequest || !skipsRecall else {
+            throw .unknownKind(marked)
+        }
         let group = try cursor.fixed16(bytes)
         guard group == Layout.group else { throw .unknownGroup(group) }
         let stamp = LogTime(microseconds: try cursor.fixed64(bytes))
@@ -166,8 +169,6 @@ extension LedgerEntry {
             )
             request.skipsRecall = skipsRecall
             content = .request(request, digest: hash.value)
-        case _ where skipsRecall:
-            throw .unknownKind(marked)
         case Layout.tick:
             content = .tick
         default:

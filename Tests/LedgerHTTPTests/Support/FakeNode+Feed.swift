@@ -62,8 +62,9 @@ extension FakeNode.State {
             locations.insert(id)
             for sku in items.keys {
                 guard var located = items[sku]?.level(at: id) else { continue }
-                located.place.sellsOnline = sellsOnline
-                located.place.version += 1
+                var edited = place(id.text, online: sellsOnline)
+                edited.version = located.place.version + 1
+                located.place = Place(edited)
                 items[sku]?.set(located)
             }
             return row(.upsertLocation, id.text, position, sequence)
