@@ -1,4 +1,6 @@
-/// A mistake that tests switch on, to show that the simulator finds it. No release build has any.
+/// A mistake that tests switch on, to show that the simulator finds it.
+///
+/// No release build has any.
 package enum AgentBug: String, CaseIterable, Sendable {
     /// Reports recalled units as returned, and goes on selling them.
     case keepsRecalledUnits = "keeps-recalled-units"

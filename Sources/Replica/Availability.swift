@@ -19,7 +19,9 @@ package struct Availability: Equatable, Sendable {
     package var guaranteed: Quantity = 0
     /// False if the location's agent is offline; over all locations, if one that has some of the units is.
     package var isConnected = true
-    /// The time up to which those stores' sales are included. Nil without agents, or if one has never reported.
+    /// The time up to which those stores' sales are included.
+    ///
+    /// Nil without agents, or if one has never reported.
     package var knownThrough: LogTime?
     /// What it costs there; nil for what has no price, or isn't known.
     package var price: Money?

@@ -105,7 +105,9 @@ package struct LocatedLevel: Equatable, Sendable {
     package var place: Place
     package var level: StockLevel
 
-    /// The part of `level.allotted` that the store's agent can return. The rest is held by tills, or frozen.
+    /// The part of `level.allotted` that the store's agent can return.
+    ///
+    /// The rest is held by tills, or frozen.
     package var allotment: Quantity
 
     package init(place: Place, level: StockLevel, allotment: Quantity = 0) {

@@ -47,8 +47,9 @@ extension ReplicaNode {
         }
     }
 
-    /// Asks for a level that these requests work without, but work better with. They don't wait for it.
+    /// Asks for a level that these requests work without, but work better with.
     ///
+    /// They don't wait for it.
     /// Holds never take a ledger off the first level, which would end the way back to the first release. A store's
     /// agent does, because its allotments can't be reserved below ``EntryLevel/storeLinks``.
     /// Once a second at most: it is refused for as long as a member is behind, and takes an admin's place in the queue.

@@ -4,7 +4,9 @@ import Ledger
 extension AgentCore {
     private static var linesMax: Int { LedgerLimits.factLinesMax }
 
-    /// Returns what the ledger has recalled. A customer is waiting, so this doesn't queue behind grants or reviews.
+    /// Returns what the ledger has recalled.
+    ///
+    /// A customer is waiting, so this doesn't queue behind grants or reviews.
     mutating func answerRecalls() throws(Rows.Failure) {
         guard !review.recalls.isEmpty, head.rightsUnknownThrough == nil, trouble == nil else {
             return

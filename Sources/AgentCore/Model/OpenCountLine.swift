@@ -16,7 +16,9 @@ package struct OpenCountLine: Equatable, Sendable {
 
     /// All units, good and damaged.
     package var total: CountLine
-    /// Nil if no part has given a number. Then booking leaves the unavailable units as they are.
+    /// Nil if no part has given a number.
+    ///
+    /// Then booking leaves the unavailable units as they are.
     package var damage: Damage?
 
     package init(total: CountLine, damage: Damage? = nil) {

@@ -5,7 +5,9 @@
 /// first, so the ledger books both and opens a conflict. The conflict's quantity is the correction that is due if
 /// the movements came first. A count that finds no difference can't include any movement, and needs none.
 extension LedgerRules {
-    /// Records a count that did not come from the store's agent. It replaces the conflict of an earlier count.
+    /// Records a count that did not come from the store's agent.
+    ///
+    /// It replaces the conflict of an earlier count.
     static func noteCount<State: LedgerRows>(
         _ line: CountLine,
         at key: LevelKey,

@@ -8,7 +8,9 @@
 extension LedgerRules {
     /// What a request that is short of stock comes to when allotments are taken into account.
     struct ShortageReview {
-        /// The outcome after a recall. A refusal names the units in stores that can't be reached.
+        /// The outcome after a recall.
+        ///
+        /// A refusal names the units in stores that can't be reached.
         var outcome: Outcome
         /// Empty if a recall wouldn't help.
         var levelsToRecall: [LevelView] = []

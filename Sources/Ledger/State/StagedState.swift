@@ -7,7 +7,9 @@ struct StagedState<Base: LedgerState>: LedgerRows {
 
     /// The ledger, as it was but for what was committed.
     private(set) var base: Base
-    /// Whether levels read as if connected stores had returned their allotments. Such rows are never committed.
+    /// Whether levels read as if connected stores had returned their allotments.
+    ///
+    /// Such rows are never committed.
     var assumesRecalls = false
     /// The units that were assumed to be returned, and what was available with them.
     private var assumed: [LevelKey: (units: Quantity, available: Quantity)] = [:]

@@ -31,9 +31,13 @@ extension StoreAgent {
 /// The agent counts as connected again as soon as it reports that it has sent all its facts.
 public struct DisconnectStore: Equatable, Sendable {
     package var location: LocationID
-    /// The version of the agent that was found silent. If it has changed since, the command is refused.
+    /// The version of the agent that was found silent.
+    ///
+    /// If it has changed since, the command is refused.
     package var expectedVersion: UInt64
-    /// The time up to which the store's sales are in the ledger. Nodes know it from heartbeats, which aren't logged.
+    /// The time up to which the store's sales are in the ledger.
+    ///
+    /// Nodes know it from heartbeats, which aren't logged.
     package var knownThrough: LogTime
 
     package init(location: LocationID, expectedVersion: UInt64, knownThrough: LogTime) {

@@ -72,9 +72,13 @@ public struct ItemAvailability: Equatable, Sendable {
     public var available: Quantity
     /// The part of ``available`` that the cluster can promise without asking any store.
     public var guaranteed: Quantity = 0
-    /// False if a store with some of the units is offline. Then only ``guaranteed`` units are sure to be reservable.
+    /// False if a store with some of the units is offline.
+    ///
+    /// Then only ``guaranteed`` units are sure to be reservable.
     public var isConnected = true
-    /// The time up to which the stores' sales are included. Nil without agents, or if one has never reported.
+    /// The time up to which the stores' sales are included.
+    ///
+    /// Nil without agents, or if one has never reported.
     public var knownThrough: LogTime?
     /// Minor units of `currency`.
     public var price: Int64

@@ -4,7 +4,9 @@ import LedgerClient
 
 /// The ledger's things as tables.
 extension Table {
-    /// On hand less the other buckets is what is available. Buckets that are empty in all rows are left out.
+    /// On hand less the other buckets is what is available.
+    ///
+    /// Buckets that are empty in all rows are left out.
     static func levels(_ levels: [LevelView]) -> Table {
         let buckets: [(title: String, units: KeyPath<StockLevel, Quantity>)] = [
             ("ALLOTTED", \.allotted), ("UNAVAILABLE", \.unavailable),

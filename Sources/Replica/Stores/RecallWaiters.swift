@@ -18,7 +18,9 @@ struct RecallWaiters {
 
     var isEmpty: Bool { waiters.isEmpty }
 
-    /// Adds a waiter, and returns the levels that nobody was waiting for yet. Only those need a recall.
+    /// Adds a waiter, and returns the levels that nobody was waiting for yet.
+    ///
+    /// Only those need a recall.
     mutating func add(_ waiter: Waiter) -> Set<LevelKey> {
         guard !waiter.levels.isEmpty else {
             ready.append(waiter)
@@ -31,7 +33,9 @@ struct RecallWaiters {
         return new
     }
 
-    /// Notes changed levels. A waiter is ready when all of its levels have changed.
+    /// Notes changed levels.
+    ///
+    /// A waiter is ready when all of its levels have changed.
     mutating func note(changed levels: some Sequence<LevelKey>) {
         guard !isEmpty else { return }
         for level in levels {

@@ -65,7 +65,9 @@ extension ReplicaLoop {
         resumeRecalls()
     }
 
-    /// The levels that are no newer here than in the answer. A node that is behind may not know their names yet.
+    /// The levels that are no newer here than in the answer.
+    ///
+    /// A node that is behind may not know their names yet.
     private func unchanged(_ views: [LevelView]) throws(StoreError) -> [LevelKey: LevelView] {
         var levels: [LevelKey: LevelView] = [:]
         for view in views {

@@ -29,7 +29,9 @@ extension ReplicaLoop {
         }
     }
 
-    /// Takes up a store's agent as it is now. Returns true if its allotments were frozen by a new epoch.
+    /// Takes up a store's agent as it is now.
+    ///
+    /// Returns true if its allotments were frozen by a new epoch.
     func noteLink(of store: LocationKey) throws(StoreError) -> Bool {
         guard let agent = try agent(of: store) else { return false }
         if agent.link.isConnected {
@@ -88,7 +90,9 @@ extension ReplicaLoop {
         }
     }
 
-    /// The agent, brought up to date by the heartbeats that aren't in the log. Nil if the state can't be read.
+    /// The agent, brought up to date by the heartbeats that aren't in the log.
+    ///
+    /// Nil if the state can't be read.
     private func lastKnownAgent(of store: LocationKey) -> StoreAgent? {
         guard !isStateAway else { return nil }
         do throws(StoreError) {

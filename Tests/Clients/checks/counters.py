@@ -83,11 +83,12 @@ def the_first_payment_is_kept_at_the_till_until_each_member_is_known_to_read_it(
 
         first, second, third = own.nodes
         sku, place = stocked(first, 10)
+        # Before the agent starts, because its first report raises the entry level if every member is known.
+        for node in own.nodes:
+            kill(node)
+        start(first, second)
         with agents.agent(own, place, first.directory / place) as till:
             eventually(lambda: agents.has_told_all(till), 30, "the agent is ready")
-            for node in own.nodes:
-                kill(node)
-            start(first, second)
             payment = {"day": "2026-03-01", "currency": "EUR", "tenders": [{"label": "CARD", "amount": 350}]}
             lines = [{"sku": sku, "quantity": 1, "price": {"amount": 350, "currency": "EUR"}}]
             assert "payment" in post(till, "/v1/sales", {"lines": lines, "payment": payment, "inHand": True})

@@ -6,7 +6,9 @@ import Replica
 struct RecallingRequest {
     var request: Request
     var levels: [LevelView]
-    /// It asks for units that were shown online while all was quiet, so it must be done. It has no timeout.
+    /// It asks for units that were shown online while all was quiet, so it must be done.
+    ///
+    /// It has no timeout.
     let mustSucceed: Bool
 }
 
