@@ -17,7 +17,7 @@ package struct Availability: Equatable, Sendable {
     package var available: Quantity
     /// The part of ``available`` that the cluster can promise without asking any store.
     package var guaranteed: Quantity = 0
-    /// False if the location's agent is offline; over all locations, if one that has some of the units is.
+    /// False if the location's agent is offline or, without a location, if any store with some of the units is.
     package var isConnected = true
     /// The time up to which those stores' sales are included.
     ///

@@ -54,7 +54,7 @@ final class ReplicaLoop {
     /// The last promotion that was given up here.
     var givenUp: GivenUpPromotion?
     var peersAsOf = PeersAsOf()
-    /// The locations that the readers' view has levels of, until they or their agents' links change.
+    /// Cached for the readers' view; an entry is dropped when its location or its agent's link changes.
     var places: [LocationKey: Place] = [:]
     var links = StoreLinks()
     var recalls = RecallWaiters()

@@ -201,6 +201,15 @@ import Testing
         #expect(shop.centre.conflicts.map(\.quantity) == (isSoldAtNode ? [2] : []))
     }
 
+    @Test mutating func `a loss that both head office and the till have counted is booked once`() {
+        shop.ask(Self.count(8, book: 10)) { $0.countStep = .part }
+        atHeadOffice(Self.count(8, book: 10))
+        let stale = shop.ask(Self.count(8, book: 10)) { $0.countStep = .book }
+        #expect(stale.refusal?.reason == .countOutdated)
+        let fresh = shop.ask(Self.count(8, book: 8)) { $0.countStep = .book }
+        #expect(fresh.receipt != nil && shop.level(Shop.cup).onHand == 8)
+    }
+
     /// One of ten is marked as damaged, and nine good ones are counted.
     @Test(arguments: [0, 1, 3] as [Quantity], [true, false])
     mutating func `a count with damaged units leaves the good ones for sale`(

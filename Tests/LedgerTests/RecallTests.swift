@@ -171,6 +171,15 @@ import Testing
         #expect(try scene.conflict(.oversold(scene.key())) == nil)
     }
 
+    @Test func `a store that is frozen is disconnected at once`() throws {
+        var (scene, chain) = Scene.withConnectedStore()
+        var clone = Chain(salt: 7)
+        scene.report(&chain, .sale(1, rights: 1, as: "one"))
+        scene.report(&clone, .sale(1, rights: 1, as: "other"))
+        #expect(try !scene.storeAgent().link.isConnected)
+        #expect(scene.state.journal.last?.relinkedStore == .north && !scene.changes.stores.isEmpty)
+    }
+
     @Test func `a draining store is still granted what it has to sell`() {
         var (scene, _) = Scene.withConnectedStore()
         scene.run(.location(.north, state: .draining), .grant(2))

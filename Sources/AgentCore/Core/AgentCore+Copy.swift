@@ -162,6 +162,7 @@ extension AgentCore {
             }
         }
         for view in row.levels {
+            if row.isCount, row.fact == nil, !isNext { try followCount(view) }
             staged.set(
                 .level(view.level.buckets),
                 AgentKey(isNext ? .nextLevel : .level, view.sku.text)

@@ -45,6 +45,15 @@ extension AgentCore {
         for line in request.countLines { staged.set(nil, AgentKey(.counted, line.sku.text)) }
     }
 
+    /// Moves an open line's book by the difference that head office has booked, so that it isn't booked twice.
+    ///
+    /// The copy must still have the level as it was before that count.
+    mutating func followCount(_ after: LevelView) throws(Rows.Failure) {
+        guard var line = try counted(after.sku) else { return }
+        line.total.book += after.level.onHand - (try level(after.sku).onHand)
+        staged.set(.counted(line), AgentKey(.counted, after.sku.text))
+    }
+
     /// Takes a step that is no fact.
     mutating func noteCount(_ asked: WaitingSale) throws(Rows.Failure) {
         if asked.request.countStep == .discard {

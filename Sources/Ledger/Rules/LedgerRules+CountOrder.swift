@@ -7,11 +7,10 @@
 extension LedgerRules {
     /// Records a count that did not come from the store's agent.
     ///
-    /// It replaces the conflict of an earlier count.
+    /// It replaces the conflict of an earlier count. The state still has the level as it was before this one.
     static func noteCount<State: LedgerRows>(
         _ line: CountLine,
         at key: LevelKey,
-        onHandBefore: Quantity,
         _ state: inout State
     ) throws(State.Failure) {
         guard var agent = try agent(key.location, &state) else { return }
@@ -22,7 +21,7 @@ extension LedgerRules {
         _ = try state.storeRecord(.lastCount(key))
         state.setStoreRecord(.lastCount(agent.lastCountTime), key: .lastCount(key))
         // These units were booked between reading the books and now.
-        try addToCountConflict(onHandBefore - line.book, at: key, cause: nil, &state)
+        try addToCountConflict(state.level(key).onHand - line.book, at: key, cause: nil, &state)
     }
 
     /// Notes a line of a fact that has just been booked, if it can't be ordered against a count.

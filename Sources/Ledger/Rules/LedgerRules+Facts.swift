@@ -34,12 +34,12 @@ extension LedgerRules {
         if command.facts.isEmpty,
             try isFork(before: command.firstSequence, previous, agent, key, &state)
         {
-            return freeze(agent, key, at: command.firstSequence, &state)
+            return freeze(agent, key, at: command.firstSequence, &state, &changes)
         }
         for (index, fact) in command.facts.enumerated() {
             let sequence = command.firstSequence + UInt64(index)
             switch try link(fact, sequence, after: previous, agent, key, &state) {
-            case .forked: return freeze(agent, key, at: sequence, &state)
+            case .forked: return freeze(agent, key, at: sequence, &state, &changes)
             case .known(let fate):
                 fates.append(fate)
                 changes.tally.countRepeatedFact()
@@ -171,10 +171,14 @@ extension LedgerRules {
         _ agent: StoreAgent,
         _ key: LocationKey,
         at sequence: UInt64,
-        _ state: inout State
+        _ state: inout State,
+        _ changes: inout LedgerChanges
     ) -> Outcome {
         var agent = agent
         agent.state = .frozen
+        if agent.link.set(isConnected: false, at: state.header.position) {
+            changes.stores.append(key)
+        }
         agent.version += 1
         state.setStoreRecord(.agent(agent), key: .agent(key))
         let mark = FactMark(location: agent.location, epoch: agent.epoch, sequence: sequence)

@@ -74,6 +74,7 @@ extension LedgerRules {
         )
         var applied: [LevelView] = []
         var outdated: [LevelView] = []
+        var booked: [(line: CountLine, key: LevelKey)] = []
         for (line, asked) in zip(lines, command.lines) {
             let slot = try sheet.slot(of: line.key, &state)
             if let version = asked.bookVersion, version != sheet.level(slot).version {
@@ -83,21 +84,14 @@ extension LedgerRules {
             guard sheet.add(line.quantity, to: .onHand, slot) else {
                 return .refused(.quantityOverflow(line.sku, line.location))
             }
-            if origin.usesStoreLinks, !sheet.isFact {
-                // The sheet has the difference already.
-                try noteCount(
-                    asked,
-                    at: line.key,
-                    onHandBefore: sheet.level(slot).onHand - line.quantity,
-                    &state
-                )
-            }
             // What is there is known now, whatever an agent that is gone may have sold of it.
             if !sheet.isFact, sheet.level(slot).allotted > 0 {
                 try freeFrozen(line.key, slot, &state, &sheet)
             }
             applied.append(line.view(sheet.level(slot)))
+            if origin.usesStoreLinks, !sheet.isFact { booked.append((asked, line.key)) }
         }
+        for (line, key) in booked { try noteCount(line, at: key, &state) }
         return applied.isEmpty
             ? .refused(.countOutdated(outdated))
             : .counted(applied: applied, outdated: outdated)

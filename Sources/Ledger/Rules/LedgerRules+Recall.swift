@@ -1,6 +1,6 @@
 /// Recall on demand: a request that lacks only units which connected stores hold is not refused.
 ///
-/// 1. The request gets a provisional answer that names those levels. Nothing is written.
+/// 1. The request gets a provisional answer that names those levels. The answer is neither journaled nor remembered.
 /// 2. Its node submits a ``RecallAllotment``, and each agent returns its allotment with a durable fact.
 /// 3. The node submits the request again, and the ordinary rules decide.
 ///
@@ -63,7 +63,7 @@ extension LedgerRules {
             for index in shortages.indices {
                 for key in try allottedLevels(of: shortages[index], limit: limit, &state) {
                     guard let (agent, allotment) = try state.agentAllotment(key) else { continue }
-                    let isRecalled = recalling && agent.answersRecalls
+                    let isRecalled = recalling && agent.link.isConnected
                     shortages[index].unreachable +=
                         isRecalled ? allotment.frozen : allotment.allotted
                 }

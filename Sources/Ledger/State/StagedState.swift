@@ -172,7 +172,7 @@ extension StagedState {
         _ key: LevelKey
     ) throws(Failure) -> StockLevel {
         guard assumesRecalls, level.allotted > 0,
-            let (agent, allotment) = try base.agentAllotment(key), agent.answersRecalls,
+            let (agent, allotment) = try base.agentAllotment(key), agent.link.isConnected,
             allotment.open > 0
         else { return level }
         let returned = level.returning(allotment.open)

@@ -19,9 +19,6 @@ package struct StoreLink: Equatable, Sendable {
 }
 
 extension StoreAgent {
-    /// Whether the agent can be expected to answer a recall.
-    package var answersRecalls: Bool { link.isConnected && state == .active }
-
     /// Whether facts may still arrive that happened before the last count.
     package var hasUnorderedCount: Bool { lastCountTime > knownThrough }
 }
@@ -60,7 +57,9 @@ extension JournalRow {
         let isChanged =
             switch (kind, outcome) {
             case (.submitFacts, .facts?): reason == .storeConnected
-            case (.disconnectStore, .store?), (.revokeAllotment, .allotments?): true
+            case (.disconnectStore, .store?), (.revokeAllotment, .allotments?),
+                (.submitFacts, .refused(.forked)?):
+                true
             // The first agent of a store, and one that takes over, have no facts yet.
             case (.registerStore, .store(let agent)?): agent.lastSequence == 0
             default: false

@@ -62,13 +62,14 @@ extension FeedSource {
 
     private func convert(_ entry: HistoryEntry) -> Conversion {
         let position = entry.row.position
+        // Before refusals are skipped, because the one that freezes a store also disconnects it.
+        if let id = entry.row.relinkedStore {
+            return convert(edited: id, isLinkOnly: true, at: position)
+        }
         guard !entry.isRefusal else { return .done }
         guard entry.skus.allSatisfy(items.contains) else { return fetch(unknownAhead()) }
         if let sku = entry.editedItem { return convert(edited: sku, at: position) }
         if let id = entry.editedLocation { return convert(edited: id, at: position) }
-        if let id = entry.row.relinkedStore {
-            return convert(edited: id, isLinkOnly: true, at: position)
-        }
         if let offer = entry.row.offer { return convert(offer, at: position) }
         // First all, then the records: such an entry is converted whole or not at all.
         for named in entry.movements {

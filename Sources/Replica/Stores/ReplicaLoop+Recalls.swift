@@ -29,7 +29,7 @@ extension ReplicaLoop {
             }
             let waiter = RecallWaiters.Waiter(levels: Set(levels.value.keys), expiry: expiry) {
                 [self] unanswered in
-                // A store that had only a moment to answer, or whose answer this node may lack, isn't to blame.
+                // Disconnect a store only if it had at least half the timeout, and this node wasn't behind.
                 if failure == nil, (.now() - begun) * 2 >= timeout {
                     for store in Set(unanswered.map(\.location)).sorted() { disconnect(store) }
                 }
