@@ -317,6 +317,7 @@ def a_till_that_is_cut_off_says_so_and_what_it_may_still_sell(shop):
             shop.resume_all()
         expect(page.locator("#standing")).to_have_attribute("data-state", "connected", timeout=NOTICED_MS)
         expect(page.locator("#standing-outbox")).to_have_text("All synced", timeout=NOTICED_MS)
+        page.locator("#query").fill(sku)
         expect(page.locator(f'.item[data-sku="{sku}"] .item-stock')).to_have_text("19 in stock")
 
 

@@ -205,7 +205,6 @@ export const portuguese = {
   "The part of `available` that can be promised without asking any store.": "A parte de `available` que pode ser prometida sem consultar nenhuma loja.",
   "False if a store is offline. Then only `guaranteed` units are sure to be reservable.": "Falso se uma loja está offline. Nesse caso, só é certo poder reservar as unidades de `guaranteed`.",
   "The stores' sales up to this time are included. Null without an agent, or before its first report.": "As vendas das lojas até este momento estão incluídas. Nulo sem agente, ou antes do primeiro contato dele.",
-  "Further units that are allotted to a store that can't be reached.": "Outras unidades, alocadas a uma loja que está sem conexão.",
   "There may be more than `available`.": "Pode haver mais que `available`.",
   "What people call it.": "Como as pessoas o chamam.",
   "Named properties.": "Propriedades com nome.",
