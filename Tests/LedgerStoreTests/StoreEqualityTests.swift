@@ -57,7 +57,7 @@ struct StoreEqualityTests {
 
     /// A history without conflicts would prove nothing.
     private func expectEverything(in ledger: InMemoryLedgerState, _ keys: Set<StoreRecordKey>) {
-        for kind in StoreRecordKey.Kind.allCases {
+        for kind in StoreHistory.recordKinds {
             #expect(keys.contains { $0.kind == kind }, "a record of kind \(kind)")
         }
         for kind in 23...32 as ClosedRange<UInt8> {

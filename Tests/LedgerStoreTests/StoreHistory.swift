@@ -355,3 +355,8 @@ extension StoreHistory {
         return "\(padded.prefix(8))-0000-4000-9000-0000\(padded.suffix(8))"
     }
 }
+
+extension StoreHistory {
+    /// The kinds of records that it makes; its entries don't use store links, so no count is recorded.
+    static let recordKinds = StoreRecordKey.Kind.allCases.filter { $0 != .lastCount }
+}

@@ -22,7 +22,7 @@ struct StoreVerifyTests {
     }
 
     private func hasEverything(_ ledger: InMemoryLedgerState) -> Bool {
-        StoreRecordKey.Kind.allCases.allSatisfy { !ledger.storeRecords($0).isEmpty }
+        StoreHistory.recordKinds.allSatisfy { !ledger.storeRecords($0).isEmpty }
             && ledger.speaking != nil && ledger.openRights != nil
     }
 
