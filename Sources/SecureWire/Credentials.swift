@@ -4,6 +4,9 @@ import NIOSSL
 /// What was read from a folder, ready for connections.
 struct Credentials: Sendable {
     let files: CertificateFiles
+    let authorities: [NIOSSLCertificate]
+    /// The process's own certificate, then its intermediates; empty if it has none.
+    let chain: [NIOSSLCertificate]
     /// The first moment when a certificate of its own, or every authority, isn't valid any more.
     let validUntil: Date
     /// The first moment when its certificates, and an authority, are valid.
@@ -12,6 +15,8 @@ struct Credentials: Sendable {
     let servers: Servers?
     let toNodes: NIOSSLContext
     let toServers: NIOSSLContext
+    /// For a server on this machine, whose certificate ``HandshakeWords`` matches with the address.
+    let toThisMachine: NIOSSLContext
 
     struct Servers: Sendable {
         let nodes: NIOSSLContext
@@ -19,6 +24,14 @@ struct Credentials: Sendable {
         let http: NIOSSLContext
         let both: NIOSSLContext
     }
+
+    /// BoringSSL's defaults, with P-521 and Ed25519 added.
+    private static let signatureAlgorithms: [SignatureAlgorithm] = [
+        .ecdsaSecp256R1Sha256, .rsaPssRsaeSha256, .rsaPkcs1Sha256,
+        .ecdsaSecp384R1Sha384, .rsaPssRsaeSha384, .rsaPkcs1Sha384,
+        .ecdsaSecp521R1Sha512, .rsaPssRsaeSha512, .rsaPkcs1Sha512,
+        .ed25519, .rsaPkcs1Sha1,
+    ]
 
     init(_ files: CertificateFiles, in folder: CertificateFolder) throws(CertificateProblem) {
         self.files = files
@@ -31,9 +44,16 @@ struct Credentials: Sendable {
                 let key = try NIOSSLPrivateKey(bytes: key, format: .pem)
                 own = (chain.map { .certificate($0) }, .privateKey(key))
             } catch {
-                throw CertificateProblem("\(CertificateFolder.key) has no private key in PEM")
+                guard String(decoding: key, as: UTF8.self).contains("ENCRYPTED") else {
+                    throw CertificateProblem("\(CertificateFolder.key) has no private key in PEM")
+                }
+                throw CertificateProblem(
+                    "\(folder.path)/\(CertificateFolder.key) is encrypted with a passphrase. Replace it with the "
+                        + "output of 'openssl pkey -in \(CertificateFolder.key)', readable by its owner only"
+                )
             }
         }
+        (self.authorities, self.chain) = (authorities, chain)
         let latest = authorities.map(\.notValidAfter).max() ?? 0
         let first = (chain.map(\.notValidAfter) + [latest]).min() ?? latest
         validUntil = Date(timeIntervalSince1970: TimeInterval(first))
@@ -43,6 +63,7 @@ struct Credentials: Sendable {
 
         var client = TLSConfiguration.makeClientConfiguration()
         client.minimumTLSVersion = .tlsv12
+        client.verifySignatureAlgorithms = Self.signatureAlgorithms
         client.trustRoots = .certificates(authorities)
         if let own {
             client.certificateChain = own.chain
@@ -55,6 +76,12 @@ struct Credentials: Sendable {
             self.toNodes = try NIOSSLContext(configuration: toNodes)
             client.applicationProtocols = ["h2"]
             toServers = try NIOSSLContext(configuration: client)
+            client.certificateVerification = .noHostnameVerification
+            // A single node may have a certificate for servers only. It would reject that from its own imports.
+            if chain.first?.permits(.client) == false {
+                (client.certificateChain, client.privateKey) = ([], nil)
+            }
+            toThisMachine = try NIOSSLContext(configuration: client)
             servers = try own.map { own in
                 var server = TLSConfiguration.makeServerConfigurationWithMTLS(
                     certificateChain: own.chain,
@@ -62,11 +89,14 @@ struct Credentials: Sendable {
                     trustRoots: .certificates(authorities)
                 )
                 server.minimumTLSVersion = .tlsv12
+                server.verifySignatureAlgorithms = Self.signatureAlgorithms
                 let nodes = try NIOSSLContext(configuration: server)
                 // Who shows a certificate must have a good one; tokens do for the others.
                 server.certificateVerification = .optionalVerification
                 server.applicationProtocols = ["h2"]
                 let rpc = try NIOSSLContext(configuration: server)
+                // Without the authorities' names, a browser offers its user every personal certificate that it has.
+                server.sendCANameList = true
                 server.applicationProtocols = ["http/1.1"]
                 let http = try NIOSSLContext(configuration: server)
                 // The first that the client knows: browsers offer both, clients of gRPC only the second.

@@ -1,33 +1,54 @@
 import Foundation
 import NIOCore
 import NIOSSL
-import SwiftASN1
-import X509
+import NIOTLS
 
 extension ChannelPipeline {
-    /// Puts TLS next to the socket, and behind it whoever says in plain words why it failed.
-    func secure(_ handler: NIOSSLHandler) throws {
-        try syncOperations.addHandler(HandshakeWords(handler), position: .first)
+    /// Puts TLS next to the socket, and ``HandshakeWords`` behind it.
+    func secure(_ handler: NIOSSLHandler, to server: LocalServer? = nil) throws {
+        try syncOperations.addHandler(HandshakeWords(handler, server: server), position: .first)
         try syncOperations.addHandler(handler, position: .first)
     }
 }
 
-/// Makes errors of TLS ones that an admin can act on.
+/// Makes the checks that TLS leaves out at the end of a handshake, and turns TLS errors into plain messages.
 final class HandshakeWords: ChannelInboundHandler {
     typealias InboundIn = NIOAny
 
     private let handler: NIOSSLHandler
+    private let server: LocalServer?
+    private var isRejected = false
 
-    init(_ handler: NIOSSLHandler) { self.handler = handler }
+    init(_ handler: NIOSSLHandler, server: LocalServer?) {
+        (self.handler, self.server) = (handler, server)
+    }
 
     /// The common name in the certificate that the other side has shown, if any; read once.
-    private(set) lazy var peerName: String? = {
-        guard let der = try? handler.peerCertificate?.toDERBytes(),
-            let certificate = try? Certificate(derEncoded: der)
-        else { return nil }
-        let names = certificate.subject.flatMap { $0 }
-        return names.last { $0.type == .NameAttributes.commonName }.flatMap { String($0.value) }
-    }()
+    private(set) lazy var peerName: String? = handler.peerCertificate?.commonName
+
+    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        guard case .handshakeCompleted? = event as? TLSUserEvent, let rejection else {
+            return context.fireUserInboundEventTriggered(event)
+        }
+        isRejected = true
+        // Closing comes first, because it discards the writes that wait for the handshake.
+        context.close(promise: nil)
+        context.fireErrorCaught(CertificateProblem("TLS: " + rejection))
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        if !isRejected { context.fireChannelRead(data) }
+    }
+
+    /// Why a connection must end although its handshake has succeeded.
+    private var rejection: String? {
+        guard let certificate = handler.peerCertificate else { return nil }
+        // BoringSSL does not verify the certificate again when a session is resumed.
+        if let lapse = certificate.lapse(at: .now) {
+            return "the other side's certificate \(lapse)"
+        }
+        return server?.accepts(certificate) == false ? Self.wrongHost : nil
+    }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         switch error {
@@ -53,18 +74,18 @@ final class HandshakeWords: ChannelInboundHandler {
         guard let certificate = handler.peerCertificate else {
             return "the other side's certificate is not valid"
         }
-        let now = Date().timeIntervalSince1970
-        if Double(certificate.notValidAfter) < now {
-            let end = Date(timeIntervalSince1970: TimeInterval(certificate.notValidAfter))
-            return "the other side's certificate expired on \(end.formatted(.iso8601))"
+        if let lapse = certificate.lapse(at: .now) {
+            return "the other side's certificate \(lapse)"
         }
-        if Double(certificate.notValidBefore) > now {
-            let start = Date(timeIntervalSince1970: TimeInterval(certificate.notValidBefore))
-            return "the other side's certificate is not valid before \(start.formatted(.iso8601))"
+        let usage: CertificateUsage = handler is NIOSSLServerHandler ? .client : .server
+        guard certificate.permits(usage) else {
+            return "the other side's certificate lacks the extended key usage \(usage.rawValue)"
         }
         return "the other side's certificate is of no authority in \(CertificateFolder.authority), "
             + "or of one that has expired"
     }
+
+    private static let wrongHost = "the other side's certificate is for another host or address"
 
     private static let known: [(mark: String, words: String)] = [
         ("WRONG_VERSION_NUMBER", "the other side speaks plain text"),
@@ -75,7 +96,12 @@ final class HandshakeWords: ChannelInboundHandler {
         ("UNKNOWN_CA", "the other side doesn't trust the authority of this certificate"),
         ("BAD_CERTIFICATE", "the other side doesn't accept this certificate"),
         ("CERTIFICATE_UNKNOWN", "the other side doesn't accept this certificate"),
-        ("failedToValidateHostname", "the other side's certificate is for another host or address"),
+        ("failedToValidateHostname", wrongHost),
+        ("UNSUPPORTED_CERTIFICATE", "the other side rejects this certificate's key usage"),
+        (
+            "NO_COMMON_SIGNATURE_ALGORITHMS",
+            "the other side doesn't support this certificate's type of key; P-256 and RSA work everywhere"
+        ),
         (
             "serverHostnameImpossibleToMatch",
             "no certificate can have that name; use an address, or a name without underscores"

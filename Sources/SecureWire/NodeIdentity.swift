@@ -1,8 +1,6 @@
 import Foundation
 package import NIOCore
 import NIOSSL
-import SwiftASN1
-import X509
 
 /// Which nodes a certificate speaks for.
 ///
@@ -11,40 +9,55 @@ import X509
 enum NodeIdentity {
     static let scheme = "estoque:node:"
 
-    static func speaks(_ certificate: Certificate, for node: String, at host: String?) -> Bool {
-        guard let names = try? certificate.extensions.subjectAlternativeNames else { return false }
-        let nodes = names.compactMap { name -> String? in
-            guard case .uniformResourceIdentifier(let text) = name, text.hasPrefix(scheme) else {
-                return nil
-            }
-            return String(text.dropFirst(scheme.count))
-        }
+    static func speaks(_ certificate: NIOSSLCertificate, for node: String, at host: String?) -> Bool
+    {
+        let nodes = nodes(in: certificate)
         if !nodes.isEmpty { return nodes.contains(node) }
-        guard let host else { return false }
-        let address = CertifiedHost.address(host)
-        return names.contains { name in
-            switch name {
-            case .dnsName(let pattern): address == nil && CertifiedHost.matches(host, pattern)
-            case .ipAddress(let bytes): address.map { $0.elementsEqual(bytes.bytes) } ?? false
-            default: false
-            }
+        return host.map(certificate.isFor) ?? false
+    }
+
+    /// Returns why other nodes would not accept a certificate as that of `node`, or nil.
+    ///
+    /// With no `hosts`, the node's address is unknown, and only a certificate that names other nodes is rejected.
+    static func rejection(
+        of certificate: NIOSSLCertificate,
+        as node: String,
+        at hosts: [String]
+    ) -> String? {
+        let (file, nodes) = (CertificateFolder.certificate, nodes(in: certificate))
+        guard nodes.isEmpty else {
+            return nodes.contains(node)
+                ? nil
+                : "\(file) is for the node \(nodes.joined(separator: ", ")), and this is \(node). Use the folder "
+                    + "that was made for \(node)"
         }
+        guard let host = hosts.first, !hosts.contains(where: certificate.isFor) else { return nil }
+        return
+            "\(file) names neither this node nor its host. Get a certificate with the URI \(scheme)\(node) or "
+            + "the host \(host) among its subject alternative names"
+    }
+
+    private static func nodes(in certificate: NIOSSLCertificate) -> [String] {
+        certificate.uris.filter { $0.hasPrefix(scheme) }.map { String($0.dropFirst(scheme.count)) }
     }
 }
 
 /// Host names as certificates have them.
-enum CertifiedHost {
+package enum CertifiedHost {
     /// The bytes of an IP address; nil for a name.
-    static func address(_ host: String) -> [UInt8]? {
-        switch try? SocketAddress(ipAddress: host, port: 0) {
-        case .v4(let address): withUnsafeBytes(of: address.address.sin_addr) { Array($0) }
-        case .v6(let address): withUnsafeBytes(of: address.address.sin6_addr) { Array($0) }
-        default: nil
+    package static func address(_ host: String) -> [UInt8]? {
+        guard let text = (try? SocketAddress(ipAddress: host, port: 0))?.ipAddress else {
+            return nil
         }
+        for (family, length) in [(AF_INET, 4), (AF_INET6, 16)] {
+            var bytes = [UInt8](repeating: 0, count: length)
+            if inet_pton(family, text, &bytes) == 1 { return bytes }
+        }
+        return nil
     }
 
     /// Whether a client can find it in a certificate: an address, or a name of which the first label may be `*`.
-    static func isMatchable(_ host: String) -> Bool {
+    package static func isMatchable(_ host: String) -> Bool {
         let name = host.hasPrefix("*.") ? host.dropFirst(2) : host[...]
         let isName = name.allSatisfy {
             $0.isASCII && ($0.isLetter || $0.isNumber || "-.".contains($0))
@@ -57,7 +70,7 @@ enum CertifiedHost {
         let host = host.lowercased().split(separator: ".", omittingEmptySubsequences: false)
         let pattern = pattern.lowercased().split(separator: ".", omittingEmptySubsequences: false)
         guard host.count == pattern.count, host.count > 0 else { return false }
-        let isWild = pattern[0] == "*" && pattern.count > 2
+        let isWild = pattern[0] == "*" && pattern.count > 1
         return (isWild || host[0] == pattern[0]) && host.dropFirst() == pattern.dropFirst()
     }
 }
@@ -80,11 +93,11 @@ extension SecureWire {
         guard let handler = try? pipeline.handler(type: NIOSSLHandler.self) else {
             return allowsPlaintext ? nil : "\(node) speaks plain text"
         }
-        guard let der = try? handler.peerCertificate?.toDERBytes(),
-            let certificate = try? Certificate(derEncoded: der)
-        else { return "\(node) has no certificate that can be read" }
+        guard let certificate = handler.peerCertificate else {
+            return "\(node) shows no certificate"
+        }
         guard NodeIdentity.speaks(certificate, for: node, at: host) else {
-            return "the certificate of \(certificate.subject) doesn't speak for \(node)"
+            return "the certificate of \(certificate.quotedSubject) doesn't speak for \(node)"
         }
         return nil
     }

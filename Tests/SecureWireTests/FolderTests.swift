@@ -1,8 +1,7 @@
 import Foundation
-import SwiftASN1
+import NIOSSL
 import TestSupport
 import Testing
-import X509
 
 @testable import SecureWire
 
@@ -69,6 +68,8 @@ import X509
         (.client("x", hosts: ["db1.shop.example"]), "n1", "DB1.shop.example", true),
         (.client("x", hosts: ["*.shop.example"]), "n1", "db1.shop.example", true),
         (.client("x", hosts: ["*.shop.example"]), "n1", "a.db1.shop.example", false),
+        (.client("x", hosts: ["*.estoque"]), "n1", "estoque-0.estoque", true),
+        (.client("x", hosts: ["*.estoque"]), "n1", "estoque", false),
         (.client("x", hosts: ["10.0.0.1"]), "n1", "10.0.0.1", true),
         (.client("x", hosts: ["10.0.0.1"]), "n1", "10.0.0.2", false),
         (.client("x", hosts: ["::1"]), "n1", "::1", true),
@@ -82,9 +83,7 @@ import X509
         let folders = try Folders()
         try folders.issue("it", holder)
         let file = folders.directory.path("it/certificate.pem")
-        let certificate = try Certificate(
-            pemEncoded: String(contentsOfFile: file, encoding: .utf8)
-        )
+        let certificate = try #require(try NIOSSLCertificate.fromPEMFile(file).first)
         #expect(NodeIdentity.speaks(certificate, for: node, at: host) == speaks)
     }
 }

@@ -15,11 +15,18 @@ struct CertificateWatch: Service {
 
     let wire: SecureWire
     let logger: Logger
+    /// A node's role changes with its cluster's members.
+    var role: @Sendable () -> SecureWire.Role = { .agent }
 
     func run() async throws {
-        // The same complaint is told once.
+        // Each message is logged once.
         var (complaint, warned) = ("", "")
+        var testedRole: SecureWire.Role?
         while !Task.isShuttingDownGracefully {
+            if case let role = role(), role != testedRole {
+                logPeerRejection(as: role)
+                testedRole = role
+            }
             if let warning = Self.warning(of: wire, at: .now), warning != warned {
                 logger.warning("\(warning)", metadata: ["folder": "\(wire.folder.path)"])
                 warned = warning
@@ -30,7 +37,8 @@ struct CertificateWatch: Service {
                 return
             }
             do throws(CertificateProblem) {
-                if try wire.refresh() {
+                if try wire.refresh(as: role()) {
+                    testedRole = nil
                     logger.notice(
                         "new certificates",
                         metadata: ["valid.until": "\(wire.validUntil.formatted(.iso8601))"]
@@ -41,11 +49,23 @@ struct CertificateWatch: Service {
                 guard error.description != complaint else { continue }
                 complaint = error.description
                 logger.error(
-                    "the new certificates can't be used; those from before stay",
-                    metadata: ["reason": "\(complaint)"]
+                    "renewal rejected: the current certificate stays in use; correct the files before a restart",
+                    metadata: ["folder": "\(wire.folder.path)", "reason": "\(complaint)"]
                 )
             }
         }
+    }
+
+    /// A node that was started alone may have a certificate that peers reject, and may have been given peers since.
+    private func logPeerRejection(as role: SecureWire.Role) {
+        guard case .node(let node, let hosts, let hasPeers) = role,
+            let reason = wire.peerRejection(as: node, at: hosts)
+        else { return }
+        logger.log(
+            level: hasPeers ? .error : .warning,
+            "no other node can accept this node's certificate",
+            metadata: ["folder": "\(wire.folder.path)", "reason": "\(reason)"]
+        )
     }
 
     /// Changes once a day; an agent has no metrics that would tell of this.
@@ -70,7 +90,17 @@ extension SecureWire {
         { channel in try self.accept(channel, from: callers) }
     }
 
-    var expirySample: NodeMetrics.Sample {
+    var samples: [NodeMetrics.Sample] {
+        let rejected = NodeMetrics.Sample(
+            "estoque_certificate_renewal_rejected",
+            .gauge,
+            hasRejectedRenewal ? 1 : 0,
+            help: "1 while this node ignores new files in its certificate folder; its log says why."
+        )
+        return [expirySample, rejected]
+    }
+
+    private var expirySample: NodeMetrics.Sample {
         NodeMetrics.Sample(
             "estoque_certificate_expiry_timestamp_seconds",
             .gauge,
