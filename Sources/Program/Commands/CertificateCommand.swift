@@ -14,7 +14,8 @@ struct CertificateCommand: ParsableCommand {
             estoque certificate client lisbon --authority ca --to lisbon-certificates
 
             A process takes its folder with --certificates, and new files in it within ten seconds. Certificates of \
-            your company's own authority do as well: authority.pem, certificate.pem and key.pem.
+            your company's own authority do as well: authority.pem, certificate.pem and key.pem. For a new cluster, \
+            'estoque cluster init' makes all folders at once.
             """,
         subcommands: [
             CertificateForAuthority.self, CertificateForNode.self, CertificateForClient.self,
@@ -34,14 +35,17 @@ struct CertificateForAuthority: ParsableCommand {
             """
     )
 
+    static let defaultName = "Estoque authority"
+    static let defaultDays = 3_650
+
     @Argument(help: "The folder to make.")
     var folder: String
 
     @Option(name: .long, help: "What the authority is called.")
-    var name = "Estoque authority"
+    var name = defaultName
 
     @Option(name: .long, help: "For how many days it is valid, 1 to 7300.")
-    var days = 3_650
+    var days = defaultDays
 
     func validate() throws { try Days.check(days, max: 7_300) }
 
@@ -110,6 +114,7 @@ struct CertificateForClient: ParsableCommand {
 package struct CertificateOrder: ParsableArguments {
     /// Whoever is on the same machine asks there.
     package static let local = ["localhost", "127.0.0.1", "::1"]
+    static let defaultDays = 730
 
     @Option(name: .long, help: "The authority's folder.")
     var authority: String
@@ -118,7 +123,7 @@ package struct CertificateOrder: ParsableArguments {
     var folder: String
 
     @Option(name: .long, help: "For how many days it is valid, 1 to 3650.")
-    var days = 730
+    var days = defaultDays
 
     package func validate() throws { try Days.check(days, max: 3_650) }
 
