@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/auxv.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #ifndef ESTOQUE_VERSION
@@ -14,16 +15,27 @@
 #endif
 
 static char **arguments;
+static int parent_death_signal;
 
 /// The system hands every constructor what it hands to main.
 __attribute__((constructor)) static void remember(int count, char **values) {
     (void)count;
     arguments = values;
+    prctl(PR_GET_PDEATHSIG, &parent_death_signal);
 }
 
 const char *estoque_version(void) { return ESTOQUE_VERSION; }
 
 char *const *estoque_arguments(void) { return arguments; }
+
+void estoque_exit_at_once_on_crash(void) {
+    if (getenv("SWIFT_BACKTRACE")) return;
+    const int crashes[] = {SIGQUIT, SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGTRAP};
+    for (size_t i = 0; i < sizeof crashes / sizeof *crashes; i++) {
+        // A signal that the parent had ignored stays ignored.
+        if (signal(crashes[i], SIG_DFL) == SIG_IGN) signal(crashes[i], SIG_IGN);
+    }
+}
 
 void estoque_keep_freed_memory(void) {
     mallopt(M_TOP_PAD, 32 << 20);
@@ -49,6 +61,8 @@ void estoque_become(const char *program, char *const *words) {
     sigset_t none, blocked;
     sigemptyset(&none);
     pthread_sigmask(SIG_SETMASK, &none, &blocked);
+    // Only the main thread has the parent-death signal, and the new program keeps the settings of the calling thread.
+    prctl(PR_SET_PDEATHSIG, (unsigned long)parent_death_signal);
     execv(program, words);
     pthread_sigmask(SIG_SETMASK, &blocked, NULL);
 }

@@ -16,8 +16,8 @@ package final class GRPCHealthService: Sendable {
 
     /// The name of the health service itself.
     package static let serviceName = "grpc.health.v1.Health"
-    /// Watchers beyond this are refused.
-    package static let watchersMax = 1_024
+    /// A watcher keeps the name of its service, so that name must be short.
+    private static let serviceNameBytesMax = 256
 
     private struct State {
         var statuses: [String: ServingStatus] = [:]
@@ -93,18 +93,20 @@ package final class GRPCHealthService: Sendable {
         }
     }
 
+    /// Watchers have no limit beside the server's limits on calls and memory.
+    ///
+    /// A client that checks health keeps a Watch on each connection, and makes no other call there once that is refused.
     private func watch(_ service: String, _ call: GRPCServerCall) {
+        guard service.utf8.count <= Self.serviceNameBytesMax else {
+            let text = "a service's name has at most \(Self.serviceNameBytesMax) bytes"
+            return call.fail(GRPCStatus(.invalidArgument, text))
+        }
         let handle = call.handle
-        let begun = state.withLock { state -> (key: UInt64, status: ServingStatus)? in
-            guard state.watchers.count < Self.watchersMax else { return nil }
+        let begun = state.withLock { state -> (key: UInt64, status: ServingStatus) in
             let key = state.nextWatcher
             state.nextWatcher += 1
             state.watchers[key] = Watcher(service: service, call: handle)
             return (key, state.statuses[service] ?? .serviceUnknown)
-        }
-        guard let begun else {
-            call.fail(GRPCStatus(.resourceExhausted, "too many watchers"))
-            return
         }
         call.onEvent = { [unowned call] event in
             switch event {

@@ -16,6 +16,8 @@ package struct GRPCRouter: Sendable {
     }
 
     private var handlers: [String: Handler] = [:]
+    /// Sees every well-formed call as it arrives, also one that reaches no method.
+    package var observer: (@Sendable (GRPCServerCall) -> Void)?
     /// Looks at every call before its method does; a status that it returns ends the call.
     package var admission: (@Sendable (GRPCServerCall) -> GRPCStatus?)?
 

@@ -30,8 +30,11 @@ package final class GRPCServerCall: WireStream {
     package let deadline: NIODeadline?
     /// What happens next; let go when the call is finished.
     package var onEvent: ((GRPCServerCallEvent) -> Void)?
+    /// Sent with the answer's first header block, also if the call fails.
+    package var responseMetadata = GRPCMetadata()
 
     private let headers: HPACKHeaders
+    private var endObservers: [(GRPCStatus) -> Void] = []
     private var requestHandler: GRPCRouter.RequestHandler?
     private var request: ByteBuffer?
     private var aside: WorkAside?
@@ -50,6 +53,19 @@ package final class GRPCServerCall: WireStream {
 
     /// The caller's own headers.
     package var metadata: GRPCMetadata { GRPCMetadata(received: headers) }
+
+    /// The first value of one header, unchecked.
+    ///
+    /// This is cheaper than ``metadata``, which copies all of them.
+    package func header(_ name: String) -> String? { headers.first(name: name) }
+
+    /// All values of a header that is a list with commas.
+    package func headerList(_ name: String) -> [String] { headers[canonicalForm: name] }
+
+    /// Calls `observer` once with the status that ends the call, whichever side ends it.
+    package func whenEnded(_ observer: @escaping (GRPCStatus) -> Void) {
+        endObservers.append(observer)
+    }
 
     /// Where the caller is.
     package var peerAddress: SocketAddress? { wire.channel.remoteAddress }
@@ -104,7 +120,7 @@ package final class GRPCServerCall: WireStream {
         guard !isFinished, !isAnswerBegun else { return }
         isAnswerBegun = true
         var headers = StatusHeaders.answer
-        metadata.write(to: &headers)
+        responseMetadata.followed(by: metadata).write(to: &headers)
         write(headers: headers, endStream: false)
     }
 
@@ -117,10 +133,7 @@ package final class GRPCServerCall: WireStream {
             let text = "too many long answers wait on this connection; ask again"
             return giveUp(GRPCStatus(.unavailable, text))
         }
-        if !isAnswerBegun {
-            isAnswerBegun = true
-            write(headers: StatusHeaders.answer, endStream: false)
-        }
+        if !isAnswerBegun { sendInitialMetadata(GRPCMetadata()) }
         write(message: message)
     }
 
@@ -133,11 +146,11 @@ package final class GRPCServerCall: WireStream {
     /// Ends the call.
     package func finish(_ status: GRPCStatus = .ok, trailers: GRPCMetadata = [:]) {
         guard !isFinished else { return }
-        end()
+        end(status)
         let block =
             isAnswerBegun
             ? StatusHeaders.trailers(status, trailers)
-            : StatusHeaders.trailersOnly(status, trailers)
+            : StatusHeaders.trailersOnly(status, responseMetadata.followed(by: trailers))
         write(headers: block, endStream: true)
     }
 
@@ -166,28 +179,31 @@ package final class GRPCServerCall: WireStream {
 
     /// Answers what isn't gRPC in HTTP's own terms.
     func refuse(_ refusal: RequestHead.Refusal) {
-        end()
+        end(refusal.status)
         let block = StatusHeaders.trailersOnly(
             httpStatus: refusal.httpStatus,
             refusal.status,
-            [:]
+            responseMetadata
         )
         write(headers: block, endStream: true)
     }
 
     /// Resets the stream of a request that isn't one.
     func abort() {
-        end()
+        end(GRPCStatus(.internal, "the request is malformed"))
         wire.reset(id, code: .protocolError)
     }
 
-    private func end() {
+    private func end(_ status: GRPCStatus) {
         isFinished = true
         onEvent = nil
         requestHandler = nil
         request = nil
         aside.take()?.drop()
         stopListening()
+        let observers = endObservers
+        endObservers = []
+        for observer in observers { observer(status) }
     }
 
     /// Fails the call without its handler, and tells it.
@@ -200,7 +216,7 @@ package final class GRPCServerCall: WireStream {
     /// Ends the call without its handler, and tells it.
     private func cancel(_ status: GRPCStatus) {
         let tell = onEvent
-        end()
+        end(status)
         tell?(.cancelled(status))
     }
 

@@ -56,6 +56,7 @@ final class ServerConnection: WireConnectionOwner {
             call.abort()
             return
         }
+        router.observer?(call)
         if let refusal = head.refusal {
             call.refuse(refusal)
         } else if !findsPlace() {

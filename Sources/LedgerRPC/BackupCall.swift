@@ -2,6 +2,7 @@ import Foundation
 import GRPCWire
 import Ledger
 import LedgerAPI
+import LedgerStore
 import NIOCore
 import Raft
 import Replica
@@ -10,9 +11,31 @@ import SwiftProtobuf
 extension LedgerServices {
     func registerBackup(_ books: any LedgerBooks, in router: inout GRPCRouter) {
         router.method(ServicePath.backup, ProtoBackupRequest.self) { request, call in
+            auditTransfer("backup", in: call)
             BackupCall(services: self, call: call).start(
                 books,
                 request.withoutQuorum ? .stale : .linearizable
+            )
+        }
+        register("ReadVolume", ProtoReadVolumeRequest.self, in: &router, path: Self.booksPath) {
+            (request, call) throws(InvalidRequest) in
+            // A range that runs backwards names no volume, and is answered like any other that the node lacks.
+            let rows = request.firstRow...max(request.firstRow, request.lastRow)
+            if request.offset == 0 {
+                auditor(of: call)(
+                    "volume requested",
+                    ["volume.rows": "\(rows.lowerBound)-\(rows.upperBound)"]
+                )
+            }
+            books.readVolume(
+                Volume(rows: rows, checksum: request.checksum),
+                at: Int(clamping: request.offset),
+                deadline: deadline(of: call),
+                completion: reply(to: call) { (chunk: [UInt8]?) in
+                    var response = ProtoReadVolumeResponse()
+                    if let chunk { response.chunk = Data(chunk) }
+                    return response
+                }
             )
         }
     }
@@ -77,6 +100,9 @@ private final class BackupCall {
                 response.begun.checksum = description.checksum
                 response.begun.clusterID = status.cluster
                 response.begun.nodeID = status.id.name
+                response.begun.ledgerID = status.ledger?.description ?? ""
+                response.begun.roles = services.doorkeeper != nil
+                response.begun.tls = status.ports.certificatesEnd != nil
                 self = .some(ByteBuffer(bytes: response.wireBytes), isLast: false)
             case .piece(let bytes, let isLast):
                 response.piece = Data(bytes)

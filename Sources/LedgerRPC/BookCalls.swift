@@ -85,8 +85,12 @@ extension LedgerServices {
         }
         register("ListTable", ProtoListTableRequest.self, in: &router, path: Self.booksPath) {
             (request, call) throws(InvalidRequest) in
+            let table = try BookTable(request.table)
+            if table != .locations, let refusal = admit(call, to: .books) {
+                return call.fail(refusal)
+            }
             books.list(
-                try BookTable(request.table),
+                table,
                 pageSize: request.pageSize == 0
                     ? HistoryQuery.pageSizeDefault : Int(request.pageSize),
                 pageToken: request.pageToken.isEmpty ? nil : request.pageToken,

@@ -17,7 +17,7 @@ extension LedgerServices {
                 let status = node.status
                 var response = ProtoGetStatusResponse(status)
                 response.ports = ProtoPorts(status.ports)
-                call.respond(response.wireBytes)
+                call.respond(visible(response, to: call).wireBytes)
             }
         }
         register("GetDigest", ProtoGetDigestRequest.self, in: &router, path: Self.clusterPath) {
@@ -43,7 +43,8 @@ extension LedgerServices {
         node.leaderStatus(deadline: earlyDeadline(of: call)) { status in
             handle.run { call in
                 if let status {
-                    call.respond(ProtoGetStatusResponse(status.aged(since: asked)).wireBytes)
+                    let response = ProtoGetStatusResponse(status.aged(since: asked))
+                    call.respond(visible(response, to: call).wireBytes)
                 } else {
                     call.fail(GRPCStatus(noLeader))
                 }
@@ -77,6 +78,7 @@ extension ProtoGetStatusResponse {
         writeRefusal = status.writeRefusal ?? ""
         members = status.members.map(ProtoMember.init)
         clusterID = status.cluster
+        ledgerID = status.ledger?.description ?? ""
         configurationPosition = status.configurationIndex.rawValue
         joint = status.isJoint
         if let joining = status.joining { self.joining = ProtoJoining(joining) }

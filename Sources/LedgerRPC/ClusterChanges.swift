@@ -104,8 +104,11 @@ extension LedgerServices {
         for call: GRPCServerCall,
         _ respond: @escaping @Sendable (AdminResult) -> Response?
     ) {
-        let handle = call.handle
+        let (handle, audit) = (call.handle, auditor(of: call))
         node.administer(request, deadline: earlyDeadline(of: call)) { result in
+            if let outcome = result.auditFacts {
+                audit("cluster change requested", request.auditFacts.merging(outcome) { $1 })
+            }
             let response = respond(result)
             let problem = problem(result)
             handle.run { call in
@@ -132,6 +135,41 @@ extension LedgerServices {
             noLeader
         case .unknown, .accepted, .transferring:
             .changeUnknown
+        }
+    }
+}
+
+extension AdminRequest {
+    /// What the audit trail says about the request.
+    fileprivate var auditFacts: [String: String] {
+        switch self {
+        case .change(.add(let node, let address, let asLearner), _):
+            [
+                "change": asLearner ? "add_learner" : "add", "member": node.name,
+                "member.address": address,
+            ]
+        case .change(.remove(let node), _): ["change": "remove", "member": node.name]
+        case .change(.replace(let old, let new, let address), _):
+            [
+                "change": "replace", "member": old.name, "member.new": new.name,
+                "member.address": address,
+            ]
+        case .change(.promote(let node), _): ["change": "promote", "member": node.name]
+        case .change(.demote(let node), _): ["change": "demote", "member": node.name]
+        case .change(let other, _): ["change": "\(other)"]
+        case .transferLeadership: ["change": "transfer_leadership"]
+        }
+    }
+}
+
+extension AdminResult {
+    /// What the audit trail says about the result; nil if nothing has changed.
+    fileprivate var auditFacts: [String: String]? {
+        switch self {
+        case .accepted(let position): ["outcome": "accepted", "position": "\(position.rawValue)"]
+        case .transferring(let target): ["outcome": "accepted", "member": target.name]
+        case .unknown: ["outcome": "unknown"]
+        case .refused, .noLeader: nil
         }
     }
 }

@@ -19,12 +19,22 @@ package struct LedgerServices: Sendable {
     let access: AccessBook?
     /// Who lets callers in; nil where everybody may do everything.
     let doorkeeper: Doorkeeper?
+    /// The node's cart service, which HTTP shares.
+    ///
+    /// Without one, as at a store's agent, carts are refused.
+    let carts: CartService?
+    let trustedProxies: TrustedProxies
+    /// Takes the audit trail and the access log.
+    let requestLog: RequestLog?
 
     package init(
         node: any LedgerNode,
         books: (any LedgerBooks)?,
         access: AccessBook? = nil,
         doorkeeper: Doorkeeper? = nil,
+        carts: CartService? = nil,
+        trustedProxies: TrustedProxies = TrustedProxies(),
+        requestLog: RequestLog? = nil,
         limits: LedgerServiceLimits = LedgerServiceLimits()
     ) {
         self.node = node
@@ -32,6 +42,9 @@ package struct LedgerServices: Sendable {
         self.limits = limits
         self.access = access
         self.doorkeeper = doorkeeper
+        self.carts = carts
+        self.trustedProxies = trustedProxies
+        self.requestLog = requestLog
         gate = FactGate(limits: limits.facts)
     }
 
@@ -46,6 +59,7 @@ package struct LedgerServices: Sendable {
         registerBooks(in: &router)
         registerCluster(in: &router)
         registerAccess(in: &router)
+        router.observer = { trace($0) }
         if doorkeeper != nil { router.admission = { admit($0) } }
     }
 }

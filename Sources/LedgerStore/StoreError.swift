@@ -4,6 +4,8 @@ package struct StoreError: Error, Equatable, Sendable, CustomStringConvertible {
     package enum Code: String, Equatable, Sendable {
         /// No room on the disk (or at the database's own limit); nothing of the transaction is kept.
         case full
+        /// A sync found no space. The kernel may have discarded the data, so the files must be closed and read again.
+        case fullAtSync
         /// Another process holds the database.
         case busy
         /// The process or the machine has as many files open as it may; the disk was not asked.

@@ -1,3 +1,5 @@
+import LedgerClient
+
 /// A command that was understood and could not be done.
 package struct CommandFailure: Error, CustomStringConvertible {
     package var description: String
@@ -24,6 +26,11 @@ package struct CommandFailure: Error, CustomStringConvertible {
     }
 
     var isUnavailable: Bool { status == .unavailable }
+
+    /// Whether an error means that nothing answered, so that a later try may succeed.
+    static func isUnavailability(_ error: any Error) -> Bool {
+        (error as? EstoqueError)?.isUnavailable ?? (error as? Self)?.isUnavailable ?? false
+    }
 }
 
 extension OutputFormat {

@@ -18,7 +18,8 @@ package struct Estoque: AsyncParsableCommand {
 
             Exit codes: 0 done, 1 refused or failed, 2 wrong use, 69 unavailable, 70 a node has halted \
             and is not to be started again before somebody has looked. With --output json a command that \
-            fails prints an object with the outcome, the reason and the message, too.
+            fails prints an object with the outcome, the reason and the message, too. Wrong use includes bad \
+            settings, and prints no object.
 
             Completions: estoque --generate-completion-script bash (or zsh, fish).
             """,
@@ -30,6 +31,7 @@ package struct Estoque: AsyncParsableCommand {
             SearchCommand.self, WatchCommand.self,
             StockCommand.self, ReservationCommand.self, StoreCommand.self, ConflictCommand.self,
             ImportCommand.self, ExportCommand.self, BackupCommand.self, RestoreCommand.self,
+            ResendCommand.self,
             CertificateCommand.self, AccessCommand.self, RetentionCommand.self,
         ]
     )
@@ -50,10 +52,15 @@ extension Estoque {
 
     /// Runs the command; exit codes are those of the help text, whatever went wrong.
     package static func start(_ root: any AsyncParsableCommand.Type = Estoque.self) async {
+        if root == Estoque.self { estoque_exit_at_once_on_crash() }
         SharedThreads.limit()
+        let arguments = Array(startArguments.dropFirst())
         do {
-            let arguments = Array(startArguments.dropFirst())
-            if root == Estoque.self { try Sibling.handOverToLaboratory(arguments) }
+            if root == Estoque.self {
+                try Sibling.handOverToLaboratory(arguments)
+                // A reader that leaves early must not kill a command halfway through its work.
+                signal(SIGPIPE, SIG_IGN)
+            }
             var command = try root.parseAsRoot(arguments)
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()
@@ -61,14 +68,42 @@ extension Estoque {
                 try command.run()
             }
         } catch let failure as CommandFailure {
-            if failure.isForPrograms { Terminal.out(failure.json.rendered) }
-            Terminal.err("estoque: \(failure.description)")
-            Foundation.exit(failure.status.rawValue)
+            exit(with: failure, arguments: arguments)
         } catch {
-            let code = exitCode(for: error)
-            guard code == .validationFailure else { root.exit(withError: error) }
-            Terminal.err(root.fullMessage(for: error))
-            Foundation.exit(2)
+            switch exitCode(for: error) {
+            case .success:
+                Terminal.out(root.fullMessage(for: error))
+            case .validationFailure:
+                Terminal.err(root.fullMessage(for: error))
+                Foundation.exit(2)
+            default:
+                if error is ExitCode { root.exit(withError: error) }
+                exit(with: CommandFailure(root.message(for: error)), arguments: arguments)
+            }
         }
+        exitIfOutputFailed()
+    }
+
+    /// Ends the program with exit code 1 if a part of its result could not be written.
+    static func exitIfOutputFailed() {
+        guard case .failed(let code) = Terminal.outputState else { return }
+        Terminal.err(
+            "estoque: standard output can't be written: \(String(cString: strerror(code))). "
+                + "Any change that the command made remains in effect."
+        )
+        Foundation.exit(ExitStatus.failed.rawValue)
+    }
+
+    private static func exit(with failure: CommandFailure, arguments: [String]) -> Never {
+        let owesJSON = Terminal.outputState == .unused && expectsJSONReport(arguments)
+        if failure.isForPrograms || owesJSON { Terminal.out(failure.json.rendered) }
+        Terminal.err("estoque: \(failure.description)")
+        Foundation.exit(failure.status.rawValue)
+    }
+
+    /// Whether the arguments select JSON, and standard output is not the target of a backup or export.
+    private static func expectsJSONReport(_ arguments: [String]) -> Bool {
+        guard !arguments.contains("-"), !arguments.contains("/dev/stdout") else { return false }
+        return arguments.contains("--output=json") || arguments.contains(["--output", "json"])
     }
 }

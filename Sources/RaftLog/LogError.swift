@@ -35,8 +35,8 @@ package enum LogError: Error, Hashable, CustomStringConvertible {
     package var description: String {
         switch self {
         case .disk(let error) where error.reason == .tooManyFiles: error.description
-        case .disk(let error): "the log's disk failed: \(error)"
-        case .noSpace(let error): "the log's disk is full: \(error)"
+        case .disk(let error) where error.reason != .noSpace: "the log's disk failed: \(error)"
+        case .disk(let error), .noSpace(let error): "the log's disk is full: \(error)"
         case .locked(let directory): "another process uses the data directory \(directory)"
         case .wrongCluster(let directory, let found, let expected):
             "the data directory \(directory) belongs to cluster \(found), not to \(expected)"

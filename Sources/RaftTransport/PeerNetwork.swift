@@ -193,6 +193,12 @@ package final class PeerNetwork {
         rules.demand(version: version)
     }
 
+    /// From now on, refuses peers that hold another ledger.
+    package func demand(ledger: LedgerID) {
+        eventLoop.assertInEventLoop()
+        rules.ledger = ledger
+    }
+
     /// The figures of every peer, sorted by name.
     package var status: [PeerLinkStatus] {
         eventLoop.assertInEventLoop()

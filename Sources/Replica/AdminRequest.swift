@@ -100,7 +100,10 @@ extension AdminRefusal {
         case .unknownNode(let node):
             self.init(.unknownNode, "\(node) is not such a member of the cluster")
         case .alreadySo(let node):
-            self.init(.alreadySo, "\(node) is that already")
+            self.init(
+                .alreadySo,
+                "\(node) is already a member, and this change does not apply to it"
+            )
         case .retired(let node):
             self.init(.retired, "\(node) was a member once; a name is never used twice")
         case .lastVoter:

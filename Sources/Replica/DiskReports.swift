@@ -45,7 +45,11 @@ final class DiskReports: Sendable {
         case .waitingForSpace(let error):
             send { $0.logWaitsForSpace(error.description) }
         case .compacted(let position):
-            send { $0.step(.compacted(through: position.index)) }
+            send { loop in
+                // The compaction may have waited for space, and no batch need follow it.
+                loop.isLogFull = false
+                loop.step(.compacted(through: position.index))
+            }
         case .reset:
             break
         }

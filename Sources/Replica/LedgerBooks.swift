@@ -119,6 +119,14 @@ package protocol LedgerBooks: AnyObject, Sendable {
         completion: @escaping @Sendable (Result<Stamped<RetentionReport>, BookFailure>) -> Void
     )
 
+    /// Reads a volume's file from an offset: empty at its end, and nil if this node lacks the volume.
+    func readVolume(
+        _ volume: Volume,
+        at offset: Int,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<[UInt8]?, BookFailure>) -> Void
+    )
+
     /// A fact that is put aside; nil when there is none.
     func quarantinedFact(
         _ mark: FactMark,

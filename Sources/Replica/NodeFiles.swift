@@ -5,6 +5,7 @@ import Logging
 import Raft
 import RaftLog
 import RaftTransport
+import Threads
 
 /// A node's data directory, opened: what was found there, and the threads that write it.
 struct NodeFiles: Sendable {
@@ -20,6 +21,7 @@ struct NodeFiles: Sendable {
         _ settings: NodeSettings,
         logger: Logger
     ) throws(NodeStartError) -> NodeFiles {
+        restrictAccess(to: settings.dataDirectory, logger)
         let (logStore, recovered) = try RecoveredFiles.recover(
             settings,
             bearsDamage: true,
@@ -45,6 +47,22 @@ struct NodeFiles: Sendable {
                 limits: settings.limits.snapshots
             ),
             reports: reports
+        )
+    }
+
+    /// Closes the data directory to other users, because earlier releases left it readable.
+    private static func restrictAccess(to directory: String, _ logger: Logger) {
+        let open = PrivateFiles.restrictDataDirectory(
+            directory,
+            owning: [
+                "log", "*ledger.sqlite*", "incoming.*", "volumes", "imports", "copies", "outbox",
+                "recovery*", "replaced-by-*", "left-out.jsonl",
+            ]
+        )
+        guard let first = open.first else { return }
+        logger.warning(
+            "other users can read some of the node's files; make the node's user their owner",
+            metadata: ["path": "\(first)", "count": "\(open.count)"]
         )
     }
 

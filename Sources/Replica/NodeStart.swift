@@ -55,6 +55,7 @@ extension ReplicaNode {
             heartbeatTicks: limits.heartbeatTicks
         )
         raft.limits.uncommittedBytesMax = 64 << 20
+        raft.proposedLedger = .random()
         let peers = try PeerDirectory(
             directory: files.found.directory,
             node: settings.id,
@@ -142,6 +143,7 @@ extension ReplicaNode {
         )
         if settings.isArchived { loop.archivedThrough = 0 }
         if let damage = found.damage { loop.stateFailed(damage) }
+        loop.noteLedger()
         loop.loadAccess()
         loop.loadStoreLinks()
         let bound = NIOLoopBound(loop, eventLoop: eventLoop)

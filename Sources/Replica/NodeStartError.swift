@@ -19,7 +19,8 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
     /// The database can't be opened; what to do about it is added where there is something to do.
     static func store(_ error: StoreError) -> Self {
         switch error.code {
-        case .full, .busy, .tooManyFiles, .cancelled, .foreignCluster, .volumeMissing, .notKept:
+        case .full, .fullAtSync, .busy, .tooManyFiles, .cancelled, .foreignCluster, .volumeMissing,
+            .notKept:
             .store(error.description)
         case .unknownSchema:
             .store(

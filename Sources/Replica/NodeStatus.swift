@@ -24,6 +24,8 @@ package struct NodeStatus: Sendable {
     package var members: [MemberStatus]
     /// The cluster's identity, 32 hexadecimal digits.
     package var cluster = ""
+    /// The ledger's identity, as the node that is asked knows it; nil until that node has applied an entry.
+    package var ledger: LedgerID?
     /// Where the log has the active configuration; an admin's change can be bound to it.
     package var configurationIndex = Position(0)
     /// A change of voters is half-way: two sets decide together.
@@ -36,6 +38,10 @@ package struct NodeStatus: Sendable {
     package var givenUp: GivenUpPromotion?
     /// The node is no member any more, and never will be again.
     package var isRemoved = false
+    /// Whether the node's state has been current at some moment since it started.
+    ///
+    /// Known of the node itself only.
+    package var hasCaughtUp = false
     /// What this node makes of the members' clocks; each node compares them by itself.
     package var clocks = ClockStatus()
     /// Known of the node itself only.
@@ -188,6 +194,8 @@ package struct NodeMetrics: Sendable {
     package struct Sample: Sendable {
         package enum Kind: String, Sendable {
             case counter
+            /// For a released counter whose name, without `_total`, is that of a gauge.
+            case untyped
             case gauge
         }
 

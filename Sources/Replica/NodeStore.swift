@@ -222,7 +222,7 @@ final class NodeStore: Sendable {
             guard case .active = poolState else { return }
             let epoch = state.withLock { $0.epoch }
             do throws(StoreError) {
-                try file.beginChecking()
+                try file.beginChecking { gap in reports.send { gap.log(to: $0.logger) } }
                 let header = try file.prepare()
                 let threads = try Self.threads(
                     file,

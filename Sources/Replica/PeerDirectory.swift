@@ -80,6 +80,16 @@ final class PeerDirectory {
         met = met.filter { !hasRetired($0.key) }
     }
 
+    /// Earlier releases send the same words, and no code of their own.
+    private static let wipeReport = "came with another data directory than before"
+
+    /// Whether a peer refused this node because it remembers another data directory under its name.
+    static func reportsWipe(_ refusal: Refusal) -> Bool {
+        refusal.reason == .unauthorized && refusal.text.contains(wipeReport)
+    }
+
+    func isInSettings(_ peer: NodeID) -> Bool { settings[peer] != nil }
+
     private func hasRetired(_ peer: NodeID) -> Bool {
         committed.retired.contains(peer) && peer != leaver?.id
     }
@@ -118,7 +128,7 @@ final class PeerDirectory {
         if let known = incarnations[peer] {
             guard known == incarnation else {
                 return .refused(
-                    "\(peer) came with another data directory than before (\(incarnation), not "
+                    "\(peer) \(Self.wipeReport) (\(incarnation), not "
                         + "\(known)): a wiped node must join under a new name"
                 )
             }

@@ -85,6 +85,7 @@ struct RecoveredFiles: Sendable {
                 header.ledger.position = Position(log.base.index.rawValue)
                 header.term = log.base.term.rawValue
             }
+            shelf.assign(to: damage == nil ? LedgerID(of: header) : nil)
             let found = RecoveredFiles(
                 directory: directory,
                 clusterID: clusterID,
@@ -122,7 +123,7 @@ struct RecoveredFiles: Sendable {
                 metadata: ["store.position": "\(position)"]
             )
         }
-        try file.beginChecking()
+        try file.beginChecking { $0.log(to: logger) }
         return try file.prepare()
     }
 

@@ -60,9 +60,11 @@ extension ReplicaHalt {
     private static func isShortage(_ error: any Error) -> Bool {
         switch error {
         case let error as StoreError:
-            [.full, .busy, .tooManyFiles, .cancelled].contains(error.code)
+            [.full, .fullAtSync, .busy, .tooManyFiles, .cancelled].contains(error.code)
                 || shortages.contains(error.sqliteCode & 0xFF)
-        case let error as FileSystemError, LogError.disk(let error): error.reason == .tooManyFiles
+        // A start rewrites or rereads whatever a sync without space may have lost.
+        case let error as FileSystemError, LogError.disk(let error), LogError.noSpace(let error):
+            [.tooManyFiles, .noSpace].contains(error.reason)
         default: false
         }
     }

@@ -107,6 +107,7 @@ extension ReplicaLoop: PeerNetworkDelegate {
             if case .refused(let refusal) = failure, refusal.reason == .retired { noteRemoval() }
             abandonStatusQueries(to: peer)
             step(.peerUnreachable(peer))
+            if case .refused(let refusal) = failure { haltIfWiped(refusedBy: peer, refusal) }
         case .connected:
             remindNewPeers()
             // A removal that was taken back before it committed.

@@ -6,6 +6,7 @@ import RaftTransport
 extension ReplicaLoop {
     func send() {
         guard !effects.send.isEmpty || !effects.peerMessages.isEmpty else { return }
+        applyNewAddresses()
         remindNewPeers()
         for envelope in effects.send {
             network.sendEncoded(kind: FrameKinds.raft, to: envelope.to, envelope.encode)
@@ -16,6 +17,16 @@ extension ReplicaLoop {
         flushByPace()
         effects.send.removeAll(keepingCapacity: true)
         effects.peerMessages.removeAll(keepingCapacity: true)
+    }
+
+    /// Moves a leader's links before it sends a new configuration (rule 8).
+    ///
+    /// Otherwise a learner could acknowledge its new address over the old link, and become a voter
+    /// at an address that reaches nobody.
+    private func applyNewAddresses() {
+        if withCore({ $0.isLeader && $0.raftStatus.configuration.index != peersAsOf.index }) {
+            dialPeers()
+        }
     }
 
     /// A message that can't wait takes along all that wait for its peer.

@@ -75,6 +75,7 @@ extension ReplicaLoop {
         let raft = withCore { $0.raftStatus }
         dialPeersIfChanged(raft)
         noteEntryLevel()
+        noteLedger()
         var status = NodeStatus(
             id: raft.id,
             role: role(raft),
@@ -91,6 +92,7 @@ extension ReplicaLoop {
             members: members(raft)
         )
         status.cluster = cluster
+        status.ledger = ledger
         status.versions = versions
         status.urls = neighbours.urls
         status.clocks = clockStatus

@@ -68,7 +68,8 @@ extension ReplicaLoop {
             return
         }
         guard statusQueries.waiting[frame.id]?.node == peer, status.id == peer else { return }
-        // Clocks and versions don't travel with it.
+        // Clocks, versions and the ledger's identity don't travel with it.
+        status.ledger = ledger
         status.versions = versions
         status.clocks = clockStatus
         finishStatusQuery(frame.id, status)

@@ -99,6 +99,8 @@ final class ReplicaLoop {
     var compaction = CompactionProgress()
     /// The cluster's identity, as text.
     let cluster: String
+    /// The ledger's identity; nil until the first entry is applied.
+    var ledger: LedgerID?
     var ticker: RepeatedTask?
     var nextSeal = NodeInstant(nanoseconds: 0)
     var counters = NodeCounters()

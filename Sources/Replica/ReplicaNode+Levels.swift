@@ -6,13 +6,17 @@ import Synchronization
 /// Requests that programs before this one couldn't read.
 extension ReplicaNode {
     /// Commits the requests once all members are known to read their level, and says so if they don't.
+    ///
+    /// Requests that also work without the level pass `otherwise`, which runs instead of any refusal.
     func raise(
         to level: UInt8,
         for requests: [Request],
         deadline: NIODeadline,
-        _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
+        _ completion: @escaping @Sendable (Int, SubmitResult) -> Void,
+        otherwise: (@Sendable () -> Void)? = nil
     ) {
         let refuse = { @Sendable (result: SubmitResult) in
+            if let otherwise { return otherwise() }
             for index in requests.indices { completion(index, result) }
         }
         administer(.change(.raise(level: level), expecting: nil), deadline: deadline) { result in

@@ -46,6 +46,21 @@ package final class ReplicaNode: LedgerNode {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         let level = shared.entryLevel.load(ordering: .relaxed)
+        guard level < EntryLevel.storeLinks.rawValue,
+            requests.contains(where: { $0.command.kind == .setAccess })
+        else { return submit(requests, at: level, deadline: deadline, completion) }
+        // From this version on the journal shows what was granted. A member that is behind must not block a revocation.
+        raise(to: EntryLevel.storeLinks.rawValue, for: requests, deadline: deadline, completion) {
+            self.submit(requests, at: level, deadline: deadline, completion)
+        }
+    }
+
+    private func submit(
+        _ requests: [Request],
+        at level: UInt8,
+        deadline: NIODeadline,
+        _ completion: @escaping @Sendable (Int, SubmitResult) -> Void
+    ) {
         wishLevel(for: requests, at: level, deadline: deadline)
         let requests = movingKeptLines(requests, at: level)
         if level < EntryLevel.newest.rawValue,

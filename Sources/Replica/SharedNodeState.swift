@@ -39,12 +39,20 @@ final class SharedNodeState: Sendable {
         published = Mutex(Published(status: status))
     }
 
+    /// A node has caught up once its staleness bound has been at most this.
+    private static let caughtUpStaleness = TimeAmount.seconds(1)
+
     /// The loop's turn is over: this is how things stand.
     func publish(status: NodeStatus, completeAsOf: NodeInstant?, isSoleAuthority: Bool) {
         published.withLock { published in
+            let hadCaughtUp = published.status.hasCaughtUp
             published.status = status
             published.completeAsOf = completeAsOf
             published.isSoleAuthority = isSoleAuthority
+            published.status.hasCaughtUp =
+                hadCaughtUp
+                || status.isReady
+                    && Self.age(published).map { $0 <= Self.caughtUpStaleness } == true
         }
     }
 

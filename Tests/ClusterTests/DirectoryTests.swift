@@ -84,14 +84,10 @@ extension ClusterTests {
                 cluster.kill(wiped)
                 try FileManager.default.removeItem(atPath: wiped.data)
                 try cluster.start(wiped)
-                for other in cluster.nodes.dropLast() {
-                    let process = try cluster.process(other)
-                    try await eventually("\(other.name) turns it away", within: .seconds(30)) {
-                        process.output.contains("a wiped node must join under a new name")
-                    }
-                }
                 // It may vote for nobody and follow nobody; it might have forgotten a promise.
-                #expect(try await !cluster.status(wiped).hasLeaderID)
+                let process = try cluster.process(wiped)
+                #expect(try await process.end() == .exited(70))
+                #expect(process.output.contains("this data directory was wiped"))
                 try await Audit.check(history, on: cluster, without: wiped)
             }
         }

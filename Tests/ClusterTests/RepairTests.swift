@@ -93,14 +93,9 @@ extension ClusterTests {
                     cluster.kill(wiped)
                     try FileManager.default.removeItem(atPath: wiped.data)
                     try cluster.start(wiped, joining: try await cluster.id())
-                    for other in cluster.nodes {
-                        let process = try cluster.process(other)
-                        try await eventually("\(other.name) turns it away", within: .seconds(30)) {
-                            process.output.contains("a wiped node must join under a new name")
-                        }
-                    }
-                    let status = try await cluster.status(wiped)
-                    #expect(!status.hasLeaderID && status.appliedPosition == 0)
+                    let process = try cluster.process(wiped)
+                    #expect(try await process.end() == .exited(70))
+                    #expect(process.output.contains("a wiped node must join under a new name"))
 
                     try await cluster.startJoining(new)
                     let replaced = try await cluster.administer(

@@ -165,7 +165,7 @@ extension ClusterTests {
                 ]
                 let made = try await Estoque.run(reprovision, in: cluster.directory)
                 #expect(made.ending == .exited(0), "\(made.output)")
-                let old = agent.data + ".old-1"
+                let old = agent.data + "/old-1"
                 #expect(FileManager.default.fileExists(atPath: old + "/agent.sqlite"))
                 try await agent.start()
                 try await agent.wait("the new database has the store") {

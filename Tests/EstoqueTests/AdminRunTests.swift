@@ -218,6 +218,29 @@ import Testing
         #expect(result.json.rendered.contains(#""outcome":"refused","reason":"NODE_ID_RETIRED""#))
     }
 
+    @Test(arguments: [
+        ("n4", "n4:1", "refused", "n4 is already a learner, at n4:1. To make it a voter, run"),
+        ("n4", "h:4", "connected", "not changed to h:4: a node that answers keeps its address"),
+        ("n4", "h:4", "refused", "not changed to h:4: the leader runs an earlier version"),
+        ("n2", "h:4", "refused", "n2 is already a voter, at n2:1. A new node needs a new name."),
+    ])
+    func `adding a member again names its address and the next step`(
+        node: String,
+        address: String,
+        connection: String,
+        advice: String
+    ) async {
+        var seen = joining()
+        seen.members[3].connection = connection
+        let error = EstoqueError(
+            Problem(cluster: .nodeAlreadySo, "no", configuration: nil, retryDelay: Milliseconds(1))
+        )
+        let result = await FakeAdmin([seen], answer: .failure(error))
+            .run(.change(.add(node, at: address, asLearner: false)))
+        #expect(result.reason == "NODE_ALREADY_SO")
+        #expect(result.message.contains(advice))
+    }
+
     private func unknown(seen: Bool, at position: UInt64) -> EstoqueError {
         var problem = Problem.changeUnknown
         problem.metadata = [

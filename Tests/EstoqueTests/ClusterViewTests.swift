@@ -55,6 +55,15 @@ import Testing
         #expect(json.contains(#""clusterID":"f5c1b947","configurationPosition":7,"joint":false"#))
     }
 
+    @Test(arguments: [("aa", false), (nil, false), ("bb", true)] as [(String?, Bool)])
+    func `a node that holds another ledger is named`(ledger: String?, isNamed: Bool) {
+        let leader = NodeReport.leading(three, configuration: 7).changed { $0.ledger = "aa" }
+        let other = following("n2", leader).changed { $0.ledger = ledger }
+        let view = ClusterView(ClusterLook(asked: [asked(other, at: "n2")], leader: leader))
+        #expect(view.notes.contains { $0.hasPrefix("n2 at n2:1 holds another ledger") } == isNamed)
+        #expect(view.json.rendered.contains(#""ledgerID":"aa""#))
+    }
+
     @Test func `a change that is half-way is told, with who decides`() {
         let leader = NodeReport.leading(
             ["n1": .voter, "n2": .outgoing, "n4": .incoming],

@@ -70,6 +70,19 @@ import Testing
         }
     }
 
+    @Test(arguments: Packing.allCases)
+    func `with a wrong checksum is refused before any line is sent`(packing: Packing) async throws {
+        try await withFile(packedBy: packing) { path in
+            var bytes = try Data(contentsOf: URL(fileURLWithPath: path))
+            // The trailers of both formats have a CRC-32 here, so all lines still unpack.
+            bytes[bytes.count - (packing == .gzip ? 8 : 12)] ^= 1
+            try bytes.write(to: URL(fileURLWithPath: path))
+            #expect(throws: ByteSourceError.self) {
+                try FileSurvey<StockRows>(of: try TableFile(path).input)
+            }
+        }
+    }
+
     @Test func `with something behind its end is read whole`() async throws {
         try await withFile(packedBy: .gzip) { path in
             let file = try FileHandle(forWritingTo: URL(fileURLWithPath: path))

@@ -43,6 +43,38 @@ import Testing
         #expect(throws: (any Error).self) { try GivenTime(text, zone: zone) }
     }
 
+    @Test(arguments: [
+        ("Atlantic/Azores", "2024-03-31", "2024-03-31T01:00:00.000Z"),
+        ("America/Santiago", "2024-09-08", "2024-09-08T04:00:00.000Z"),
+        ("Africa/Cairo", "2024-04-26", "2024-04-25T22:00:00.000Z"),
+        // This day has two midnights.
+        ("America/Havana", "2024-11-03", "2024-11-03T04:00:00.000Z"),
+        // The clocks go back from midnight to 23:00 of the day before.
+        ("America/Santiago", "2024-04-07", "2024-04-07T04:00:00.000Z"),
+    ])
+    func `a date alone is the first moment of its day`(
+        zone: String,
+        day: String,
+        utc: String
+    ) throws {
+        let zone = try #require(TimeZone(identifier: zone))
+        #expect(try GivenTime(day, zone: zone).time.text == utc)
+    }
+
+    @Test func `a time that occurs twice is the earlier one, and the note names the other`() throws
+    {
+        let zone = try #require(TimeZone(identifier: "America/New_York"))
+        let time = try GivenTime("2024-11-03 01:30", zone: zone)
+        #expect(time.time.text == "2024-11-03T05:30:00.000Z")
+        #expect(time.note?.hasSuffix("for the later one, add -05:00.") == true)
+    }
+
+    @Test(arguments: [("Pacific/Apia", "2011-12-30"), ("Africa/Cairo", "2024-04-26 00:00")])
+    func `a skipped day and a skipped midnight are refused`(zone: String, text: String) throws {
+        let zone = try #require(TimeZone(identifier: zone))
+        #expect(throws: (any Error).self) { try GivenTime(text, zone: zone) }
+    }
+
     @Test func `are refused when clocks skip them`() throws {
         let zone = try #require(TimeZone(identifier: "Europe/Lisbon"))
         #expect(throws: (any Error).self) { try GivenTime("2026-03-29 01:30", zone: zone) }

@@ -82,10 +82,14 @@ import Testing
             #expect(
                 try Self.rows(path) == [
                     ["2", "sku", "", "Preço \"novo\""],
-                    ["4", "7891234567895", "2026-12-18", "12.9", "00042", "=A1<2", "1"],
+                    ["4", "7891234567895", "2026-12-18", "12.9", "00042", "=A1<2", "TRUE"],
                 ]
             )
             #expect(try Self.rows(path, sheet: "capa").isEmpty)
+            let cover = #expect(throws: ImportFileError.self) {
+                try FileSurvey<ItemRows>(of: try TableFile(path, sheet: "capa").input)
+            }
+            #expect(cover?.description.contains("sheet Capa of 2, --sheet NAME") == true)
             let notes = try TableFile(path).input.notes
             #expect(notes.count == 2)
             let error = #expect(throws: ByteSourceError.self) {
@@ -134,6 +138,7 @@ import Testing
             var file = try RecordFile(path)
             for index in 0..<20 { try file.write(["sku-\(index)", "title \(index)", "\(index)"]) }
             try file.close()
+            let sound = try Self.rows(path)
             var bytes = try Data(contentsOf: URL(fileURLWithPath: path))
             if seed % 4 == 0 {
                 bytes = bytes.prefix(Int.random(in: 4..<bytes.count, using: &random))
@@ -145,7 +150,8 @@ import Testing
             }
             try bytes.write(to: URL(fileURLWithPath: path))
             do {
-                _ = try Self.rows(path)
+                let rows = try Self.rows(path)
+                #expect(rows == sound)
             } catch let error as ByteSourceError {
                 #expect(!error.description.isEmpty)
             }

@@ -48,6 +48,40 @@ struct ServiceTests {
         }
     }
 
+    @Test
+    func `health takes a watcher for every connection that a server holds`() async throws {
+        var router = GRPCRouter()
+        GRPCHealthService().register(in: &router)
+        var limits = GRPCLimits()
+        let count = limits.connectionsMax
+        // One connection stands in for all of them.
+        limits.concurrentStreamsMax = count + 1
+        try await EchoServer.run(limits: limits, router: router) { _, client in
+            let path = "/grpc.health.v1.Health/Watch"
+            let served = Probe<Bool>()
+            let calls = try await client.eventLoop.submit {
+                (0..<count).map { _ in
+                    let call = client.startCall(path) { event in
+                        switch event {
+                        case .message: served.note(true)
+                        case .finished: served.note(false)
+                        default: break
+                        }
+                    }
+                    call.send(ByteBuffer(), end: true)
+                    return call.handle
+                }
+            }.get()
+            let answers = try await served.wait { $0.count >= count }
+            #expect(answers.count(where: { $0 }) == count)
+            let long = await #expect(throws: GRPCCallEnd.self) {
+                try await client.call(path, request(String(repeating: "x", count: 257)))
+            }
+            #expect(long?.status.code == .invalidArgument)
+            withExtendedLifetime(calls) {}
+        }
+    }
+
     /// Two files, `a.proto` (package p, message Outer { message Inner; enum E { V } field f }, service S { rpc M }) that imports
     /// `b.proto` (no package, enum Top { W }).
     private var descriptors: ByteBuffer {

@@ -52,6 +52,7 @@ import Testing
         ),
         ("grpc.health.v1.Health", ["Check", "Watch"]),
         ("grpc.reflection.v1.ServerReflection", ["ServerReflectionInfo"]),
+        ("grpc.reflection.v1alpha.ServerReflection", ["ServerReflectionInfo"]),
     ])
     func `the descriptors tell of every service`(service: String, methods: [String]) throws {
         let found = files.lazy.flatMap { file in

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import LedgerHTTP
+@testable import Replica
 
 /// Whom a request comes from, through whatever proxies.
 @Suite struct ClientAddressTests {

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import Replica
 import Testing
 

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import NIOCore
 import Replica
 import Testing

@@ -16,7 +16,7 @@ struct GatheredWritesTests {
             var limits = StoreLimits()
             limits.pageBytes = pageBytes
             file = StoreFile(path: path, cluster: "test", limits: limits, pageGuard: PageGuard())
-            try file.beginChecking()
+            try file.reopenChecksums()
             try file.prepare()
             connection = try file.openForWriting()
             try connection.execute("CREATE TABLE test (value, filling)")

@@ -1,3 +1,4 @@
+import CSQLite
 import Foundation
 import Ledger
 import TestSupport
@@ -16,7 +17,7 @@ import Threads
         directory = try TemporaryDirectory()
         unguarded = directory.store()
         file = StoreFile(path: unguarded.path, cluster: "test", pageGuard: PageGuard())
-        try file.beginChecking()
+        try file.reopenChecksums()
     }
 
     /// Leaves what it has written in the write-ahead log.
@@ -56,7 +57,7 @@ import Threads
         let digest = try fill(file)
         try file.settle()
         for page in 1...(try bytes(file.path).count / 4_096) {
-            try file.beginChecking()
+            try file.reopenChecksums()
             let offset = page * 4_096 - 1 - page * 37 % 600
             try flip(file.path, at: offset)
             let read = try? file.openReader().digest()
@@ -64,8 +65,74 @@ import Threads
             #expect(try patrol()?.message.hasPrefix("page \(page) of") == true)
             try flip(file.path, at: offset)
         }
-        try file.beginChecking()
+        try file.reopenChecksums()
         #expect(try patrol() == nil)
+    }
+
+    /// SQLite 3.45 and later read only the used part of a row's last overflow page.
+    @Test(arguments: [5_000, 12_000])
+    func `a flipped bit at the end of a long row is never read`(length: Int) throws {
+        try file.prepare()
+        try file.openForWriting().execute(
+            """
+            CREATE TABLE long (key TEXT PRIMARY KEY, body) WITHOUT ROWID;
+            INSERT INTO long VALUES ('a', hex(zeroblob(\(length / 2))) || 'the end of the row')
+            """
+        )
+        try file.settle()
+        let query = "SELECT instr(body, 'the end of the row') FROM long"
+        #expect(try file.openForReading(cacheBytes: 1 << 20).integer(query) == length + 1)
+        let end = try #require(try bytes(file.path).firstRange(of: Data("of the row".utf8)))
+        try flip(file.path, at: end.lowerBound)
+        let error = #expect(throws: StoreError.self) {
+            try file.openForReading(cacheBytes: 1 << 20).integer(query)
+        }
+        #expect(error?.isDamage == true)
+    }
+
+    @Test func `a read of part of a page verifies the whole page`() throws {
+        try fill(file)
+        try file.settle()
+        let stored = try bytes(file.path)
+        try flip(file.path, at: 5 * 4_096 - 1)
+        let connection = try file.openForReading(cacheBytes: 1 << 20)
+        defer { extendLifetime(connection) }
+        var handle: GuardedFile.Handle?
+        sqlite3_file_control(connection.handle, "main", SQLITE_FCNTL_FILE_POINTER, &handle)
+        func read(_ range: Range<Int>) -> Data? {
+            var part = Data(count: range.count)
+            let code = part.withUnsafeMutableBytes {
+                GuardedFile.of(handle).pointee.read($0, at: range.lowerBound)
+            }
+            return code == SQLITE_OK ? part : nil
+        }
+        for range in [4_096..<4_200, 8_000..<8_192, 8_000..<13_000] {
+            #expect(read(range) == stored[range])
+        }
+        #expect(read(4 * 4_096..<4 * 4_096 + 10) == nil)
+        #expect(file.damage?.message.hasPrefix("page 5 of") == true)
+    }
+
+    @Test func `pages are verified where SQLite is set to map the database`() throws {
+        try fill(file)
+        try file.settle()
+        let connection = try file.openForReading(cacheBytes: 1 << 20)
+        try connection.execute("PRAGMA mmap_size = 100000000")
+        let page = try connection.integer("SELECT rootpage FROM sqlite_schema WHERE name = 'item'")
+        try flip(file.path, at: Int(page) * 4_096 - 1)
+        #expect(throws: StoreError.self) {
+            try connection.integer("SELECT max(title) FROM item NOT INDEXED")
+        }
+    }
+
+    @Test func `checksums that were deleted are reported, and those of a new database are not`()
+        throws
+    {
+        #expect(try file.reopenChecksums() == [])
+        try file.prepare()
+        try file.settle()
+        try FileManager.default.removeItem(atPath: StoreFile.sumsPath(of: file.path))
+        #expect(try file.reopenChecksums() == [.missing])
     }
 
     @Test func `writes that the disk has dropped are found after a start`() throws {
@@ -74,7 +141,7 @@ import Threads
         try fill(file)
         try file.settle()
         try write(before[8_192...], to: file.path, at: 8_192)
-        try file.beginChecking()
+        try file.reopenChecksums()
         #expect(try patrol()?.isDamage == true)
     }
 
@@ -92,8 +159,9 @@ import Threads
         try file.prepare()
         try fill(unguarded)
         try unguarded.settle()
-        try file.beginChecking()
+        #expect(try file.reopenChecksums() == [.dropped])
         #expect(try patrol() == nil)
+        #expect(try file.reopenChecksums() == [])
         try flip(file.path, at: 20_000)
         #expect(try patrol()?.isDamage == true)
     }
@@ -108,7 +176,7 @@ import Threads
             try file.pageGuard?.sums?.writing($0, at: 20_480) { true }
         }
         if isFinishedByAnother { try unguarded.settle() }
-        try file.beginChecking()
+        try file.reopenChecksums()
         #expect(try patrol() == nil)
         #expect(try file.openReader().digest() == digest)
     }
@@ -132,7 +200,7 @@ import Threads
         let length = try bytes(file.path).count
         try #require(stored[length / 4_096] == nil)
         if isFinishedByAnother { try unguarded.settle() }
-        try file.beginChecking()
+        try file.reopenChecksums()
         #expect(try patrol() == nil)
         #expect(try file.openReader().digest() == digest)
         try flip(file.path, at: length - 1)
@@ -144,7 +212,7 @@ import Threads
         try file.settle()
         for offset in stride(from: 0, to: 64, by: 5) {
             try flip(StoreFile.sumsPath(of: file.path), at: offset)
-            try file.beginChecking()
+            try file.reopenChecksums()
             #expect(try patrol() == nil)
         }
     }

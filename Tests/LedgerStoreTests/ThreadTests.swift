@@ -63,7 +63,7 @@ struct ThreadTests {
         limits.sliceMicroseconds = 0
         let path = directory.store().path
         let file = StoreFile(path: path, cluster: "test", limits: limits, pageGuard: PageGuard())
-        try file.beginChecking()
+        try file.reopenChecksums()
         var twin = try Twin(file)
         var history = RandomHistory(seed: 8)
         for entry in history.opening() { try twin.apply(entry) }

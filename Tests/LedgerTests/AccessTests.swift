@@ -50,6 +50,22 @@ import Testing
         #expect(LedgerAudit.check(scene.state) == [])
     }
 
+    @Test(arguments: [false, true])
+    func `the journal shows the role or the revocation, once all nodes write it`(isInForce: Bool) {
+        var scene = Scene.stocked()
+        scene.usesStoreLinks = isInForce
+        let reasons = (AccessRole.allCases + [nil]).map { role in
+            let locations: [LocationID] = role == .store ? [.north] : []
+            scene.run(.setAccess(SetAccess(name: Self.till, role: role, locations: locations)))
+            return scene.state.journal.last?.reason?.text
+        }
+        let words = [
+            "GRANT_ADMIN", "GRANT_OPERATOR", "GRANT_STORE", "GRANT_CHANNEL", "GRANT_READER",
+            "REVOKE",
+        ]
+        #expect(reasons == words.map { isInForce ? $0 : nil })
+    }
+
     @Test func `a new token leaves the one before it valid, and no older one`() {
         var scene = Scene.stocked()
         for number in 1...3 as ClosedRange<UInt64> {

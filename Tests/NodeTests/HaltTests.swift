@@ -18,6 +18,9 @@ import Testing
         (ReplicaHalt(FileSystemError(.open, "peers", .tooManyFiles)), .restart),
         (ReplicaHalt(LogError.disk(FileSystemError(.open, "log", .tooManyFiles))), .restart),
         (ReplicaHalt(LogError.disk(FileSystemError(.sync, "log", .other("I/O error")))), .admin),
+        (ReplicaHalt(LogError.noSpace(FileSystemError(.sync, "log", .noSpace))), .restart),
+        (ReplicaHalt(LogError.disk(FileSystemError(.remove, "install", .noSpace))), .restart),
+        (ReplicaHalt(StoreError(.fullAtSync, "fsync ledger.sqlite-wal")), .restart),
         (.unreadableEntry(9, "kind 200"), .upgrade),
         (.consensus(.unreadableConfiguration(9)), .upgrade),
     ])

@@ -31,9 +31,7 @@ import Testing
             try FileManager.default.removeItem(atPath: cluster.data(wiped))
             try await cluster.start(wiped)
             let node = try await cluster.node(wiped)
-            try await eventually("the others refuse it") {
-                node.status.members.contains { $0.connection.contains("another data directory") }
-            }
+            try await eventually("it halts") { cluster.halts.all.map(\.0) == [wiped] }
             #expect(!node.status.isReady)
             try await serving(node) { address in
                 for path in paths {

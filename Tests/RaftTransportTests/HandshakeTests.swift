@@ -148,6 +148,27 @@ import Testing
         try await wiped.shutdown()
     }
 
+    @Test func `rule 30: a node with another ledger is refused, and one without a ledger is not`()
+        throws
+    {
+        func hello(_ ledger: LedgerID?) throws -> Hello {
+            var dialler = HandshakeRules(TestNode.configuration("a"))
+            dialler.ledger = ledger
+            var bytes = ByteBuffer()
+            dialler.hello(to: "b").write(to: &bytes)
+            return try Hello(reading: bytes.readableBytesSpan)
+        }
+        var rules = HandshakeRules(TestNode.configuration("b"))
+        let own = LedgerID(high: 1, low: 2)
+        #expect(try rules.welcome(hello(own)).node == "b")
+        rules.ledger = own
+        for ledger in [own, nil] { #expect(try rules.welcome(hello(ledger)).node == "b") }
+        for ledger in [LedgerID(high: 2, low: 1), .legacy] {
+            let refusal = #expect(throws: Refusal.self) { try rules.welcome(hello(ledger)) }
+            #expect(refusal?.reason == .wrongLedger)
+        }
+    }
+
     @Test func `the highest version that both know is spoken`() async throws {
         let a = try await TestNode.start("a") { $0.versions = 1...5 }
         let b = try await TestNode.start("b") { $0.versions = 3...9 }

@@ -15,7 +15,10 @@ struct ArchivePieceTests {
     @Test(arguments: 1...5 as ClosedRange<UInt64>)
     func `a piece is read whole or not at all`(seed: UInt64) throws {
         let entries = Self.entries([7, 8, 9], seed: seed)
-        let piece = try #require(ArchivePiece(of: entries, cluster: "c1", node: "eu-west/1"))
+        let ledger = seed == 1 ? .legacy : LedgerID(high: seed, low: 7)
+        let piece = try #require(
+            ArchivePiece(of: entries, cluster: "c1", ledger: ledger, node: "eu-west/1")
+        )
         let bytes = piece.encode(entries)
         #expect(ArchivePiece(name: piece.name)?.decode(bytes) == entries)
         for place in bytes.indices {
@@ -29,9 +32,27 @@ struct ArchivePieceTests {
     @Test(arguments: ["c2-7-9-n1", "c1-6-9-n1", "c1-7-8-n1", "c1-7-10-n1"])
     func `a piece under another name is refused`(name: String) throws {
         let entries = Self.entries([7, 8, 9])
-        let piece = try #require(ArchivePiece(of: entries, cluster: "c1", node: "n1"))
+        let piece = try #require(
+            ArchivePiece(of: entries, cluster: "c1", ledger: .legacy, node: "n1")
+        )
         let other = try #require(ArchivePiece(name: name + ".entries"))
         #expect(other.decode(piece.encode(entries)) == nil)
+    }
+
+    @Test func `pieces of two ledgers have different names, and neither is read as the other`()
+        throws
+    {
+        let entries = Self.entries([7, 8, 9])
+        let pieces = [.legacy, LedgerID(high: 1, low: 1), LedgerID(high: 1, low: 2)].compactMap {
+            ArchivePiece(of: entries, cluster: "c1", ledger: $0, node: "n.1")
+        }
+        #expect(Set(pieces.map(\.name)).count == 3)
+        for written in pieces {
+            #expect(ArchivePiece(name: written.name) == written)
+            for read in pieces {
+                #expect((read.decode(written.encode(entries)) != nil) == (read == written))
+            }
+        }
     }
 
     @Test(arguments: [

@@ -41,7 +41,7 @@ struct DirectoryTests {
         }
         #expect(refusal?.code == .busy)
         #expect(access(directory.path, F_OK) == 0)
-        #expect(access(directory.next.path, F_OK) != 0)
+        #expect(access(directory.path + "/next", F_OK) != 0)
         await client.close()
     }
 }

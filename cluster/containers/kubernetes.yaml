@@ -51,7 +51,7 @@ spec:
   replicas: 3
   # One after the other, the first would wait for a majority for ever.
   podManagementPolicy: Parallel
-  # An update goes on to the next node when this one has caught up with the others.
+  # An update waits for the readiness probe. This is only a margin, which some Kubernetes versions ignore.
   minReadySeconds: 30
   selector:
     matchLabels: {app: estoque}
@@ -71,12 +71,16 @@ spec:
         runAsUser: 990
         runAsGroup: 990
         fsGroup: 990
+        # By default every mount would make the node's private files accessible to the group again.
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       # Variables such as ESTOQUE_PORT, which Kubernetes makes of services, are no settings.
       enableServiceLinks: false
       containers:
         - name: estoque
-          image: estoque
+          # A name without a registry would be pulled from Docker Hub. README.md explains how to use your own registry.
+          image: localhost/estoque:latest
+          imagePullPolicy: IfNotPresent
           args: ["node", "start", "--config", "/etc/estoque/$(POD_NAME).json"]
           env:
             - name: POD_NAME
@@ -94,14 +98,22 @@ spec:
             httpGet: {path: /livez, port: http}
             periodSeconds: 5
             failureThreshold: 120
-          # Also without a leader: stock can be looked at then, with its age.
+          # Updates and drains move on when this passes. It keeps passing in an outage, so that stale reads go on.
           readinessProbe:
-            httpGet: {path: /readyz, port: http}
+            httpGet: {path: /readyz/caught-up, port: http}
             periodSeconds: 5
           livenessProbe:
             httpGet: {path: /livez, port: http}
             timeoutSeconds: 5
             failureThreshold: 6
+          # The node keeps serving while its address is being removed from the service.
+          lifecycle:
+            preStop:
+              exec: {command: [sleep, "5"]}
+          # A pod without requests is evicted first. The node sizes its caches by the memory limit.
+          resources:
+            requests: {cpu: "1", memory: 2Gi}
+            limits: {memory: 2Gi}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}

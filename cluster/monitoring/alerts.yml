@@ -204,12 +204,31 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no valid certificate in {{ $value | humanizeDuration }}"
           action: "Put a new one into its `--certificates` folder: it is taken within ten seconds. Without one nobody connects to the node any more."
+      - alert: EstoqueCertificateRejected
+        expr: estoque_certificate_renewal_rejected == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has rejected the new files in its certificate folder"
+          action: "Its log gives the cause and the remedy. The previous certificate stays in use, but correct the files before the node is restarted."
+      - alert: EstoqueGrantsUnenforced
+        expr: estoque_access_grants_unenforced > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} serves a ledger that has grants without enforcing them"
+          action: "Anyone who reaches its ports can read and change everything. Restart it with `--access roles`."
       - alert: EstoqueBackupOld
         expr: time() - estoque_backup_timestamp_seconds > 26 * 3600
         labels: {severity: warning}
         annotations:
           summary: "the last proven backup of {{ $labels.instance }} is older than a day"
           action: "`journalctl -u estoque-backup` says why; `systemctl start estoque-backup` takes one."
+      - alert: EstoqueBackupLacksVolumes
+        expr: estoque_backup_volumes_missing > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "the last backup of {{ $labels.instance }} lacks {{ $value }} volumes"
+          action: "A restore from it would lack old history. `journalctl -u estoque-backup` says which volumes are missing: put them back on a node, then take a backup."
       - alert: EstoqueArchiveBehind
         expr: estoque_archive_lag_seconds > 300
         labels: {severity: warning}

@@ -16,6 +16,9 @@ tests:
       - {series: 'estoque_feed_position{job="estoque",instance="n1"}', values: '990+30000x80'}
       - {series: 'estoque_writes_refused{job="estoque",instance="n1"}', values: '0x80'}
       - {series: 'estoque_certificate_expiry_timestamp_seconds{job="estoque",instance="n1"}', values: '8640000x80'}
+      - {series: 'estoque_certificate_renewal_rejected{job="estoque",instance="n1"}', values: '0x80'}
+      - {series: 'estoque_access_grants_unenforced{job="estoque",instance="n1"}', values: '0x80'}
+      - {series: 'estoque_backup_volumes_missing{job="estoque",instance="n1"}', values: '0x80'}
       - {series: 'estoque_clock_seconds_ahead{job="estoque",instance="n1"}', values: '0x80'}
       - {series: 'estoque_clocks_disputed{job="estoque",instance="n1"}', values: '0x80'}
       - {series: 'estoque_ledger_time_seconds_ahead{job="estoque",instance="n1"}', values: '30x80'}
@@ -48,6 +51,9 @@ tests:
       - {alertname: EstoqueFactsRefused, eval_time: 20m}
       - {alertname: EstoqueCertificateEnds, eval_time: 20m}
       - {alertname: EstoqueBackupOld, eval_time: 20m}
+      - {alertname: EstoqueCertificateRejected, eval_time: 20m}
+      - {alertname: EstoqueGrantsUnenforced, eval_time: 20m}
+      - {alertname: EstoqueBackupLacksVolumes, eval_time: 20m}
       - {alertname: EstoqueArchiveBehind, eval_time: 20m}
       - {alertname: EstoqueArchiveGap, eval_time: 20m}
       - {alertname: EstoqueVolumesFailing, eval_time: 20m}
@@ -565,6 +571,34 @@ tests:
               summary: "n1 has no valid certificate in 10d 0h 0m 0s"
               action: "Put a new one into its `--certificates` folder: it is taken within ten seconds. Without one nobody connects to the node any more."
 
+  - name: EstoqueCertificateRejected fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_certificate_renewal_rejected{job="estoque",instance="n1"}', values: '1x80'}
+      - {series: 'estoque_certificate_renewal_rejected{job="estoque",instance="n2"}', values: '0x55 1x25'}
+    alert_rule_test:
+      - alertname: EstoqueCertificateRejected
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "n1 has rejected the new files in its certificate folder"
+              action: "Its log gives the cause and the remedy. The previous certificate stays in use, but correct the files before the node is restarted."
+
+  - name: EstoqueGrantsUnenforced fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_access_grants_unenforced{job="estoque",instance="n1"}', values: '3x80'}
+      - {series: 'estoque_access_grants_unenforced{job="estoque",instance="n2"}', values: '0x80'}
+    alert_rule_test:
+      - alertname: EstoqueGrantsUnenforced
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: estoque, severity: critical, instance: n1}
+            exp_annotations:
+              summary: "n1 serves a ledger that has grants without enforcing them"
+              action: "Anyone who reaches its ports can read and change everything. Restart it with `--access roles`."
+
   - name: EstoqueBackupOld fires
     interval: 15s
     input_series:
@@ -578,6 +612,20 @@ tests:
             exp_annotations:
               summary: "the last proven backup of n1 is older than a day"
               action: "`journalctl -u estoque-backup` says why; `systemctl start estoque-backup` takes one."
+
+  - name: EstoqueBackupLacksVolumes fires
+    interval: 15s
+    input_series:
+      - {series: 'estoque_backup_volumes_missing{job="node",instance="n1"}', values: '2x80'}
+      - {series: 'estoque_backup_volumes_missing{job="node",instance="n2"}', values: '0x80'}
+    alert_rule_test:
+      - alertname: EstoqueBackupLacksVolumes
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: node, severity: warning, instance: n1}
+            exp_annotations:
+              summary: "the last backup of n1 lacks 2 volumes"
+              action: "A restore from it would lack old history. `journalctl -u estoque-backup` says which volumes are missing: put them back on a node, then take a backup."
 
   - name: EstoqueArchiveBehind fires
     interval: 15s

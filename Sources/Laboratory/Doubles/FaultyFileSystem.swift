@@ -115,6 +115,23 @@ extension FaultyFileSystem {
         }
     }
 
+    /// Makes one write fail with "no space" even if it only overwrites, as on a copy-on-write file system.
+    package func failWriteForSpace(after successes: Int, keptBytes: Int) {
+        disk.withLock {
+            $0.writeFault = DiskFault(
+                remaining: successes,
+                part: "",
+                keptBytes: keptBytes,
+                reason: .noSpace
+            )
+        }
+    }
+
+    /// Makes one `sync` of a path containing `part` fail with "no space".
+    package func failSyncForSpace(of part: String) {
+        disk.withLock { $0.syncFault = DiskFault(remaining: 0, part: part, reason: .noSpace) }
+    }
+
     /// Takes the power away in the middle of a call that changes the disk, after `calls` more of them.
     ///
     /// From then on every such call fails, until ``crash(_:)`` decides what has survived.

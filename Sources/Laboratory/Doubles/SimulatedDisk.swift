@@ -110,7 +110,7 @@ struct SimulatedDisk: Sendable {
         var failure: FileSystemError?
         if let fault = writeFault?.strike(path) {
             taken = Array(bytes.prefix(fault.keptBytes))
-            failure = FileSystemError(.write, path, .other("simulated fault"))
+            failure = FileSystemError(.write, path, fault.reason)
             writeFault = nil
         }
         // What the power cut interrupts may be there in part, like all that was not synced.
@@ -148,9 +148,9 @@ struct SimulatedDisk: Sendable {
         _ operation: FileSystemError.Operation,
         _ path: String
     ) throws(FileSystemError) {
-        guard syncFault?.strike(path) != nil else { return }
+        guard let fault = syncFault?.strike(path) else { return }
         syncFault = nil
-        throw FileSystemError(operation, path, .other("simulated fault"))
+        throw FileSystemError(operation, path, fault.reason)
     }
 
     /// Counts a call that changes the disk; fails from the one on at which the power goes.
@@ -283,6 +283,7 @@ struct DiskFault: Sendable {
     var remaining: Int
     var part: String
     var keptBytes = 0
+    var reason = FileSystemError.Reason.other("simulated fault")
 
     /// Counts a call on `path`, and gives the fault if this is the call that fails.
     mutating func strike(_ path: String) -> Self? {

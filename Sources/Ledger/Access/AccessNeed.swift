@@ -4,6 +4,8 @@ public enum AccessNeed: CaseIterable, Sendable {
     case nothing
     /// What customers may see: the catalogue, prices, and what is where.
     case goods
+    /// What any caller with a name may see, but no visitor: past stock, and the cluster's members.
+    case named
     /// What is held for whom.
     case holds
     /// Takes holds for carts, and gives them back.
@@ -24,7 +26,7 @@ extension AccessRole {
     /// Whether the role may use what has this need.
     public func allows(_ need: AccessNeed) -> Bool {
         switch need {
-        case .nothing, .goods: true
+        case .nothing, .goods, .named: true
         case .holds: self != .reader
         case .carts: self == .admin || self == .channel
         case .books: self == .admin || self == .operator || self == .store
@@ -33,5 +35,14 @@ extension AccessRole {
         case .shop: self == .admin || self == .store
         case .administration: self == .admin
         }
+    }
+}
+
+extension AccessGrant {
+    /// Whether the holder may use what has this need.
+    ///
+    /// gRPC and HTTP both decide by this.
+    package func allows(_ need: AccessNeed) -> Bool {
+        role.allows(need) && (need != .named || name != .anonymous)
     }
 }

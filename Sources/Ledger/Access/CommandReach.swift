@@ -52,7 +52,7 @@ extension Command {
     }
 
     /// Whether it is what becomes of a customer's cart.
-    fileprivate var isOfCarts: Bool {
+    package var isOfCarts: Bool {
         switch self {
         case .reserve, .extend, .confirm, .release: true
         case .batch(let batch): batch.commands.allSatisfy(\.isOfCarts)

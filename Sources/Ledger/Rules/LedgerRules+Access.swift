@@ -36,6 +36,24 @@ extension LedgerRules {
     }
 }
 
+extension SetAccess {
+    /// The reason of its journal row.
+    ///
+    /// These words are stored, so they never change.
+    var reason: Reference {
+        let word =
+            switch role {
+            case .admin: "GRANT_ADMIN"
+            case .operator: "GRANT_OPERATOR"
+            case .store: "GRANT_STORE"
+            case .channel: "GRANT_CHANNEL"
+            case .reader: "GRANT_READER"
+            case nil: "REVOKE"
+            }
+        return Reference(unchecked: word)
+    }
+}
+
 extension Validation {
     mutating func check(_ command: SetAccess) {
         let fits = command.locations.count <= LedgerLimits.linesMax

@@ -13,6 +13,9 @@ extension LedgerRules {
         if case .confirm = command, case .reservation(let order) = outcome {
             document = order.orderReference
         }
+        var reason = reason
+        // Earlier programs write this row without a reason, and all nodes must write the same row.
+        if origin.usesStoreLinks, case .setAccess(let change) = command { reason = change.reason }
         try append(
             kind: command.kind,
             cause: origin.cause(outcome),

@@ -12,6 +12,14 @@ extension Problem {
         )
     }
 
+    /// A caller without a name has sent a cart's command without the cart's secret.
+    package static let cartSecretMissing = Problem(
+        reason: .unauthenticated,
+        message:
+            "a caller without a name may only change its own cart: send a token, a certificate, "
+            + "or the cart's secret as the metadata \(CartToken.metadataName)"
+    )
+
     /// The role is for other things.
     package static func roleForbids(_ grant: AccessGrant) -> Problem {
         Problem(

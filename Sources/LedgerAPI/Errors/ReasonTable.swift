@@ -114,7 +114,7 @@ extension Reason {
     package static let writesRefused = Reason("WRITES_REFUSED", .unavailable, 503, .retry(seconds: 5), "This node refuses writes", pt: "Este nó recusa gravações")
     package static let crossOrigin = Reason("CROSS_ORIGIN", .permissionDenied, 403, .change, "Pages of other origins may not write", pt: "Páginas de outras origens não podem gravar")
     package static let staffOnly = Reason("STAFF_ONLY", .permissionDenied, 403, .askAdmin, "What shops write isn't taken here from everybody", pt: "Aqui não se aceitam gravações de lojas de qualquer um")
-    package static let tooManyHolds = Reason("TOO_MANY_HOLDS", .resourceExhausted, 429, .wait(seconds: 60), "Visitors have as much in their carts as they may", pt: "Os visitantes atingiram o limite dos carrinhos")
+    public static let tooManyHolds = Reason("TOO_MANY_HOLDS", .resourceExhausted, 429, .wait(seconds: 60), "Visitors have as much in their carts as they may", pt: "Os visitantes atingiram o limite dos carrinhos")
     package static let outboxFull = Reason("OUTBOX_FULL", .unavailable, 503, .retry(seconds: 5), "More facts wait for the cluster than may")
     package static let diskFull = Reason("DISK_FULL", .unavailable, 503, .retry(seconds: 5), "The store's disk is full")
     package static let hostUnknown = Reason("HOST_UNKNOWN", .permissionDenied, 403, .askAdmin, "The server is not called that")

@@ -793,9 +793,59 @@ package nonisolated struct ProtoBackupDescription: Sendable {
 
   package var nodeID: String = String()
 
+  /// As in GetStatusResponse.
+  package var ledgerID: String = String()
+
+  /// Whether the node runs with --access roles, and with --certificates. A restore reminds of both.
+  package var roles: Bool = false
+
+  package var tls: Bool = false
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
+}
+
+/// Names a volume by the three parts of its file's name.
+package nonisolated struct ProtoReadVolumeRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var firstRow: UInt64 = 0
+
+  package var lastRow: UInt64 = 0
+
+  package var checksum: UInt32 = 0
+
+  /// The first byte that is wanted.
+  package var offset: UInt64 = 0
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
+package nonisolated struct ProtoReadVolumeResponse: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// Empty at the end of the file; left out if this node lacks the volume.
+  package var chunk: Data {
+    get {_chunk ?? Data()}
+    set {_chunk = newValue}
+  }
+  /// Returns true if `chunk` has been explicitly set.
+  package var hasChunk: Bool {self._chunk != nil}
+  /// Clears the value of `chunk`. Subsequent reads from it will return its default value.
+  package mutating func clearChunk() {self._chunk = nil}
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+
+  fileprivate var _chunk: Data? = nil
 }
 
 package nonisolated struct ProtoBackupResponse: Sendable {
@@ -2168,7 +2218,7 @@ nonisolated extension ProtoBackupRequest: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension ProtoBackupDescription: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".BackupDescription"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}position\0\u{1}digest\0\u{3}byte_count\0\u{1}checksum\0\u{3}cluster_id\0\u{3}node_id\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}position\0\u{1}digest\0\u{3}byte_count\0\u{1}checksum\0\u{3}cluster_id\0\u{3}node_id\0\u{3}ledger_id\0\u{1}roles\0\u{1}tls\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2182,6 +2232,9 @@ nonisolated extension ProtoBackupDescription: SwiftProtobuf.Message, SwiftProtob
       case 4: try { try decoder.decodeSingularUInt32Field(value: &self.checksum) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.clusterID) }()
       case 6: try { try decoder.decodeSingularStringField(value: &self.nodeID) }()
+      case 7: try { try decoder.decodeSingularStringField(value: &self.ledgerID) }()
+      case 8: try { try decoder.decodeSingularBoolField(value: &self.roles) }()
+      case 9: try { try decoder.decodeSingularBoolField(value: &self.tls) }()
       default: break
       }
     }
@@ -2206,6 +2259,15 @@ nonisolated extension ProtoBackupDescription: SwiftProtobuf.Message, SwiftProtob
     if !self.nodeID.isEmpty {
       try visitor.visitSingularStringField(value: self.nodeID, fieldNumber: 6)
     }
+    if !self.ledgerID.isEmpty {
+      try visitor.visitSingularStringField(value: self.ledgerID, fieldNumber: 7)
+    }
+    if self.roles != false {
+      try visitor.visitSingularBoolField(value: self.roles, fieldNumber: 8)
+    }
+    if self.tls != false {
+      try visitor.visitSingularBoolField(value: self.tls, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2216,6 +2278,88 @@ nonisolated extension ProtoBackupDescription: SwiftProtobuf.Message, SwiftProtob
     if lhs.checksum != rhs.checksum {return false}
     if lhs.clusterID != rhs.clusterID {return false}
     if lhs.nodeID != rhs.nodeID {return false}
+    if lhs.ledgerID != rhs.ledgerID {return false}
+    if lhs.roles != rhs.roles {return false}
+    if lhs.tls != rhs.tls {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReadVolumeRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ReadVolumeRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}first_row\0\u{3}last_row\0\u{1}checksum\0\u{1}offset\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.firstRow) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.lastRow) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.checksum) }()
+      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.offset) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.firstRow != 0 {
+      try visitor.visitSingularUInt64Field(value: self.firstRow, fieldNumber: 1)
+    }
+    if self.lastRow != 0 {
+      try visitor.visitSingularUInt64Field(value: self.lastRow, fieldNumber: 2)
+    }
+    if self.checksum != 0 {
+      try visitor.visitSingularUInt32Field(value: self.checksum, fieldNumber: 3)
+    }
+    if self.offset != 0 {
+      try visitor.visitSingularUInt64Field(value: self.offset, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReadVolumeRequest, rhs: ProtoReadVolumeRequest) -> Bool {
+    if lhs.firstRow != rhs.firstRow {return false}
+    if lhs.lastRow != rhs.lastRow {return false}
+    if lhs.checksum != rhs.checksum {return false}
+    if lhs.offset != rhs.offset {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension ProtoReadVolumeResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".ReadVolumeResponse"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}chunk\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularBytesField(value: &self._chunk) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._chunk {
+      try visitor.visitSingularBytesField(value: v, fieldNumber: 1)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoReadVolumeResponse, rhs: ProtoReadVolumeResponse) -> Bool {
+    if lhs._chunk != rhs._chunk {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -198,6 +198,13 @@ package nonisolated struct ProtoGetStatusResponse: @unchecked Sendable {
     set {_uniqueStorage()._versions = newValue}
   }
 
+  /// The random identity that the ledger got when it was created, 32 hexadecimal digits. It changes when all nodes are
+  /// wiped, and stays through a restore. All zeros for a ledger created before 0.3.0; empty while the node has no state.
+  package var ledgerID: String {
+    get {_storage._ledgerID}
+    set {_uniqueStorage()._ledgerID = newValue}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package init() {}
@@ -786,7 +793,7 @@ nonisolated extension ProtoGetStatusRequest: SwiftProtobuf.Message, SwiftProtobu
 
 nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".GetStatusResponse"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}role\0\u{1}term\0\u{3}leader_id\0\u{3}commit_position\0\u{3}applied_position\0\u{3}stored_position\0\u{3}log_first_position\0\u{3}log_last_position\0\u{3}staleness_ms\0\u{1}ready\0\u{3}write_refusal\0\u{1}members\0\u{3}cluster_id\0\u{3}configuration_position\0\u{1}joint\0\u{1}joining\0\u{3}given_up\0\u{3}transfer_target_id\0\u{1}removed\0\u{2}\u{a}clocks\0\u{1}ports\0\u{1}versions\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}node_id\0\u{1}role\0\u{1}term\0\u{3}leader_id\0\u{3}commit_position\0\u{3}applied_position\0\u{3}stored_position\0\u{3}log_first_position\0\u{3}log_last_position\0\u{3}staleness_ms\0\u{1}ready\0\u{3}write_refusal\0\u{1}members\0\u{3}cluster_id\0\u{3}configuration_position\0\u{1}joint\0\u{1}joining\0\u{3}given_up\0\u{3}transfer_target_id\0\u{1}removed\0\u{2}\u{a}clocks\0\u{1}ports\0\u{1}versions\0\u{3}ledger_id\0")
 
   fileprivate class _StorageClass {
     var _nodeID: String = String()
@@ -812,6 +819,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
     var _clocks: ProtoClocks? = nil
     var _ports: ProtoPorts? = nil
     var _versions: Dictionary<String,String> = [:]
+    var _ledgerID: String = String()
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -845,6 +853,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
       _clocks = source._clocks
       _ports = source._ports
       _versions = source._versions
+      _ledgerID = source._ledgerID
     }
   }
 
@@ -886,6 +895,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
         case 30: try { try decoder.decodeSingularMessageField(value: &_storage._clocks) }()
         case 31: try { try decoder.decodeSingularMessageField(value: &_storage._ports) }()
         case 32: try { try decoder.decodeMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: &_storage._versions) }()
+        case 33: try { try decoder.decodeSingularStringField(value: &_storage._ledgerID) }()
         default: break
         }
       }
@@ -967,6 +977,9 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
       if !_storage._versions.isEmpty {
         try visitor.visitMapField(fieldType: SwiftProtobuf._ProtobufMap<SwiftProtobuf.ProtobufString,SwiftProtobuf.ProtobufString>.self, value: _storage._versions, fieldNumber: 32)
       }
+      if !_storage._ledgerID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._ledgerID, fieldNumber: 33)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -999,6 +1012,7 @@ nonisolated extension ProtoGetStatusResponse: SwiftProtobuf.Message, SwiftProtob
         if _storage._clocks != rhs_storage._clocks {return false}
         if _storage._ports != rhs_storage._ports {return false}
         if _storage._versions != rhs_storage._versions {return false}
+        if _storage._ledgerID != rhs_storage._ledgerID {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -114,6 +114,9 @@ package enum CommandMethod: UInt8, CaseIterable, Sendable {
         }
     }
 
+    /// The name of the command, as ``Request/described()`` gives it.
+    package var kind: String { self == .atomicBatch ? "batch" : "\(self)" }
+
     /// It is not for a Session or a Batch.
     package var isOnlyUnary: Bool { rawValue >= Self.registerStore.rawValue }
 
@@ -145,6 +148,7 @@ package enum ServicePath {
     package static let watchChanges = book("WatchChanges")
     package static let verify = book("Verify")
     package static let backup = book("Backup")
+    package static let readVolume = book("ReadVolume")
     package static let getRetention = book("GetRetention")
     package static let listStores = store("ListStores")
     package static let listConflicts = store("ListConflicts")
@@ -185,6 +189,12 @@ extension CommandMethod {
             return IncomingRequest(request: request)
         }
         return try slowRequest(from: bytes.withUnsafeBytes { [UInt8]($0) })
+    }
+
+    /// Reads the method's request from protobuf's JSON, as ``Request/described()`` writes it.
+    package func request(json: String) throws -> Request {
+        let bytes: [UInt8] = try messageType.init(jsonString: json).serializedBytes()
+        return try request(from: bytes.span.bytes).request
     }
 
     private func slowRequest(from bytes: [UInt8]) throws(Problem) -> IncomingRequest {

@@ -22,8 +22,7 @@ extension Request {
 
     /// The command's name, and the request in protobuf's JSON.
     package func described() throws -> (kind: String, json: String) {
-        let kind = Mirror(reflecting: command).children.first?.label ?? "unknown"
-        return (kind, try message.jsonString())
+        (CommandMethod(command).kind, try message.jsonString())
     }
 
     private var message: any CommandMessage {

@@ -9,25 +9,27 @@ import Replica
 enum HTTPCaller {
     /// What this server tells its own responders of the caller, if it is known; nobody else gets to say it.
     static let nameField = "estoque-caller"
-    /// The same for its address, as limits on clients count by it.
+    /// The same for its address.
     static let clientField = "estoque-client"
 
     /// Why the request isn't done; nil when it is, and then `head` says who asks.
     static func objection(
         to head: inout HTTPRequestHead,
         _ route: Route,
+        needing need: AccessNeed,
+        from origin: RequestOrigin,
         on channel: any Channel,
         _ doorkeeper: Doorkeeper
     ) -> Problem? {
-        guard route.need != .nothing, head.method != .OPTIONS else { return nil }
-        let shown = authorization(
-            head.headers.first(name: "authorization"),
-            or: .node,
-            in: head.headers[canonicalForm: "cookie"]
-        )
-        let token = shown.map { TokenDigest(authorization: $0) }
+        guard need != .nothing, head.method != .OPTIONS else { return nil }
         do throws(Doorkeeper.Objection) {
-            let grant = try doorkeeper.admit(on: channel, token: token, to: route.need, route.label)
+            let grant = try doorkeeper.admit(
+                on: channel,
+                token: token(in: head),
+                to: need,
+                route.label,
+                from: origin
+            )
             if grant.name != .anonymous {
                 head.headers.add(name: nameField, value: grant.name.text)
             }
@@ -35,6 +37,24 @@ enum HTTPCaller {
         } catch {
             return Problem(error)
         }
+    }
+
+    /// The token that a request to a node shows.
+    static func token(in head: HTTPRequestHead) -> TokenDigest? {
+        authorization(
+            head.headers.first(name: "authorization"),
+            or: .node,
+            in: head.headers[canonicalForm: "cookie"]
+        ).map { TokenDigest(authorization: $0) }
+    }
+
+    /// The same for a responder; `cookie` is the one that its server sets.
+    static func token(in request: Hummingbird.Request, or cookie: SessionCookie) -> TokenDigest? {
+        authorization(
+            request.headers[.authorization],
+            or: cookie,
+            in: request.headers[values: .cookie].map { $0[...] }
+        ).map { TokenDigest(authorization: $0) }
     }
 
     /// What was said so of the caller of a request.

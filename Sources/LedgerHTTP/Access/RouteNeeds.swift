@@ -16,9 +16,18 @@ extension Route {
         case .movements, .transfer, .sale, .stores, .store, .conflicts: .books
         case .cluster, .clusterHistory, .metrics: .operations
         // Pages have nothing in them but what they ask for; probes come from machines.
-        case .page, .pageFile, .openAPI, .docs, .docsStyle, .live, .ready, .readyForWrites,
+        case .page, .pageFile, .openAPI, .docs, .docsStyle, .live, .ready, .caughtUp,
+            .readyForWrites,
             .session, .other:
             .nothing
         }
+    }
+}
+
+extension RequestTarget {
+    /// The route's need, unless the query asks for more than the route usually shows.
+    var need: AccessNeed {
+        let asksForPast = route == .stock && QueryParameters(query).contains { $0.name == "as_of" }
+        return asksForPast ? .named : route.need
     }
 }

@@ -9,6 +9,7 @@ struct SessionResponder {
     /// Nil where everybody may do everything.
     let doorkeeper: Doorkeeper?
     let cookie: SessionCookie
+    /// Whether this server itself speaks TLS.
     let isSecure: Bool
 
     private static let bodyBytesMax = 1_024
@@ -22,29 +23,47 @@ struct SessionResponder {
                 throw Problem(.unsupportedMediaType)
             }
             let text = try await Self.token(of: request)
-            guard !text.isEmpty else { return reply(nil, nil) }
+            guard !text.isEmpty else { return reply(to: request, nil, nil) }
             guard let token = BearerToken(text),
                 let grant = doorkeeper?.book.grant(token: token.digest)
             else {
                 throw Problem(
-                    doorkeeper?.stranger(showsToken: true, Route.session.label)
+                    doorkeeper?.stranger(
+                        showsToken: true,
+                        Route.session.label,
+                        from: RequestOrigin(request)
+                    )
                         ?? .unknown(showsToken: true)
                 )
             }
-            return reply(token, grant)
+            return reply(to: request, token, grant)
         } catch {
             return error.reply
         }
     }
 
-    private func reply(_ token: BearerToken?, _ grant: AccessGrant?) -> Reply {
+    private func reply(
+        to request: Hummingbird.Request,
+        _ token: BearerToken?,
+        _ grant: AccessGrant?
+    ) -> Reply {
         var body = ByteBuffer(staticString: "{")
         body.writeText("\"name\":", grant?.name.text)
         body.writeText(",\"role\":", grant.map { "\($0.role)" })
         body.writeStaticString("}\n")
         var reply = Reply(status: 200, contentType: "application/json", body: body)
+        let isSecure = isSecure || Self.cameOverTLS(request)
         reply.fields.append(("set-cookie", cookie.field(token, isSecure: isSecure)))
         return reply
+    }
+
+    /// Whether the browser spoke TLS to a proxy in front of this server.
+    ///
+    /// These headers need no trusted proxy: a client that lies only restricts its own cookie.
+    private static func cameOverTLS(_ request: Hummingbird.Request) -> Bool {
+        ["origin", "x-forwarded-proto"].contains {
+            HTTPCaller.told($0, request)?.lowercased().hasPrefix("https") == true
+        }
     }
 
     private static func token(of request: Hummingbird.Request) async throws(Problem) -> String {

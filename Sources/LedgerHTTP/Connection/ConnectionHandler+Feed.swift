@@ -1,6 +1,7 @@
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
+import Replica
 
 /// A connection as a watcher's: a stream of chunks, or the late answer to a poll.
 extension ConnectionHandler: FeedClient {
@@ -62,13 +63,16 @@ extension ConnectionHandler: FeedClient {
         head.writeStaticString(Reply.exposedHeaders)
         head.writeStaticString("\r\n")
         freshness?.writeHeaders(into: &head, at: now)
+        for (name, value) in exchange.origin.trace.headers {
+            head.writeString("\(name): \(value)\r\n")
+        }
         if exchange.head.version == .http1_1 {
             head.writeStaticString("transfer-encoding: chunked\r\n")
         }
         head.writeStaticString("connection: close\r\n\r\n")
         isStreaming = true
         writeBytes(head)
-        metrics.finished(exchange, status: 200, at: now)
+        record(exchange, status: 200, at: now)
     }
 
     func send(_ bytes: ByteBuffer) {
@@ -100,7 +104,8 @@ extension ConnectionHandler: FeedClient {
         }
         admittedAt = now
         var head = exchange.head
-        return objection(to: &head, exchange.route) == nil
+        let route = exchange.route
+        return objection(to: &head, route, needing: route.need, from: exchange.origin) == nil
     }
 
     func endStream() {

@@ -1,4 +1,5 @@
 import ConnectionLimits
+import Ledger
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
@@ -33,14 +34,13 @@ extension ConnectionHandler {
         var head = received
         let now = NIODeadline.now()
         let target = RequestTarget(head.uri)
-        if let proxy {
-            client = service.configuration.trustedProxies.client(behind: proxy, head.headers).client
-        }
-        let objection = objection(to: &head, target.route)
+        let origin = RequestOrigin(head, from: peer, trusting: service.configuration.trustedProxies)
+        let objection = objection(to: &head, target.route, needing: target.need, from: origin)
         let exchange = Exchange(
             number: nextExchange,
             head: head,
             route: target.route,
+            origin: origin,
             startedAt: now
         )
         nextExchange += 1
@@ -61,16 +61,26 @@ extension ConnectionHandler {
     }
 
     /// Why the caller may not ask this; otherwise the head says who it is.
-    func objection(to head: inout HTTPRequestHead, _ route: Route) -> Problem? {
+    func objection(
+        to head: inout HTTPRequestHead,
+        _ route: Route,
+        needing need: @autoclosure () -> AccessNeed,
+        from origin: RequestOrigin
+    ) -> Problem? {
         let doorkeeper = service.configuration.doorkeeper
         // Most requests are reads at nodes that let everybody in, and cost nothing here.
         guard doorkeeper != nil || route.isWrite else { return nil }
         head.headers.remove(name: HTTPCaller.nameField)
-        if route.isWrite {
-            head.headers.replaceOrAdd(name: HTTPCaller.clientField, value: client)
-        }
+        if route.isWrite { origin.stamp(&head) }
         guard let doorkeeper, let channel = context?.channel else { return nil }
-        return HTTPCaller.objection(to: &head, route, on: channel, doorkeeper)
+        return HTTPCaller.objection(
+            to: &head,
+            route,
+            needing: need(),
+            from: origin,
+            on: channel,
+            doorkeeper
+        )
     }
 
     /// What is wrong with a request already by its head, so that the rest isn't worth reading.
@@ -187,6 +197,7 @@ extension ConnectionHandler {
         setDeadline(deadline + limits.readTimeout)
         let number = exchange.number
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
+        let client = exchange.origin.address?.client ?? ""
         let problem = service.load(request, of: client, deadline: deadline) { [eventLoop] result in
             eventLoop.execute { handler.value.loaded(number, result) }
         }
@@ -272,6 +283,7 @@ extension ConnectionHandler {
         {
             reply.caching = .none
         }
+        reply.fields += exchange.origin.trace.headers
         let closes = reply.closesConnection || isLast(exchange)
         let now = NIODeadline.now()
         writeBytes(
@@ -284,7 +296,7 @@ extension ConnectionHandler {
                 )
             )
         )
-        metrics.finished(exchange, status: reply.status, at: now)
+        record(exchange, status: reply.status, at: now)
         if closes { linger() } else { becomeIdle(at: now) }
     }
 

@@ -2,6 +2,7 @@ import ConnectionLimits
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
+import Replica
 
 /// Stands between the parser and Hummingbird on each connection: answers the reads at once, lets
 /// everything else through, and keeps every client within the limits.
@@ -85,10 +86,10 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     var nextExchange: UInt64 = 0
     var isQuiescing = false
     var standing = Standing.served
-    /// Who asks, as far as the network and proxies that are believed tell; limits count by it.
-    var client = ""
-    /// The other end, if it is such a proxy: each request may be another client's.
-    private(set) var proxy: IPAddress?
+    /// The other end of the connection.
+    ///
+    /// If it is a trusted proxy, each request may be another client's.
+    private(set) var peer: IPAddress?
     var date = HTTPDate()
     var deadline = NIODeadline.distantFuture
     var timer: Scheduled<Void>?
@@ -157,9 +158,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private func becameActive() {
         guard !isCounted else { return }
         isCounted = true
-        let peer = context?.remoteAddress.flatMap { IPAddress($0) }
-        client = peer?.client ?? ""
-        proxy = peer.flatMap { service.configuration.trustedProxies.contains($0) ? $0 : nil }
+        peer = context?.remoteAddress.flatMap { IPAddress($0) }
         let connections = metrics.connectionOpened()
         if !places.seatHTTP(occupant) { standing = Standing(beyondPlaces: connections, limits) }
         switch standing {
@@ -178,13 +177,13 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         switch phase {
         case .collecting(let exchange, _, _), .waiting(let exchange, _),
             .compressing(let exchange, _):
-            metrics.abandoned(exchange)
+            record(exchange, status: nil, at: .now())
         case .passedOn(let exchange, let passedOn):
             // Answered before the request's body was through: counted then.
-            if !passedOn.responseEnded { metrics.abandoned(exchange) }
+            if !passedOn.responseEnded { record(exchange, status: nil, at: .now()) }
         case .watching(let exchange, let watcher):
             forget(watcher)
-            if !isStreaming { metrics.abandoned(exchange) }
+            if !isStreaming { record(exchange, status: nil, at: .now()) }
         case .idle, .lingering: break
         }
         phase = .lingering
@@ -297,10 +296,11 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         var part = unwrapOutboundIn(data)
         if case .head(var head) = part {
             passedOn.status = Int(head.status.code)
-            if isLast(exchange) {
-                head.headers.replaceOrAdd(name: "connection", value: "close")
-                part = .head(head)
+            if isLast(exchange) { head.headers.replaceOrAdd(name: "connection", value: "close") }
+            for (name, value) in exchange.origin.trace.headers {
+                head.headers.add(name: name, value: value)
             }
+            part = .head(head)
         }
         guard case .end = part else {
             var promise = promise
@@ -315,7 +315,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         phase = .passedOn(exchange, passedOn)
         context.write(wrapOutboundOut(part), promise: promise)
         needsFlush = true
-        metrics.finished(exchange, status: passedOn.status, at: .now())
+        record(exchange, status: passedOn.status, at: .now())
         if isLast(exchange) {
             linger()
         } else if passedOn.requestEnded {
@@ -323,6 +323,28 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
             drain()
         }
         flushIfNeeded()
+    }
+
+    /// Counts and logs an exchange that has ended.
+    ///
+    /// The status is nil if the connection closed before a reply.
+    func record(_ exchange: Exchange, status: Int?, at now: NIODeadline) {
+        if let status {
+            metrics.finished(exchange, status: status, at: now)
+        } else {
+            metrics.abandoned(exchange)
+        }
+        guard let log = service.configuration.requestLog, log.isAccessLogOn, let context else {
+            return
+        }
+        log.finished(
+            exchange.head,
+            status: status,
+            since: exchange.startedAt,
+            from: exchange.origin,
+            on: context.channel,
+            service.configuration.doorkeeper
+        )
     }
 
     /// Whether no further exchange is to follow on this connection.

@@ -137,6 +137,18 @@ extension APIOperation {
             content: .textOrJSON("Health")
         ),
         APIOperation(
+            route: .caughtUp,
+            path: "/readyz/caught-up",
+            group: .operations,
+            id: "getCaughtUpReadiness",
+            summary: "Whether the node has caught up since it started",
+            description:
+                "Wait for this before you restart the next node. A later outage does not change it.",
+            example: "/readyz/caught-up",
+            content: .textOrJSON("Health"),
+            problems: [.notReady]
+        ),
+        APIOperation(
             route: .readyForWrites,
             path: "/readyz/write",
             group: .operations,

@@ -41,6 +41,15 @@ extension Feed {
             samples.append(
                 Sample(
                     "estoque_feed_watchers_total",
+                    .untyped,
+                    Double(count),
+                    help: "The earlier name of estoque_feed_watchers_started_total.",
+                    labels: [("form", form)]
+                )
+            )
+            samples.append(
+                Sample(
+                    "estoque_feed_watchers_started_total",
                     .counter,
                     Double(count),
                     help: "Streams and polls that began to follow the changes.",

@@ -1,4 +1,5 @@
 import Ledger
+import Replica
 
 /// What a cart may ask of a hold.
 enum HoldAction: String, Sendable {
@@ -30,10 +31,12 @@ enum HoldAction: String, Sendable {
             let action = HoldAction(rawValue: String(text[text.index(after: colon)...])),
             action != .take
         else { throw .notFound }
-        // What others named by hand could be guessed, so only what nobody can guess is touched here.
-        guard let id = ReservationID(String(text[..<colon])), id.uuid != nil else {
-            throw .invalid("reservation", HoldBody.notAUUID)
+        let id = String(text[..<colon])
+        do throws(CartRefusal) {
+            try CartRules.checkUUID(id, field: "reservation_id")
+        } catch {
+            throw Problem(error)
         }
-        return (action, id)
+        return (action, ReservationID(unchecked: id))
     }
 }

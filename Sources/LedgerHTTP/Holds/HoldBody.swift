@@ -1,4 +1,5 @@
 import Ledger
+import LedgerAPI
 import NIOCore
 
 /// The body of a write to a hold, read as strictly as a query: an unknown member is refused by name.
@@ -19,16 +20,11 @@ struct HoldBody {
     let order: String?
     let recipient: Recipient?
 
-    static let notAUUID = "must be a UUID in lower case"
-
     init(_ body: ByteBuffer, _ action: HoldAction) throws(Problem) {
         let members = try BodyMembers(BodyValue.read(body), knows: action.members)
         requestId = try members.text("requestId")
         guard let token = CartToken(try members.text("cart")) else {
-            throw members.wrong(
-                "cart",
-                "must be \(CartToken.charactersMin) to \(CartToken.charactersMax) random characters"
-            )
+            throw members.wrong("cart", CartToken.requirement)
         }
         cart = token
         reservation = try members.text(ifAny: "reservation")
@@ -42,13 +38,6 @@ struct HoldBody {
                     address: try given.text(ifAny: "address") ?? ""
                 )
             }
-        // Else a visitor could order under the number that somebody else has paid for.
-        guard recipient == nil || order == nil else {
-            throw members.wrong(
-                "order",
-                "must be left out with a recipient: the ledger gives the number"
-            )
-        }
         let time = try members.whole(ifAny: "ttlMs")
         if let time, time < 0 { throw members.wrong("ttlMs", "must be a whole number above 0") }
         ttlMs = time.map { UInt64($0) }

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerAPI
+import Replica
 
 /// A write to a hold, understood: the same messages as over gRPC, so that the same checks are made.
 enum HoldCommand {
@@ -14,16 +15,15 @@ enum HoldCommand {
         of caller: String?,
         _ limits: HTTPLimits
     ) throws(Problem) -> Ledger.Request {
-        guard RequestID(body.requestId)?.uuid != nil else {
-            throw .invalid("requestId", HoldBody.notAUUID)
-        }
         let ttl = body.ttlMs ?? limits.holdTTL.rawValue
-        guard (1...limits.holdTTLMax.rawValue).contains(ttl) else {
-            throw .invalid("ttlMs", "must be 1 to \(limits.holdTTLMax.rawValue)")
+        do throws(CartRefusal) {
+            try checkRanges(action, body, ttl)
+        } catch {
+            throw Problem(error)
         }
         var command = ProtoCommand()
         switch action {
-        case .take: command.command = .reserve(try reserve(body, ttl, limits))
+        case .take: command.command = .reserve(reserve(body, ttl))
         case .extend:
             var message = ProtoExtendRequest()
             message.reservationID = reservation?.text ?? ""
@@ -38,7 +38,6 @@ enum HoldCommand {
         case .release:
             var message = ProtoReleaseRequest()
             message.reservationID = reservation?.text ?? ""
-            message.reason = "cart"
             command.command = .release(stamped(message, body))
         }
         do throws(InvalidRequest) {
@@ -50,33 +49,32 @@ enum HoldCommand {
         }
     }
 
-    private static func reserve(
+    /// Applies some of the cart's rules early, so that an error states the cart's range and not the ledger's wider one.
+    private static func checkRanges(
+        _ action: HoldAction,
         _ body: HoldBody,
-        _ ttl: UInt64,
-        _ limits: HTTPLimits
-    ) throws(Problem) -> ProtoReserveRequest {
-        guard (1...limits.holdLinesMax).contains(body.lines.count) else {
-            throw .invalid("lines", "must be 1 to \(limits.holdLinesMax)")
+        _ ttl: UInt64
+    ) throws(CartRefusal) {
+        try CartRules.checkUUID(body.requestId, field: "request_id")
+        try CartRules.checkTTL(Milliseconds(ttl))
+        guard action == .take else { return }
+        try CartRules.checkLineCount(body.lines.count)
+        if let id = body.reservation { try CartRules.checkUUID(id, field: "reservation_id") }
+        for (index, line) in body.lines.enumerated() {
+            try CartRules.checkQuantity(line.quantity, field: "lines[\(index)].quantity")
         }
-        // A hold that isn't named is named after its request.
-        let id = body.reservation ?? body.requestId
-        guard ReservationID(id)?.uuid != nil else {
-            throw .invalid("reservation", HoldBody.notAUUID)
-        }
+    }
+
+    private static func reserve(_ body: HoldBody, _ ttl: UInt64) -> ProtoReserveRequest {
         var message = ProtoReserveRequest()
-        message.reservationID = id
+        // A hold that isn't named is named after its request.
+        message.reservationID = body.reservation ?? body.requestId
         message.replacesID = body.replaces ?? ""
         message.owner.kind = .customer
         message.owner.reference = body.cart.owner.reference.text
         message.ttlMs = ttl
         message.placement = .split
-        // What shops keep back for those who come by isn't for the web.
-        message.online = true
-        for (index, line) in body.lines.enumerated() {
-            guard line.quantity <= limits.holdQuantityMax else {
-                let field = "lines[\(index)].quantity"
-                throw .invalid(field, "must be at most \(limits.holdQuantityMax)")
-            }
+        for line in body.lines {
             var proto = ProtoStockLine()
             proto.sku = line.sku
             proto.locationID = line.location ?? ""

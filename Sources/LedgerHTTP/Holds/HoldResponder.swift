@@ -1,7 +1,6 @@
 import Hummingbird
 import Ledger
 import LedgerAPI
-import Logging
 import NIOCore
 import Replica
 import Synchronization
@@ -11,20 +10,18 @@ import Synchronization
 /// There are no accounts. A hold belongs to the secret of the cart that took it (``CartToken``), and who
 /// doesn't know that finds no such hold. Pages of other origins are turned away.
 final class HoldResponder: Sendable {
-    private let node: any LedgerNode
+    private let carts: CartService
     private let limits: HTTPLimits
-    /// Nil where callers without a name have no limits of their own.
-    private let visitors: VisitorDesk?
+    /// Requests count from before their bodies are read.
     private let inFlight = Atomic<Int>(0)
 
-    init(node: any LedgerNode, limits: HTTPLimits, logger: Logger) {
-        self.node = node
+    init(carts: CartService, limits: HTTPLimits) {
+        self.carts = carts
         self.limits = limits
-        visitors = VisitorDesk(node: node, limits: limits.visitors, logger: logger)
     }
 
     /// What there is to tell of visitors' holds.
-    var samples: [NodeMetrics.Sample] { visitors?.samples ?? [] }
+    var samples: [NodeMetrics.Sample] { carts.samples }
 
     /// The answer to a request for ``Route/holds`` or ``Route/hold``.
     func respond(to request: Hummingbird.Request, _ target: RequestTarget) async -> Reply {
@@ -39,7 +36,7 @@ final class HoldResponder: Sendable {
                 try await request.body(upTo: limits.bodyBytesMax),
                 target,
                 caller: HTTPCaller.told(HTTPCaller.nameField, request),
-                client: HTTPCaller.told(HTTPCaller.clientField, request) ?? ""
+                address: RequestOrigin(request).address
             )
         } catch {
             return error.reply
@@ -50,7 +47,7 @@ final class HoldResponder: Sendable {
         _ bytes: ByteBuffer,
         _ target: RequestTarget,
         caller: String?,
-        client: String
+        address: IPAddress?
     ) async throws(Problem) -> Reply {
         var action = HoldAction.take
         var id: ReservationID?
@@ -58,39 +55,18 @@ final class HoldResponder: Sendable {
         let body = try HoldBody(bytes, action)
         let command = try HoldCommand.request(action, id, body, of: caller, limits)
         let deadline = NIODeadline.now() + limits.writeTimeout
-        if let id { try await checkOwner(of: id, body.cart, deadline) }
-        // Who is known by name takes what it likes; a visitor's hold may be changed by anybody.
-        let visitors = action == .take && caller != nil ? nil : visitors
-        if case .reserve(let reserve) = command.command {
-            try await visitors?.makeRoom(for: reserve, of: client, by: deadline)
+        let cart = Cart(owner: body.cart.owner, isVisitor: caller == nil, address: address)
+        let result: SubmitResult
+        do throws(CartRefusal) {
+            result = try await carts.submit(command, of: cart, deadline: deadline)
+        } catch {
+            throw Problem(error)
         }
-        let result = await node.submit(command, deadline)
-        visitors?.learn(result, of: command.command, by: deadline)
         let answer = try result.done()
         guard case .reservation(let reservation) = answer.outcome else {
             preconditionFailure("a command on a reservation is answered with it")
         }
         return Self.reply(reservation, answer, action)
-    }
-
-    /// Someone else's hold is as unknown as one that never was.
-    ///
-    /// An owner never changes, so whatever state knows the hold will do.
-    private func checkOwner(
-        of id: ReservationID,
-        _ cart: CartToken,
-        _ deadline: NIODeadline
-    ) async throws(Problem) {
-        for consistency in [Consistency.stale, .linearizable] {
-            switch await node.reservation(id, consistency, deadline) {
-            case .success(let read):
-                guard let found = read.value else { continue }
-                if found.owner == cart.owner { return }
-                throw Problem(.reservationNotFound)
-            case .failure(let failure): throw .unreadable(failure)
-            }
-        }
-        throw Problem(.reservationNotFound)
     }
 
     /// `{"hold":{…},"time":…,"position":…,"replayed":…}`; its `expireTime` counts from `time`.

@@ -23,8 +23,8 @@ extension ImportCaller {
     private static let asked = "imports"
 
     /// Who asks, if they may bring in anything at all: what exactly, the ledger decides line by line.
-    init(_ fields: HTTPFields, _ doorkeeper: Doorkeeper) throws(Problem) {
-        let (grant, token) = try Self.grant(fields, doorkeeper)
+    init(_ request: Hummingbird.Request, _ doorkeeper: Doorkeeper) throws(Problem) {
+        let (grant, token) = try Self.grant(request, doorkeeper)
         self.init(name: grant.name.text, isAdmin: grant.role == .admin, token: token)
     }
 
@@ -32,22 +32,26 @@ extension ImportCaller {
     ///
     /// Only a token will do, since an import shows it to the ledger.
     static func grant(
-        _ fields: HTTPFields,
+        _ request: Hummingbird.Request,
         _ doorkeeper: Doorkeeper
     ) throws(Problem) -> (AccessGrant, BearerToken) {
+        let (fields, origin) = (request.headers, RequestOrigin(request))
         let token = HTTPCaller.authorization(
             fields[.authorization],
             or: .node,
             in: fields[values: .cookie].map { $0[...] }
         ).flatMap { BearerToken(authorization: $0) }
         guard let token else {
-            doorkeeper.note(.unauthenticated, of: nil, Self.asked)
+            doorkeeper.note(.unauthenticated, of: nil, Self.asked, from: origin)
             throw Problem(.unauthenticated, detail: "who writes here is known by a token")
         }
         do throws(Doorkeeper.Objection) {
             // What came in before is looked up in the books, and lines become commands.
-            _ = try doorkeeper.admit(token: token.digest, to: .books, Self.asked)
-            return (try doorkeeper.admit(token: token.digest, to: .commands, Self.asked), token)
+            _ = try doorkeeper.admit(token: token.digest, to: .books, Self.asked, from: origin)
+            return (
+                try doorkeeper.admit(token: token.digest, to: .commands, Self.asked, from: origin),
+                token
+            )
         } catch {
             throw Problem(error)
         }

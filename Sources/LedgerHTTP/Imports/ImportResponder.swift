@@ -63,7 +63,7 @@ final class ImportResponder: HTTPResponder {
         case .session:
             return await session.respond(to: request).response(omitsBody: false, isShared: false)
         default:
-            let caller = try session.doorkeeper.map { try ImportCaller(request.headers, $0) }
+            let caller = try session.doorkeeper.map { try ImportCaller(request, $0) }
             let query = try Self.query(bytes[mark...].dropFirst())
             return try await answer(request, route, query, of: caller)
         }

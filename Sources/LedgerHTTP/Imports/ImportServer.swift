@@ -14,6 +14,8 @@ package struct ImportServer: Service {
         desk: any ImportDesk,
         node: any LedgerNode,
         doorkeeper: Doorkeeper? = nil,
+        trustedProxies: TrustedProxies = TrustedProxies(),
+        requestLog: RequestLog? = nil,
         host: String,
         port: Int,
         limits: TillLimits = TillLimits(),
@@ -41,6 +43,11 @@ package struct ImportServer: Service {
             port: port,
             limits: limits,
             prepareChannel: prepareChannel,
+            tracing: TraceHandler.Settings(
+                proxies: trustedProxies,
+                log: requestLog,
+                doorkeeper: doorkeeper
+            ),
             eventLoopGroup: eventLoopGroup,
             logger: logger,
             onServerRunning: onServerRunning

@@ -44,10 +44,16 @@ extension HTTPMetrics {
                 help: "Open connections."
             ),
             NodeMetrics.Sample(
-                "estoque_http_connections_total",
+                "estoque_http_connections_accepted_total",
                 .counter,
                 Double(counts.connectionsTotal),
                 help: "Connections accepted."
+            ),
+            NodeMetrics.Sample(
+                "estoque_http_connections_total",
+                .untyped,
+                Double(counts.connectionsTotal),
+                help: "The earlier name of estoque_http_connections_accepted_total."
             ),
             NodeMetrics.Sample(
                 "estoque_http_connections_refused_total",

@@ -1,6 +1,5 @@
 import Hummingbird
 import LedgerAPI
-import Logging
 import NIOCore
 import Replica
 
@@ -32,7 +31,7 @@ struct OperationsResponder: HTTPResponder {
         limits: HTTPLimits,
         session: SessionResponder,
         pages: PageResponder,
-        logger: Logger,
+        holds: HoldResponder,
         samples: @escaping @Sendable () -> [NodeMetrics.Sample]
     ) {
         self.node = node
@@ -48,7 +47,7 @@ struct OperationsResponder: HTTPResponder {
             interval: limits.storesInterval,
             patience: limits.storesPatience
         )
-        holds = HoldResponder(node: node, limits: limits, logger: logger)
+        self.holds = holds
         writes = WriteResponder(
             node: node,
             access: session.doorkeeper.map(WriteAccess.admitted) ?? .nobody,
@@ -127,6 +126,7 @@ struct OperationsResponder: HTTPResponder {
             body.writeJSON(["points": watch.vitals.json()])
             return Reply(status: 200, contentType: Self.json, body: body)
         case .ready: return health(wantsJSON) { $0.isReady ? nil : Problem(.notReady) }
+        case .caughtUp: return health(wantsJSON, unless: Self.problemWithCatchingUp)
         case .readyForWrites: return health(wantsJSON, unless: Self.problemWithWrites)
         default:
             // The connection handler answers the reads, and the rest is answered above.
@@ -141,6 +141,22 @@ struct OperationsResponder: HTTPResponder {
         return wantsJSON
             ? Reply(status: 200, contentType: Self.json, body: report.json)
             : Reply(status: 200, contentType: Self.text, body: report.text)
+    }
+
+    /// A later outage is no problem here, or a probe would take every node out of service at once.
+    private static func problemWithCatchingUp(_ status: NodeStatus) -> Problem? {
+        if !status.isReady { return Problem(.notReady) }
+        if status.isRemoved {
+            return Problem(.notReady, detail: "This node was removed from its cluster.")
+        }
+        guard !status.hasCaughtUp else { return nil }
+        let cause =
+            status.leader.map { "it is still catching up with the leader, \($0)" }
+            ?? "it reaches no leader, and 'estoque cluster status' shows why"
+        return Problem(
+            .notReady,
+            detail: "This node has not been current since it started: \(cause)."
+        )
     }
 
     private static func problemWithWrites(_ status: NodeStatus) -> Problem? {

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerAPI
+import Replica
 
 /// The ledger's words as problems: the reasons, details and texts are those of gRPC.
 extension Problem {
@@ -11,6 +12,19 @@ extension Problem {
     /// Fields that no ledger could apply.
     init(_ invalid: InvalidRequest) {
         self.init(LedgerAPI.Problem(invalid))
+    }
+
+    /// The node didn't pass a cart's command on.
+    init(_ refusal: CartRefusal) {
+        switch refusal {
+        case .invalid(let field, let text): self = .invalid(Self.member(field), text)
+        case .holdNotFound: self.init(.reservationNotFound)
+        case .holdExists: self.init(.reservationExists)
+        case .tooManyHolds(let advice, let sku):
+            self.init(.tooManyHolds, detail: advice)
+            if let sku { members = [Member(name: "sku", value: .text(sku.text))] }
+        case .unreadable(let failure): self = .unreadable(failure)
+        }
     }
 
     /// The same words as over gRPC.

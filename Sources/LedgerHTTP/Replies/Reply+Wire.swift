@@ -12,7 +12,7 @@ extension Reply {
 
     /// The whole answer in HTTP/1.1, by hand: one buffer, no header objects.
     ///
-    /// Every value written is either from this module, or an identifier or node name, which are
+    /// Every value written is either from this module, or an identifier, trace id or node name, which are
     /// printable ASCII by their types; so no client can smuggle a line break into a header.
     func encode(_ framing: Framing) -> ByteBuffer {
         var wire = ByteBuffer()

@@ -87,7 +87,7 @@ struct Reply: Sendable {
 
     /// What scripts of other origins may read.
     static let exposedHeaders: StaticString =
-        "Estoque-Position, Estoque-Staleness-Ms, Estoque-As-Of-Ms, Estoque-Node, Estoque-Role, ETag, Age, Retry-After"
+        "Estoque-Position, Estoque-Staleness-Ms, Estoque-As-Of-Ms, Estoque-Node, Estoque-Role, ETag, Age, Retry-After, X-Request-Id, Traceparent"
 
     /// The answer to `OPTIONS`: what may be asked here, for people and for browsers' preflights.
     static func options(_ route: Route) -> Reply {
@@ -99,7 +99,7 @@ struct Reply: Sendable {
             ("access-control-allow-methods", route.allow),
             (
                 "access-control-allow-headers",
-                "authorization, content-type, if-none-match, last-event-id"
+                "authorization, content-type, if-none-match, last-event-id, traceparent, x-request-id"
             ),
             ("access-control-max-age", "86400"),
         ]

@@ -89,6 +89,7 @@ struct RequestTarget {
     private static func others(_ path: ArraySlice<UInt8>) -> (Route, [ArraySlice<UInt8>]) {
         if path.elementsEqual("/livez".utf8) { return (.live, []) }
         if path.elementsEqual("/readyz".utf8) { return (.ready, []) }
+        if path.elementsEqual("/readyz/caught-up".utf8) { return (.caughtUp, []) }
         if path.elementsEqual("/readyz/write".utf8) { return (.readyForWrites, []) }
         if path.elementsEqual("/metrics".utf8) { return (.metrics, []) }
         if path.elementsEqual("/openapi.json".utf8) { return (.openAPI, []) }

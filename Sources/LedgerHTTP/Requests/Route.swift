@@ -44,6 +44,7 @@ enum Route: Int, CaseIterable, Sendable {
     case docsStyle
     case live
     case ready
+    case caughtUp
     case readyForWrites
     case metrics
     /// Every path that is none of the above.
@@ -96,6 +97,7 @@ enum Route: Int, CaseIterable, Sendable {
         case .docsStyle: "docs_style"
         case .live: "livez"
         case .ready: "readyz"
+        case .caughtUp: "readyz_caught_up"
         case .readyForWrites: "readyz_write"
         case .metrics: "metrics"
         case .other: "other"
@@ -124,7 +126,7 @@ enum Route: Int, CaseIterable, Sendable {
     /// Whether those ask for it who watch over the node; they are let in when nobody else is.
     var isProbe: Bool {
         switch self {
-        case .live, .ready, .readyForWrites, .metrics: true
+        case .live, .ready, .caughtUp, .readyForWrites, .metrics: true
         default: false
         }
     }

@@ -20,6 +20,12 @@ package struct LedgerHTTPConfiguration: Sendable {
     package var doorkeeper: Doorkeeper?
     /// Who is believed when it says for whom it asks.
     package var trustedProxies = TrustedProxies()
+    /// The node's cart service, which gRPC shares.
+    ///
+    /// If it is nil, the server makes one from ``limits``.
+    package var carts: CartService?
+    /// Takes the lines of the access log.
+    package var requestLog: RequestLog?
     package var storefront = Storefront()
 
     package init(host: String = "127.0.0.1", port: Int = 8080) {
@@ -91,14 +97,8 @@ package struct HTTPLimits: Sendable {
 
     /// Writes of carts under way at once, and as many of shops; more are answered 503.
     package var writesInFlightMax = 512
-    /// Lines of a hold that is taken over HTTP.
-    package var holdLinesMax = 50
-    /// Units in one of its lines.
-    package var holdQuantityMax: Int64 = 1_000
-    /// How long it lasts when its cart doesn't say.
+    /// How long a hold lasts when its cart doesn't say.
     package var holdTTL = Milliseconds(600_000)
-    /// How long from now it may be asked to last, each time.
-    package var holdTTLMax = Milliseconds(1_800_000)
     /// How long a write may take before whoever asked is told that nobody knows.
     package var writeTimeout = TimeAmount.seconds(5)
     /// What callers without a name may hold.

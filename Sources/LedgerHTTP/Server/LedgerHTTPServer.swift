@@ -41,6 +41,7 @@ package struct LedgerHTTPServer: Service {
         feedLoop = eventLoopGroup.next()
         vitals = VitalsWatch(node: node, http: metrics, samples: samples)
         let service = ReadService(node: node, configuration: configuration)
+        let carts = configuration.carts ?? CartService(node: node, limits: limits, logger: logger)
         application = Application(
             responder: OperationsResponder(
                 node: node,
@@ -54,7 +55,7 @@ package struct LedgerHTTPServer: Service {
                     isSecure: configuration.prepareChannel != nil
                 ),
                 pages: PageResponder(configuration.storefront),
-                logger: logger,
+                holds: HoldResponder(carts: carts, limits: limits),
                 samples: samples
             ),
             server: .ledger(
@@ -87,5 +88,17 @@ package struct LedgerHTTPServer: Service {
         defer { feed.stop(on: feedLoop) }
         async let _ = vitals.run()
         try await connections.outlast { try await application.run() }
+    }
+}
+
+extension CartService {
+    /// A service with the cart limits that the node's settings put into `limits`.
+    package convenience init(node: any LedgerNode, limits: HTTPLimits, logger: Logger) {
+        self.init(
+            node: node,
+            limits: limits.visitors,
+            inFlightMax: limits.writesInFlightMax,
+            logger: logger
+        )
     }
 }

@@ -16,6 +16,7 @@ where Responder.Context: InitializableFromSource<ApplicationRequestContextSource
         port: Int,
         limits: TillLimits,
         prepareChannel: ChannelPreparation?,
+        tracing: TraceHandler.Settings = TraceHandler.Settings(),
         eventLoopGroup: any EventLoopGroup,
         logger: Logger,
         onServerRunning: @escaping @Sendable (SocketAddress) async -> Void
@@ -37,6 +38,7 @@ where Responder.Context: InitializableFromSource<ApplicationRequestContextSource
                 PreparedChannel(
                     base: HTTP1Channel(responder: responder, configuration: http),
                     prepare: prepareChannel,
+                    tracing: tracing,
                     keeper: {
                         PlaceKeeper(
                             for: $0,
@@ -67,6 +69,7 @@ where Responder.Context: InitializableFromSource<ApplicationRequestContextSource
 private struct PreparedChannel: ServerChildChannel {
     let base: HTTP1Channel
     let prepare: ChannelPreparation?
+    let tracing: TraceHandler.Settings
     let keeper: @Sendable (any Channel) -> PlaceKeeper
 
     func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<HTTP1Channel.Value> {
@@ -75,7 +78,9 @@ private struct PreparedChannel: ServerChildChannel {
         } catch {
             return channel.eventLoop.makeFailedFuture(error)
         }
-        return base.setup(channel: channel, logger: logger) { [keeper(channel), HTTPManners()] }
+        return base.setup(channel: channel, logger: logger) {
+            [keeper(channel), HTTPManners(), TraceHandler(tracing)]
+        }
     }
 
     func handle(value: HTTP1Channel.Value, logger: Logger) async {

@@ -10,6 +10,7 @@ struct TillCaller: Sendable {
     private let doorkeeper: Doorkeeper?
     private let channel: any Channel
     private let token: TokenDigest?
+    private let origin: RequestOrigin
     private let need: AccessNeed
     private let path: String
 
@@ -21,11 +22,8 @@ struct TillCaller: Sendable {
     ) {
         self.doorkeeper = doorkeeper
         self.channel = channel
-        token = HTTPCaller.authorization(
-            request.headers[.authorization],
-            or: .till,
-            in: request.headers[values: .cookie].map { $0[...] }
-        ).map { TokenDigest(authorization: $0) }
+        token = HTTPCaller.token(in: request, or: .till)
+        origin = RequestOrigin(request)
         need = route.need
         path = request.uri.path
     }
@@ -36,7 +34,7 @@ struct TillCaller: Sendable {
         // Only there is it known which certificate came with the connection.
         try await channel.eventLoop.submit { [self] in
             do throws(Doorkeeper.Objection) {
-                _ = try doorkeeper.admit(on: channel, token: token, to: need, path)
+                _ = try doorkeeper.admit(on: channel, token: token, to: need, path, from: origin)
             } catch {
                 throw Problem(error)
             }

@@ -33,11 +33,16 @@ enum WriteAccess: Sendable {
         case .admitted(let doorkeeper):
             let name = HTTPCaller.told(HTTPCaller.nameField, request).flatMap { Ledger.Actor($0) }
             // What was taken from somebody a moment ago is taken.
-            guard let grant = doorkeeper.book.grant(named: name ?? .anonymous) else {
-                throw Problem(.unauthenticated(showsToken: false))
-            }
+            // The token in the node's own data directory has no grant that a name would find.
+            let grant =
+                if let token = HTTPCaller.token(in: request, or: .node) {
+                    doorkeeper.book.grant(token: token)
+                } else {
+                    doorkeeper.book.grant(named: name ?? .anonymous)
+                }
+            guard let grant else { throw Problem(.unauthenticated(showsToken: false)) }
             return grant
-        case .tokens(let doorkeeper): return try ImportCaller.grant(request.headers, doorkeeper).0
+        case .tokens(let doorkeeper): return try ImportCaller.grant(request, doorkeeper).0
         }
     }
 }

@@ -43,7 +43,13 @@ final class WriteResponder: Sendable {
             try asked.check()
             let deadline = NIODeadline.now() + limits.writeTimeout
             if let grant, let doorkeeper = access.doorkeeper {
-                try await doorkeeper.check(command, of: grant, on: node, deadline)
+                try await doorkeeper.check(
+                    command,
+                    of: grant,
+                    from: RequestOrigin(request),
+                    on: node,
+                    deadline
+                )
             }
             return Self.reply(try await node.submit(asked, deadline).done(), to: command)
         } catch {
@@ -65,18 +71,19 @@ extension Doorkeeper {
     fileprivate func check(
         _ command: Command,
         of grant: AccessGrant,
+        from origin: RequestOrigin,
         on node: any LedgerNode,
         _ deadline: NIODeadline
     ) async throws(Problem) {
         let asked = command.kind.word
         let rest: Set<CommandReach>
         do throws(CommandObjection) {
-            rest = try reach(of: command, by: grant, asked)
+            rest = try reach(of: command, by: grant, asked, from: origin)
         } catch {
             throw Problem(error)
         }
         let objection = await withCheckedContinuation { continuation in
-            check(rest, of: grant, asked, on: node, deadline: deadline) {
+            check(rest, of: grant, asked, from: origin, on: node, deadline: deadline) {
                 continuation.resume(returning: $0)
             }
         }

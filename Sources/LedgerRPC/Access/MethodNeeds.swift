@@ -17,14 +17,15 @@ enum MethodNeeds {
             ServicePath.getAvailability: .goods,
             ServicePath.getOffer: .goods,
             ServicePath.searchItems: .goods,
-            // A client finds its way by it.
+            // A client finds its way by it. A visitor gets only what `/readyz` shows.
             ServicePath.getStatus: .goods,
             ServicePath.getReservation: .holds,
             ServicePath.getSale: .books,
             ServicePath.getTransfer: .books,
             ServicePath.listHistory: .books,
-            ServicePath.getStockAsOf: .books,
-            ServicePath.listTable: .books,
+            ServicePath.getStockAsOf: .named,
+            // The locations are public, as over HTTP. The method checks `.books` for the other tables.
+            ServicePath.listTable: .goods,
             ServicePath.watchChanges: .books,
             ServicePath.listStores: .books,
             ServicePath.listConflicts: .books,
@@ -33,6 +34,7 @@ enum MethodNeeds {
             ServicePath.listStoreRows: .books,
             ServicePath.verify: .operations,
             ServicePath.backup: .operations,
+            ServicePath.readVolume: .operations,
             ServicePath.getRetention: .operations,
             ServicePath.getDigest: .operations,
             ServicePath.listAccess: .operations,

@@ -1,8 +1,9 @@
+import CLinux
 import CSQLite
 import Glibc
 import Synchronization
 
-/// An open file of SQLite's with five of its methods replaced.
+/// An open file of SQLite's with some of its methods replaced.
 struct GuardedFile {
     typealias Handle = UnsafeMutablePointer<sqlite3_file>
 
@@ -26,6 +27,10 @@ struct GuardedFile {
     /// milliseconds, were that left to the sync at its end.
     private static let unsyncedBytesMax = 256 << 10
 
+    /// These two are from https://www.sqlite.org/walformat.html.
+    private static let firstReadMarkSlot: Int32 = 3
+    private static let indexRegionBytes: Int32 = 32 << 10
+
     static func wrap(_ file: Handle, _ sums: PageSums, isLog: Bool) {
         precondition(MemoryLayout<Self>.offset(of: \.methods) == 0, "the methods come first")
         let plain: UnsafePointer<sqlite3_io_methods> = file.pointee.pMethods
@@ -38,6 +43,12 @@ struct GuardedFile {
         }
         methods.xSync = { GuardedFile.of($0).pointee.sync($1) }
         methods.xFileControl = { GuardedFile.of($0).pointee.control($1, $2) }
+        methods.xShmLock = { GuardedFile.of($0).pointee.lockIndex($1, count: $2, flags: $3) }
+        // Where SQLite was built to map databases, pages would bypass `read`. This makes it fall back to reading.
+        methods.xFetch = { _, _, _, page in
+            page?.pointee = nil
+            return SQLITE_OK
+        }
         methods.xClose = {
             let guarded = GuardedFile.of($0)
             defer { guarded.deinitialize(count: 1).deallocate() }
@@ -69,6 +80,10 @@ struct GuardedFile {
             let code = flush()
             guard code == SQLITE_OK else { return code }
         }
+        // SQLite reads the database's header before it knows the page size, and reads page 1 whole afterwards.
+        if !isLog, bytes.count != sums.pageBytes, offset >= sums.pageBytes {
+            return readFromWholePages(bytes, at: offset)
+        }
         var code = readUnchecked(bytes, at: offset)
         // All else is a header. A page that can't be read is no more sound than one that has changed.
         guard bytes.count == sums.pageBytes else { return code }
@@ -78,6 +93,42 @@ struct GuardedFile {
             ? sums.isSoundFrame(page, at: offset)
             : sums.isSound(page, at: offset) { code = readUnchecked(bytes, at: offset) }
         return isSound ? code : SQLITE_CORRUPT
+    }
+
+    /// Serves a read of part of a page from the whole page, which is verified.
+    ///
+    /// From 3.45 on SQLite reads only the used bytes of a long row's last overflow page.
+    private mutating func readFromWholePages(
+        _ bytes: UnsafeMutableRawBufferPointer,
+        at offset: Int
+    ) -> Int32 {
+        withUnsafeTemporaryAllocation(byteCount: sums.pageBytes, alignment: 8) { page in
+            var (done, result) = (0, SQLITE_OK)
+            while done < bytes.count {
+                let start = (offset + done) % page.count
+                let count = min(page.count - start, bytes.count - done)
+                let code = read(page, at: offset + done - start)
+                // SQLite expects a read beyond the end to fill the buffer with zeros, so the loop goes on.
+                if result == SQLITE_OK { result = code }
+                bytes[done..<done + count].copyBytes(from: page[start..<start + count])
+                done += count
+            }
+            return result
+        }
+    }
+
+    /// Locks slots of the write-ahead log's index, and reports the read marks as busy while the index can't be written.
+    ///
+    /// SQLite locks a read mark exclusively in order to change the index. On a full copy-on-write file system that
+    /// would block the thread until there is space. If the mark is busy instead, a reader shares an older one, and
+    /// a writer appends to the log, where it gets an ordinary error.
+    private func lockIndex(_ slot: Int32, count: Int32, flags: Int32) -> Int32 {
+        if slot >= Self.firstReadMarkSlot, flags == SQLITE_SHM_LOCK | SQLITE_SHM_EXCLUSIVE {
+            var header: UnsafeMutableRawPointer?
+            _ = plain.pointee.xShmMap(file, 0, Self.indexRegionBytes, 0, &header)
+            if let header, !estoque_can_write_mapped_page(header) { return SQLITE_BUSY }
+        }
+        return plain.pointee.xShmLock(file, slot, count, flags)
     }
 
     private mutating func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
@@ -114,6 +165,7 @@ struct GuardedFile {
         } catch {
             return switch error.code {
             case .full: SQLITE_FULL
+            case .fullAtSync: StoreError.syncCodes[0]
             case .tooManyFiles: SQLITE_CANTOPEN
             default: SQLITE_IOERR
             }

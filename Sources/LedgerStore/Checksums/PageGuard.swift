@@ -44,22 +44,37 @@ package final class PageGuard: @unchecked Sendable {
     }
 }
 
+/// Why the pages of a database are accepted as they are, without checksums to verify them.
+package enum ChecksumGap: Equatable, Sendable {
+    /// The database has none yet. They are computed in the background.
+    case missing
+    /// They belonged to another state of the database. They are computed again in the background.
+    case dropped
+    /// Their file could not be created, so the database has none until it is opened again.
+    case noSpace
+}
+
 extension StoreFile {
     /// Lets its guard check the file that is there now, which nobody has open.
-    package func beginChecking() throws(StoreError) {
-        pageGuard?.sums = nil
+    ///
+    /// `report` is called before checksums are dropped, so that a later failure can't hide the loss.
+    package func beginChecking(report: (ChecksumGap) -> Void) throws(StoreError) {
+        guard let pageGuard else { return }
+        pageGuard.sums = nil
+        let sums: SumsFile
         do throws(StoreError) {
-            pageGuard?.sums = try PageSums(of: self)
+            sums = try SumsFile(Self.sumsPath(of: path))
         } catch {
             guard error.code == .full else { throw error }
             // A node starts on a full disk too; the next start sums its pages.
-            Directory.removeIfThere(Self.sumsPath(of: path))
+            return report(.noSpace)
         }
+        pageGuard.sums = try PageSums(of: self, in: sums, report: report)
     }
 
     /// The first page that was found damaged, by whatever connection.
     package var damage: StoreError? { pageGuard?.sums?.damage.current }
 
-    /// Writes that the file and its write-ahead log have taken since ``beginChecking()``.
+    /// Writes that the file and its write-ahead log have taken since ``beginChecking(report:)``.
     package var writes: Int { pageGuard?.sums?.writes.load(ordering: .relaxed) ?? 0 }
 }

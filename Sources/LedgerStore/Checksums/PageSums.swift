@@ -27,19 +27,33 @@ final class PageSums: Sendable {
     private static let headerPage = 2
 
     /// Opens the sums of a database that nobody has open; drops them if a program without sums has written it.
-    init(of file: StoreFile) throws(StoreError) {
+    init(
+        of file: StoreFile,
+        in sums: SumsFile,
+        report: (ChecksumGap) -> Void
+    ) throws(StoreError) {
         path = file.path
-        sums = try SumsFile(StoreFile.sumsPath(of: path))
-        pageBytes = try Self.pageBytes(of: path) ?? file.limits.pageBytes
+        self.sums = sums
+        let storedPageBytes = try Self.pageBytes(of: path)
+        pageBytes = storedPageBytes ?? file.limits.pageBytes
         let log = try LogBeginning(of: file.logPath)
-        if try !areOfThisFile(beside: log) { try sums.removeAll() }
+        if sums.isEmpty {
+            if storedPageBytes != nil { report(.missing) }
+        } else if try !areOfThisFile(beside: log) {
+            report(.dropped)
+            try sums.removeAll()
+        }
         var hidden = Set<Int>()
         try log?.forEachPage { number, offset, bytes in
             hidden.insert(number)
             bytes.withUnsafeBytes { wroteFrame($0, at: offset) }
         }
         // A checkpoint may have been cut off at any of these; the next one writes them again.
-        for page in hidden where sums[page] != nil { try sums.set(page, to: storedSum(page)) }
+        for page in hidden {
+            guard let known = sums[page], case let actual = try storedSum(page), actual != known
+            else { continue }
+            try sums.set(page, to: actual)
+        }
     }
 
     private static func pageBytes(of path: String) throws(StoreError) -> Int? {
@@ -109,6 +123,9 @@ final class PageSums: Sendable {
         try isCopying.withLock { (isCopying) throws(StoreError) in
             if !isCopying {
                 try sums.set(Self.unfinished, to: Self.name(of: LogBeginning(of: path + "-wal")))
+                // If a page reached the disk before this mark, the start after a power cut would take the file for
+                // another program's, and drop all checksums.
+                try sums.sync()
                 isCopying = true
             }
             try sums.note(number, as: Self.sum(page))

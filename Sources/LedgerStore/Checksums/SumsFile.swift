@@ -20,13 +20,16 @@ final class SumsFile: Sendable {
     private let noted = Mutex(Run())
 
     init(_ path: String) throws(StoreError) {
-        let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
+        let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o640)
         guard descriptor >= 0 else { throw Directory.failure("open", path) }
         self.descriptor = descriptor
         self.path = path
     }
 
     deinit { close(descriptor) }
+
+    /// Whether nothing was ever stored in the file.
+    var isEmpty: Bool { lseek(descriptor, 0, SEEK_END) == 0 }
 
     subscript(place: Int) -> UInt32? {
         let known = noted.withLock { $0.places ~= place ? $0.numbers[place - $0.first] : nil }

@@ -17,6 +17,18 @@ enum Directory {
         }
     }
 
+    /// Evicts a file from the page cache, so that the next read shows what the disk really holds.
+    ///
+    /// After a failed sync the kernel may keep serving data that it will never write. A missing file is ignored.
+    static func evictFromCache(_ path: String) throws(StoreError) {
+        guard access(path, F_OK) == 0 else { return }
+        try withDescriptor(of: path) { descriptor, path throws(StoreError) in
+            // Only clean pages can be evicted.
+            guard fdatasync(descriptor) == 0 else { throw failure("fsync", path) }
+            posix_fadvise(descriptor, 0, 0, POSIX_FADV_DONTNEED)
+        }
+    }
+
     /// Up to so many bytes of a file; nil when there is none.
     static func read(_ path: String, at offset: Int, count: Int) throws(StoreError) -> [UInt8]? {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
@@ -34,7 +46,7 @@ enum Directory {
     /// Writes a small file over what is there, durably.
     static func write(_ bytes: [UInt8], to path: String) throws(StoreError) {
         let isNew = access(path, F_OK) != 0
-        let descriptor = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0o644)
+        let descriptor = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0o640)
         guard descriptor >= 0 else { throw failure("open", path) }
         defer { close(descriptor) }
         guard pwrite(descriptor, bytes, bytes.count, 0) == bytes.count else {
@@ -75,7 +87,8 @@ enum Directory {
     static func failure(_ call: String, _ path: String) -> StoreError {
         let code = errno
         // After a sync that failed, what had been written may be gone: trying again is no cure.
-        let kind = call == "fsync" ? .io : StoreError.Code(errno: code)
+        var kind = StoreError.Code(errno: code)
+        if call == "fsync" { kind = kind == .full ? .fullAtSync : .io }
         return StoreError(kind, "\(call) \(path): \(String(cString: strerror(code)))")
     }
 }

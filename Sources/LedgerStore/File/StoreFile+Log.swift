@@ -31,6 +31,11 @@ extension StoreFile {
     /// - Returns: The position of that checkpoint, if the log was dropped.
     /// - Throws: `.corrupt` if the file alone is no state: a checkpoint was cut off.
     package func dropDamagedLog() throws(StoreError) -> Position? {
+        // The last process may have ended over a failed sync. The database itself needs no eviction: the next
+        // checkpoint writes every page of the log again.
+        for path in [logPath, notePath, Self.sumsPath(of: path)] {
+            try Directory.evictFromCache(path)
+        }
         guard let note = try CheckpointNote.read(notePath),
             let log = try LogBeginning(of: logPath)
         else { return nil }

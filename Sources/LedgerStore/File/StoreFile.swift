@@ -7,7 +7,7 @@ package struct StoreFile: Sendable {
     /// The name of the cluster that the store belongs to.
     package let cluster: String
     package let limits: StoreLimits
-    /// Checks its pages, from ``beginChecking()`` on; files that pass through have a checksum of the whole instead.
+    /// Checks its pages, from ``beginChecking(report:)`` on; files that pass through have a checksum of the whole instead.
     let pageGuard: PageGuard?
     /// Where the rows are that have left it.
     package let shelf: VolumeShelf
@@ -189,9 +189,13 @@ package struct StoreFile: Sendable {
 
     /// Looks through the whole file for damage that SQLite can see.
     func quickCheck(_ connection: Connection) throws(StoreError) {
-        let statement = try connection.prepare("PRAGMA quick_check(1)")
-        guard try statement.step(), statement.text(0) == "ok" else {
-            throw StoreError(.corrupt, "\(path): \(statement.text(0))")
+        // SQLite 3.44.0 to 3.45.0 try to write while they check the search index, and list the refusal as a finding.
+        // That can happen once, so a second finding is always damage.
+        let statement = try connection.prepare("PRAGMA quick_check(2)")
+        while try statement.step() {
+            let finding = statement.text(0)
+            guard finding == "ok" || finding.hasSuffix("attempt to write a readonly database")
+            else { throw StoreError(.corrupt, "\(path): \(finding)") }
         }
     }
 

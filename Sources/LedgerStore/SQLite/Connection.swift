@@ -34,6 +34,7 @@ package final class Connection {
         user: String = #fileID,
         pageGuard: PageGuard? = nil
     ) throws(StoreError) {
+        if mode == .write, path != ":memory:" { Self.createPrivately(path) }
         try self.init(
             path,
             of: path,
@@ -84,6 +85,14 @@ package final class Connection {
         walPagesSeen = .allocate(capacity: 1)
         walPagesSeen.initialize(to: 0)
         sqlite3_busy_timeout(handle, busyMilliseconds)
+    }
+
+    /// Creates a missing database file, because SQLite would make it readable by every user.
+    ///
+    /// SQLite gives the `-wal` and `-shm` files the same mode. It also reports a path that can't be created.
+    private static func createPrivately(_ path: String) {
+        let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o640)
+        if descriptor >= 0 { close(descriptor) }
     }
 
     /// Whether a byte of a path stands for itself in a URI.
@@ -140,6 +149,17 @@ package final class Connection {
     package func leaveLogAlone() {
         sqlite3_wal_autocheckpoint(handle, 0)
         estoque_sqlite3_set_checkpoint_on_close(handle, 0)
+    }
+
+    /// Syncs the write-ahead log, which this connection must have read from.
+    ///
+    /// It uses the connection's own descriptor. A new one would not report a failure that another sync has already seen.
+    func syncLog() throws(StoreError) {
+        var log: UnsafeMutablePointer<sqlite3_file>?
+        sqlite3_file_control(handle, "main", SQLITE_FCNTL_JOURNAL_POINTER, &log)
+        guard log?.pointee.pMethods?.pointee.xSync(log, SQLITE_SYNC_NORMAL) == SQLITE_OK else {
+            throw Directory.failure("fsync", path + "-wal")
+        }
     }
 
     /// Removes the write-ahead log with the last connection to the file, if this is it.
@@ -205,7 +225,8 @@ extension StoreError {
             switch code & 0xFF {
             case SQLITE_FULL: .full
             // SQLite knows of a write that finds the disk full; not of quotas, nor of new files.
-            case SQLITE_IOERR where said == .full && !Self.syncCodes.contains(code): .full
+            case SQLITE_IOERR where said == .full:
+                Self.syncCodes.contains(code) ? .fullAtSync : .full
             case SQLITE_CANTOPEN: said
             // The index of the write-ahead log is a file too, and finds no room to grow.
             case SQLITE_IOERR where code == Self.indexSizeCode: .full

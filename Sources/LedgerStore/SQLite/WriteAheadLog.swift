@@ -29,6 +29,8 @@ package struct WriteAheadLog: ~Copyable {
     ///
     /// Nobody may have the database open.
     package static func hasLostTransactions(of database: String) throws(StoreError) -> Bool {
+        // A commit whose sync failed may still be in the page cache, and must not be taken for durable.
+        try Directory.evictFromCache(database + "-wal")
         guard var log = try WriteAheadLog(database + "-wal") else { return false }
         return try log.hasLostTransactions()
     }

@@ -28,7 +28,7 @@ final class ShelfFile: Sendable {
 
     /// Blocks; nil leaves the reason in `errno`.
     init?(_ path: String, _ flags: Int32, by way: ShelfWay) {
-        let descriptor = open(path, flags | O_CLOEXEC, 0o644)
+        let descriptor = open(path, flags | O_CLOEXEC, 0o640)
         guard descriptor >= 0 else { return nil }
         (self.descriptor, self.way) = (descriptor, way)
     }

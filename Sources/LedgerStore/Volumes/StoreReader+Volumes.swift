@@ -41,6 +41,11 @@ extension StoreReader {
         }
     }
 
+    /// Every volume that this database has sealed, oldest first, whether its file exists or not.
+    package func sealedVolumes() throws(StoreError) -> [Volume] {
+        try rows.volumes?.all().map(\.volume) ?? []
+    }
+
     /// A document that has retired, as it last was; nil when there was none, or its rows were dropped.
     ///
     /// Newest rows first, and never past a volume that is missing: it might have a return. The horizon is the applied

@@ -3,13 +3,13 @@ import Ledger
 import Threads
 
 /// A volume's file while it is written; it is removed unless it is shelved.
-final class VolumeDraft {
+package final class VolumeDraft {
     private let shelf: VolumeShelf
     private let file: ShelfFile
-    private(set) var byteCount = 0
+    package private(set) var byteCount = 0
     private var entries: [VolumeFormat.Entry] = []
 
-    init(on shelf: VolumeShelf) throws(StoreError) {
+    package init(on shelf: VolumeShelf) throws(StoreError) {
         try shelf.prepare()
         file = try shelf.writing.call { [path = shelf.draft] () throws(StoreError) in
             guard let file = ShelfFile(path, O_WRONLY | O_CREAT | O_TRUNC, by: shelf.writing)
@@ -21,7 +21,7 @@ final class VolumeDraft {
 
     deinit { shelf.remove(shelf.draft) }
 
-    func write(_ bytes: [UInt8]) throws(StoreError) {
+    package func write(_ bytes: [UInt8]) throws(StoreError) {
         try shelf.writing.call { [file, shelf] () throws(StoreError) in
             var done = 0
             while done < bytes.count {
@@ -64,7 +64,7 @@ final class VolumeDraft {
     }
 
     /// Reads it back, and gives it its name: the rows may leave the database after this.
-    func shelve(as volume: Volume) throws(StoreError) {
+    package func shelve(as volume: Volume) throws(StoreError) {
         try VolumeFile(volume, at: shelf.draft, by: shelf.writing).check()
         try shelf.shelve(volume)
     }

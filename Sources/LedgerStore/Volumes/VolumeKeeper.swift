@@ -68,7 +68,7 @@ package final class VolumeKeeper: Sendable {
             guard let reader = try? file.openReader() else { return }
             var failure: StoreError?
             do throws(StoreError) {
-                if !file.shelf.isReadOnly { try keep(reader, report) }
+                if !file.shelf.isReadOnly, file.shelf.isLedgerKnown { try keep(reader, report) }
             } catch {
                 if error.code == .cancelled { return }
                 failure = error
@@ -98,7 +98,7 @@ package final class VolumeKeeper: Sendable {
             guard number.isMultiple(of: Self.roundsPerCheck), !sealed.isEmpty else { return }
             let volume = sealed[Int.random(in: sealed.indices)].volume
             // One that is damaged is put aside, and missed in the next round.
-            try? VolumeFile(volume, at: file.shelf.path(volume), by: file.shelf.reading).check()
+            _ = file.shelf.isSound(volume)
         }
 
         private func drop(_ old: ArraySlice<SealedVolume>) throws(StoreError) {

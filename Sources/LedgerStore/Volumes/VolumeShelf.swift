@@ -5,7 +5,8 @@ import Threads
 /// The directory of a node's volumes, and how long they stay there.
 ///
 /// Volumes never change, and several nodes may share a directory. The file `dropped` has the last row that is no longer
-/// wanted: what is missing up to there was dropped, and what is missing behind it is missed.
+/// wanted: what is missing up to there was dropped, and what is missing behind it is missed. That file's name ends with
+/// the ledger's identity, so a ledger never takes another ledger's dropped rows for its own.
 package struct VolumeShelf: Sendable {
     package var directory: String
     /// Days beyond the horizon that a volume is kept for; nil: for good.
@@ -19,7 +20,17 @@ package struct VolumeShelf: Sendable {
     /// Two, so that no question waits behind a sync.
     private(set) var (reading, writing) = (ShelfWay(), ShelfWay())
 
+    /// Shared by all copies of this value, because a new node learns its ledger only after it has opened its files.
+    private let ledgerSuffix = Monitor<String?>("")
+
     package init(directory: String) { self.directory = directory }
+
+    /// Sets what this ledger appends to the names of its own files: empty for a ledger without an identity.
+    ///
+    /// While it is nil the ledger is unknown, and no volume is sealed or dropped.
+    package func setLedgerSuffix(_ suffix: String?) { ledgerSuffix.update { $0 = suffix } }
+
+    var isLedgerKnown: Bool { ledgerSuffix.current != nil }
 
     /// In the directory of a database.
     package init(beside database: String) {
@@ -39,17 +50,21 @@ package struct VolumeShelf: Sendable {
     func path(_ volume: Volume) -> String { "\(directory)/\(volume.name)" }
 
     /// Where a volume is until it is whole and durable.
-    var draft: String { "\(directory)/\(String(CRC.of(Array(owner.utf8)), radix: 16)).draft" }
-    var note: String { directory + "/dropped" }
+    var draft: String {
+        let writer = CRC.of(Array((owner + (ledgerSuffix.current ?? "")).utf8))
+        return "\(directory)/\(String(writer, radix: 16)).draft"
+    }
+    var note: String { directory + "/dropped" + (ledgerSuffix.current ?? "") }
 
     /// The last row that was dropped.
-    func dropped() throws(StoreError) -> UInt64 {
+    package func dropped() throws(StoreError) -> UInt64 {
+        guard isLedgerKnown else { return 0 }
         let bytes = try read(note, at: 0, count: 32) ?? []
         return UInt64(String(decoding: bytes.prefix { $0 != 10 }, as: UTF8.self)) ?? 0
     }
 
     /// The note comes first: a volume that is gone without it would be missed.
-    func drop(through sequence: UInt64) throws(StoreError) {
+    package func drop(through sequence: UInt64) throws(StoreError) {
         guard sequence > (try dropped()) else { return }
         try prepare()
         try writing.call { () throws(StoreError) in
@@ -69,12 +84,12 @@ package struct VolumeShelf: Sendable {
 
     func prepare() throws(StoreError) {
         guard isMade, access(directory, F_OK) != 0 else { return }
-        guard mkdir(directory, 0o755) == 0 else { throw Directory.failure("mkdir", directory) }
+        guard mkdir(directory, 0o750) == 0 else { throw Directory.failure("mkdir", directory) }
         try Directory.sync(containing: directory)
     }
 
     /// The names of the files that are there.
-    func names() throws(StoreError) -> Set<String> {
+    package func names() throws(StoreError) -> Set<String> {
         try reading.call { Self.names(in: directory) }
     }
 
@@ -98,6 +113,11 @@ package struct VolumeShelf: Sendable {
             guard rename(draft, path(volume)) == 0 else { throw Directory.failure("rename", draft) }
             try Directory.sync(containing: draft)
         }
+    }
+
+    /// Checks every byte of a volume. A damaged file is renamed, so that it counts as missing from then on.
+    package func isSound(_ volume: Volume) -> Bool {
+        (try? VolumeFile(volume, at: path(volume), by: reading).check()) != nil
     }
 
     /// A piece of a volume's file for another node, empty at its end; nil when it isn't here.

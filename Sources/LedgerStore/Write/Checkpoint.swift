@@ -84,7 +84,7 @@ final class Checkpoint {
         }
         // Before the note, which promises that the log has all this. And so what is durable doesn't depend on
         // readers that keep pages from being copied.
-        try Directory.syncContents(of: file.logPath)
+        try holder.syncLog()
         let note = CheckpointNote(salts: log.salts ?? 0, position: position, isWhole: false)
         try note.write(to: file.notePath)
         self.note = note

@@ -1,11 +1,8 @@
 import Foundation
 import Ledger
-import LedgerAPI
 import LedgerStore
 import Raft
-import RaftLog
 import Replica
-import SystemPackage
 
 /// Brings a backup's database forward by the entries that were archived after it.
 struct ArchiveReplay {
@@ -24,73 +21,98 @@ struct ArchiveReplay {
         }
     }
 
+    /// Archive files are small, and each batch of entries is one transaction.
+    private static let batchEntries = 4_096
+
     private let folder: BackupFolder
     /// By their first entries; those of several nodes overlap.
     private var pieces: ArraySlice<ArchivePiece>
     /// The last entry that the database has.
     private(set) var reached: LogIndex
+    /// The number of archive files that belong to the backup's log, and to other clusters or ledgers.
+    let ownCount: Int
+    let foreignCount: Int
 
     init(_ folder: BackupFolder, after label: BackupLabel) throws {
         self.folder = folder
-        pieces = try folder.pieces().filter { $0.cluster == label.cluster }[...]
+        let all = try folder.pieces()
+        pieces = all.filter { $0.origin == label.origin }[...]
+        ownCount = pieces.count
+        foreignCount = all.count - pieces.count
         reached = LogIndex(label.position)
     }
 
+    /// Whether the archive has entries behind those that were applied.
+    var hasMore: Bool { pieces.contains { $0.range.upperBound > reached } }
+
     /// Fails rather than stop short of the goal unnoticed.
-    mutating func apply(to file: StoreFile, until goal: Goal) throws {
-        try file.apply { next in
-            if case .position(let last) = goal, next.rawValue > last { return [] }
-            let entries = try entries(from: next).prefix(while: goal.includes)
-            reached = entries.last?.index ?? reached
-            return Array(entries)
-        }
+    mutating func apply(
+        to file: StoreFile,
+        until goal: Goal,
+        answered: (LogIndex, Answer) -> Void = { _, _ in }
+    ) throws {
+        try file.apply({ try batch(from: $0, until: goal) }, answered: answered)
         if case .position(let last) = goal, reached.rawValue < last {
             throw CommandFailure("the archive ends at position \(reached), before \(last)")
         }
+    }
+
+    /// A gap ends a batch, and is reported by the next one, so that the entries before it are applied.
+    private mutating func batch(from first: LogIndex, until goal: Goal) throws -> [Entry] {
+        var batch: [Entry] = []
+        while batch.count < Self.batchEntries {
+            let next = first.advanced(by: batch.count)
+            if case .position(let last) = goal, next.rawValue > last { break }
+            let found = batch.isEmpty ? try entries(from: next) : (try? entries(from: next)) ?? []
+            let wanted = found.prefix(while: goal.includes)
+            guard let last = wanted.last else { break }
+            batch += wanted
+            reached = last.index
+        }
+        return batch
     }
 
     /// Some entries that begin at an index; none behind the archive's end.
     private mutating func entries(from next: LogIndex) throws -> ArraySlice<Entry> {
         pieces = pieces.drop { $0.range.upperBound < next }
         guard let first = pieces.first else { return [] }
-        for piece in pieces.prefix(while: { $0.range.lowerBound <= next }) {
-            guard piece.range.contains(next), let entries = try read(piece) else { continue }
-            return entries.drop { $0.index < next }
+        var trouble = "the archive lacks positions \(next) to \(first.range.lowerBound.previous)"
+        for piece in pieces.prefix(while: { $0.range.lowerBound <= next })
+        where piece.range.contains(next) {
+            do throws(CommandFailure) {
+                return try read(piece).drop { $0.index < next }
+            } catch {
+                trouble = error.description
+            }
         }
-        let trouble =
-            first.range.contains(next)
-            ? "\(first.name) is damaged"
-            : "the archive lacks positions \(next) to \(first.range.lowerBound.previous)"
         throw CommandFailure(
             "\(trouble); add what another node has archived, or go without the rest: --to-position \(next.previous)"
         )
     }
 
-    private func read(_ piece: ArchivePiece) throws -> [Entry]? {
-        piece.decode(try PosixFileSystem().contents(of: folder.path(of: piece.name)))
+    /// Opens the file for reading only: it may be another machine's, or on a disk that is mounted read-only.
+    private func read(_ piece: ArchivePiece) throws(CommandFailure) -> [Entry] {
+        let path = folder.path(of: piece.name)
+        guard let bytes = FileManager.default.contents(atPath: path) else {
+            throw CommandFailure(
+                "\(path) can't be read (if another user owns it, run the restore as root)"
+            )
+        }
+        guard let entries = piece.decode(Array(bytes)) else {
+            throw CommandFailure("\(piece.name) is damaged")
+        }
+        return entries
     }
 
-    /// Writes a line of JSON for each request that can be read behind what was applied, and counts them.
-    func listLeftOut(in path: String) throws -> Int {
-        let file = try FreshFile(path)
-        var (through, count) = (reached, 0)
+    /// Visits each readable entry behind those that were applied, in order, also beyond gaps.
+    func forEachRemaining(_ visit: (LogIndex, LedgerEntry) throws -> Void) rethrows {
+        var through = reached
         for piece in pieces where piece.range.upperBound > through {
-            var lines = ""
-            for entry in try read(piece) ?? [] where entry.index > through {
+            for entry in (try? read(piece)) ?? [] where entry.index > through {
                 through = entry.index
-                guard let command = entry.command, case .request(let request, _) = command.content
-                else { continue }
-                let (kind, json) = try request.described()
-                lines += """
-                    {"position":\(entry.index),"time":"\(command.stamp.text)","kind":"\(kind)","request":\(json)}
-
-                    """
-                count += 1
+                if let command = entry.command { try visit(entry.index, command) }
             }
-            try file.descriptor.writeAll(lines.utf8)
         }
-        if count > 0 { try file.finish() }
-        return count
     }
 }
 

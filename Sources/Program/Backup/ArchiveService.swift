@@ -19,6 +19,18 @@ struct ArchiveSettings: CustomStringConvertible {
     var destination: Destination
     var seconds: Int
 
+    /// The time from `now` until a node's next turn to archive.
+    ///
+    /// The members divide the interval among themselves by the wall clock. When all of them archive, the newest
+    /// entry that is in no archive is only a fraction of the interval old.
+    func delay(after now: Date, for node: NodeID, among members: [NodeID]) -> Duration {
+        let interval = Int64(seconds) * 1_000
+        let rank = members.sorted().firstIndex(of: node) ?? 0
+        let turn = interval * Int64(rank) / Int64(max(members.count, 1))
+        let sinceTurn = (Int64(now.timeIntervalSince1970 * 1_000) + interval - turn) % interval
+        return .milliseconds(interval - sinceTurn)
+    }
+
     var description: String {
         switch destination {
         case .directory(let path): "every \(seconds) s into \(path)"
@@ -87,9 +99,9 @@ final class ArchiveService: Service {
         var complaint = ""
         var isLast = false
         while !isLast, !Task.isCancelled {
-            try? await cancelWhenGracefulShutdown { [settings] in
-                try await Task.sleep(for: .seconds(settings.seconds))
-            }
+            let status = node.status
+            let delay = settings.delay(after: .now, for: status.id, among: status.members.map(\.id))
+            try? await cancelWhenGracefulShutdown { try await Task.sleep(for: delay) }
             isLast = Task.isShuttingDownGracefully
             do {
                 try await catchUp()
@@ -104,11 +116,18 @@ final class ArchiveService: Service {
 
     private func catchUp() async throws {
         let (status, now) = (node.status, Date.now)
+        guard let ledger = status.ledger else { return }
         var through = progress.withLock { $0.through }
         repeat {
             guard !Task.isCancelled else { return }
             let entries = try await node.entriesToArchive(after: through)
-            guard let piece = ArchivePiece(of: entries, cluster: status.cluster, node: status.id)
+            guard
+                let piece = ArchivePiece(
+                    of: entries,
+                    cluster: status.cluster,
+                    ledger: ledger,
+                    node: status.id
+                )
             else { break }
             try await deliver(piece.encode(entries), as: piece.name)
             if through > 0, piece.range.lowerBound > through.next {

@@ -10,15 +10,16 @@ struct BackupFolder {
     struct Generation {
         let name: String
         let position: UInt64
-        let cluster: String
+        let origin: LogOrigin?
 
-        init?(name: String) {
-            guard let match = name.wholeMatch(of: #/\d{8}T\d{6}Z-(\d+)-([0-9a-f]{32})\.backup/#),
+        /// The origin is in the backup's label, and is nil if that can't be read.
+        init?(name: String, in folder: BackupFolder) {
+            guard let match = name.wholeMatch(of: #/\d{8}T\d{6}Z-(\d+)-[0-9a-f]{32}\.backup/#),
                 let position = UInt64(match.1)
             else { return nil }
             self.name = name
             self.position = position
-            cluster = String(match.2)
+            origin = try? BackupFile(folder.path(of: name)).label.origin
         }
 
         /// Its name has the second in which it was whole.
@@ -37,16 +38,16 @@ struct BackupFolder {
 
     /// Oldest first.
     func generations() throws -> [Generation] {
-        try PosixFileSystem().list(path).sorted().compactMap(Generation.init)
+        try PosixFileSystem().list(path).compactMap { Generation(name: $0, in: self) }
     }
 
-    /// Those of a cluster by their first entries.
+    /// The archive files, those of each cluster in the order of their first entries.
     func pieces() throws -> [ArchivePiece] {
-        try PosixFileSystem().list(path).sorted().compactMap(ArchivePiece.init(name:))
+        try PosixFileSystem().list(path).compactMap(ArchivePiece.init(name:))
     }
 
     /// Makes a proven backup in this directory its newest generation, and gives its path.
-    func adopt(_ draft: String, _ label: BackupLabel) throws -> String {
+    func adopt(_ draft: String, _ label: BackupLabel, volumesMissing: Int) throws -> String {
         let now = LogTime.now
         let file = path(of: "\(Self.stamp(now))-\(label.position)-\(label.cluster).backup")
         try PosixFileSystem().rename(draft, to: file)
@@ -57,24 +58,33 @@ struct BackupFolder {
             # HELP estoque_backup_position Everything up to this position is in it.
             # TYPE estoque_backup_position gauge
             estoque_backup_position \(label.position)
+            # HELP estoque_backup_volumes_missing Volumes that the last backup needs, and that no node could supply.
+            # TYPE estoque_backup_volumes_missing gauge
+            estoque_backup_volumes_missing \(volumesMissing)
 
             """
         try PosixFileSystem().replace(path(of: "backup.prom"), in: path, with: Array(metrics.utf8))
         return file
     }
 
-    /// Deletes all but a cluster's newest generations, and the entries that each of those has already.
-    func prune(_ cluster: String, keeping count: Int) throws {
-        let all = try generations().filter { $0.cluster == cluster }.sorted {
-            $0.position < $1.position
-        }
-        guard let oldest = all.suffix(count).first else { return }
+    /// Deletes the generations that a new backup makes needless, and the entries that all remaining ones contain.
+    ///
+    /// Only earlier states of the same log are deleted. A generation with a higher position than the new backup is
+    /// not one: it comes from a node that knew more, or from an earlier ledger without an identity.
+    ///
+    /// - Returns: The number of generations that were left alone for those reasons.
+    func prune(after new: BackupLabel, at path: String, keeping count: Int) throws -> Int {
+        let others = try generations().filter { self.path(of: $0.name) != path }
+        let earlier = others.filter { $0.origin == new.origin && $0.position <= new.position }
+            .sorted { $0.position < $1.position }
+        let oldestKept = earlier.suffix(count - 1).map(\.position).min() ?? new.position
         let needless = try pieces().filter {
-            $0.cluster == cluster && $0.range.upperBound.rawValue <= oldest.position
+            $0.origin == new.origin && $0.range.upperBound.rawValue <= oldestKept
         }
-        for name in all.dropLast(count).map(\.name) + needless.map(\.name) {
-            try PosixFileSystem().remove(path(of: name))
+        for name in earlier.dropLast(count - 1).map(\.name) + needless.map(\.name) {
+            try PosixFileSystem().remove(self.path(of: name))
         }
+        return others.count - earlier.count
     }
 
     private static func stamp(_ time: LogTime) -> String {

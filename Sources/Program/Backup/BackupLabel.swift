@@ -5,7 +5,7 @@ import Replica
 
 /// What a backup file says of itself, in the comment of its gzip header: `head -c 400 FILE` shows it.
 ///
-///     estoque-backup 1 position=812 digest=… bytes=4194304 crc32c=7f02a1c4 cluster=… node=n2
+///     estoque-backup 1 position=812 digest=… bytes=4194304 crc32c=7f02a1c4 cluster=… node=n2 ledger=…
 struct BackupLabel: Equatable, Sendable {
     /// Everything up to it is in there.
     var position: UInt64
@@ -18,6 +18,12 @@ struct BackupLabel: Equatable, Sendable {
     var node: String
     /// It is what one node had, and no majority was asked.
     var isUnconfirmed = false
+    var ledger = LedgerID.legacy
+    /// The last journal row that the node had dropped. Volumes up to there are not expected beside the backup.
+    var droppedThrough: UInt64 = 0
+    /// How the node was secured, so that a restore doesn't leave the ledger open.
+    var hadRoles = false
+    var hadTLS = false
 
     static let unconfirmedNote =
         "Not confirmed by a majority: this is what one node knew, and the others may have acknowledged more."
@@ -28,10 +34,16 @@ struct BackupLabel: Equatable, Sendable {
 
     var text: String {
         let sum = String(checksum, radix: 16)
-        return """
-            \(Self.name) \(Self.version) position=\(position) digest=\(digest) bytes=\(byteCount) crc32c=\(sum) \
-            cluster=\(cluster) node=\(node)\(isUnconfirmed ? " confirmed=no" : "")
-            """
+        var words = [
+            Self.name, Self.version, "position=\(position)", "digest=\(digest)",
+            "bytes=\(byteCount)", "crc32c=\(sum)", "cluster=\(cluster)", "node=\(node)",
+        ]
+        if isUnconfirmed { words.append("confirmed=no") }
+        if ledger != .legacy { words.append("ledger=\(ledger)") }
+        if droppedThrough > 0 { words.append("dropped=\(droppedThrough)") }
+        if hadRoles { words.append("roles=yes") }
+        if hadTLS { words.append("tls=yes") }
+        return words.joined(separator: " ")
     }
 
     /// Reads what ``text`` says.
@@ -61,6 +73,10 @@ struct BackupLabel: Equatable, Sendable {
         self.cluster = String(cluster)
         self.node = String(node)
         isUnconfirmed = fields["confirmed"] == "no"
+        ledger = LedgerID(fields["ledger", default: ""]) ?? .legacy
+        droppedThrough = UInt64(fields["dropped", default: ""]) ?? 0
+        hadRoles = fields["roles"] == "yes"
+        hadTLS = fields["tls"] == "yes"
     }
 
     init(_ description: BackupDescription, of survivor: Survivor) {
@@ -81,7 +97,12 @@ struct BackupLabel: Equatable, Sendable {
         checksum = proto.checksum
         cluster = proto.clusterID
         node = proto.nodeID
+        ledger = LedgerID(proto.ledgerID) ?? .legacy
+        hadRoles = proto.roles
+        hadTLS = proto.tls
     }
+
+    var origin: LogOrigin { LogOrigin(cluster: cluster, ledger: ledger) }
 
     /// What commands tell of it.
     var json: JSONValue {
@@ -90,6 +111,7 @@ struct BackupLabel: Equatable, Sendable {
             "digest": .string(digest),
             "bytes": .number(byteCount),
             "cluster": .string(cluster),
+            "ledger": .string(ledger.description),
             "node": .string(node),
             "confirmed": .bool(!isUnconfirmed),
         ]

@@ -11,7 +11,8 @@ struct BackupVerify: AsyncParsableCommand {
         discussion: """
             It is unpacked into the directory for temporary files ($TMPDIR, or /tmp), held against its checksums, \
             and looked through by SQLite; then every invariant of the ledger is checked, and its digest compared \
-            with the one that the node had given.
+            with the one that the node had given. The volumes in the folder 'volumes' beside the file are checked \
+            too, and those that are missing or damaged are named.
 
             Example: estoque backup verify ledger.backup
             """
@@ -25,7 +26,9 @@ struct BackupVerify: AsyncParsableCommand {
 
     func run() async throws {
         let backup = try BackupFile(file)
-        let report = try backup.check()
+        let (report, sealed) = try backup.check()
+        let volumes = BackupVolumes(sealed, of: backup.label, on: VolumeShelf(beside: file))
+        let inventory = volumes.inventory(volumes.shelf.isSound)
         let isSame = report.digest.description == backup.label.digest
         let isWell = isSame && report.violationCount == 0
         var notes = report.violations.map { "invariant \($0.invariant): \($0.detail)" }
@@ -42,8 +45,14 @@ struct BackupVerify: AsyncParsableCommand {
                 "The backup is whole and its books are right, up to position \(report.position)."
             )
         }
+        notes += inventory.notes(
+            in: volumes.shelf.directory,
+            remedy: "A backup into a directory fetches them from the nodes."
+        )
         if backup.label.isUnconfirmed { notes.append(BackupLabel.unconfirmedNote) }
-        Report(json: backup.label.json + found, tables: [], notes: notes).print(as: output)
+        Report(json: backup.label.json + found + inventory.json, tables: [], notes: notes).print(
+            as: output
+        )
         guard isSame else {
             throw CommandFailure("the backup's ledger is not the one that the node had")
         }
@@ -53,14 +62,17 @@ struct BackupVerify: AsyncParsableCommand {
 
 extension BackupFile {
     /// Unpacks it among the temporary files, and checks every invariant of its ledger.
-    func check() throws -> VerifyReport {
+    ///
+    /// - Returns: The result, and the volumes that the database refers to.
+    func check() throws -> (report: VerifyReport, volumes: [Volume]) {
         let directory = try WorkDirectory.forCopy()
         defer { directory.removeIfTemporary() }
         let file = StoreFile(path: "\(directory.path)/ledger.sqlite", cluster: label.cluster)
         try unpack(to: file.path)
         do throws(StoreError) {
             _ = try file.verifyImmutable()
-            return try file.openWholeReader().verify()
+            let reader = try file.openWholeReader()
+            return (try reader.verify(), try reader.sealedVolumes())
         } catch {
             throw CommandFailure("\(error)")
         }

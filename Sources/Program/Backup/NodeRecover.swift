@@ -1,7 +1,10 @@
 import ArgumentParser
+import Foundation
 import Ledger
+import LedgerStore
 import Logging
 import Replica
+import Threads
 
 /// Makes a survivor a cluster of its own.
 struct NodeRecover: AsyncParsableCommand {
@@ -28,18 +31,13 @@ struct NodeRecover: AsyncParsableCommand {
     var acceptLoss = false
 
     func run() async throws {
+        PrivateFiles.restrictNewFiles()
         let cluster = try node.cluster()
         let directory = DataDirectory(path: data)
         do {
             if try Survivor.finish(in: directory) {
                 let started = try NewCluster(in: directory, node: cluster.node, cluster.address)
-                node.report(
-                    started,
-                    data: data,
-                    json: [:],
-                    note: "The recovery that was cut off is done."
-                )
-                return
+                return try report(started, json: [:], "The recovery that was cut off is done.")
             }
             let survivor = try Survivor(
                 cluster.node,
@@ -57,16 +55,28 @@ struct NodeRecover: AsyncParsableCommand {
             }
             let position = try survivor.found(cluster)
             let note = "\(loss) New positions begin after \(position)."
-            node.report(
-                cluster,
-                data: data,
-                json: ["knownPosition": .number(known.rawValue)],
-                note: note
-            )
+            try report(cluster, json: ["knownPosition": .number(known.rawValue)], note)
         } catch let failure as CommandFailure {
             throw failure
         } catch {
             throw CommandFailure("\(data) can't be recovered: \(error)")
         }
+    }
+
+    private func report(_ cluster: NewCluster, json: JSONValue, _ note: String) throws {
+        let directory = DataDirectory(path: data)
+        let reader = try StoreFile(path: directory.database, cluster: cluster.id.description)
+            .openWholeReader()
+        let time = try reader.header().ledger.logTime.text
+        let settings = StartSettings(
+            hasRoles: try reader.hasGrants(),
+            volumes: try? String(contentsOfFile: directory.shelf, encoding: .utf8)
+        )
+        settings.report(
+            starting: cluster,
+            in: data,
+            json: json + ["knownTime": .string(time)],
+            notes: [note, "Its last write was at \(time)."]
+        ).print(as: node.output)
     }
 }

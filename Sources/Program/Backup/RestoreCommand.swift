@@ -3,9 +3,8 @@ import Foundation
 import Ledger
 import LedgerStore
 import Raft
-import RaftLog
-import RaftTransport
 import Replica
+import Threads
 
 /// The verb `restore`.
 struct RestoreCommand: AsyncParsableCommand {
@@ -18,7 +17,8 @@ struct RestoreCommand: AsyncParsableCommand {
             join it as always ('estoque node start --join', 'estoque cluster add').
 
             Of a directory the newest backup is taken, and the entries that nodes have archived there since: all of \
-            them, or those before somebody's mistake. What that leaves out is listed in left-out.jsonl in --data.
+            them, or those before somebody's mistake. What that leaves out is listed in left-out.jsonl in --data, \
+            for 'estoque resend'. Volumes are copied from the folder 'volumes' beside the backup.
 
             Example: estoque restore ledger.backup --data /var/lib/estoque --id n1 --peer-address 10.0.0.1:7001
             """
@@ -52,6 +52,15 @@ struct RestoreCommand: AsyncParsableCommand {
     )
     var until: GivenTime?
 
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Where the node will keep its volumes, if it is started with --volumes (default: in --data).",
+            valueName: "directory"
+        )
+    )
+    var volumes: String?
+
     @OptionGroup var node: FoundingOptions
 
     private var goal: ArchiveReplay.Goal {
@@ -65,6 +74,9 @@ struct RestoreCommand: AsyncParsableCommand {
         guard toPosition == nil || until == nil else {
             throw ValidationError("either --to-position or --until, not both")
         }
+        if let volumes, BackupFolder(volumes) == nil {
+            throw ValidationError("--volumes \(volumes) is no directory")
+        }
         guard archived == nil else { return }
         if let archive { throw ValidationError("--archive \(archive) is no directory") }
         guard case .end = goal else {
@@ -75,46 +87,120 @@ struct RestoreCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        PrivateFiles.restrictNewFiles()
         let cluster = try node.cluster()
-        let directory = DataDirectory(path: data)
         if let note = until?.note { Terminal.err(note) }
-        let backup = try BackupFile(try BackupFolder(file).map(generation) ?? file)
+        let path = try BackupFolder(file).map(generation) ?? file
+        let backup = try BackupFile(path)
         if backup.label.isUnconfirmed { Terminal.err(BackupLabel.unconfirmedNote) }
-        try make(directory)
-        let files = PosixFileSystem()
+        let target = try RestoreTarget(data)
         do {
-            try files.replace(directory.restoring, in: data, with: [])
-            try backup.unpack(to: directory.database)
-            let list = "\(data)/left-out.jsonl"
-            let (kept, leftOut) = try replay(after: backup.label, in: directory, listingIn: list)
-            let position = try cluster.found(in: directory)
-            try FileManager.default.removeItem(atPath: directory.restoring)
-            try files.syncDirectory(data)
-            var note = """
-                Everything up to position \(kept) is in \(data); what was written later is lost. \
-                New positions begin after \(position).
-                """
-            if leftOut > 0 { note += " Requests left out: \(leftOut), listed in \(list)." }
-            let json: JSONValue = [
-                "restoredPosition": .number(kept), "leftOut": .number(UInt64(leftOut)),
-            ]
-            node.report(cluster, data: data, json: json, note: note)
+            let report = try await restore(backup, at: path, into: target.directory, as: cluster)
+            try target.finish()
+            report.print(as: node.output)
         } catch {
-            // Half a node helps nobody, and keeps the next attempt out. The directory was empty.
-            for name in (try? FileManager.default.contentsOfDirectory(atPath: data)) ?? [] {
-                try? FileManager.default.removeItem(atPath: "\(data)/\(name)")
-            }
+            target.abandon()
             throw error as? CommandFailure ?? CommandFailure("\(data) can't be made: \(error)")
         }
+    }
+
+    private func restore(
+        _ backup: BackupFile,
+        at path: String,
+        into directory: DataDirectory,
+        as cluster: NewCluster
+    ) async throws -> Report {
+        let label = backup.label
+        try backup.unpack(to: directory.database)
+        let database = StoreFile(path: directory.database, cluster: label.cluster)
+        let replay = try replay(after: label, into: database)
+        let list = "\(data)/left-out.jsonl"
+        let leftOut =
+            try replay.map { try LeftOutRequest.write($0, after: database, to: list) } ?? 0
+        let kept = replay?.reached.rawValue ?? label.position
+        let position = try cluster.found(in: directory)
+
+        let reader = try StoreFile(path: directory.database, cluster: cluster.id.description)
+            .openWholeReader()
+        let time = try reader.header().ledger.logTime.text
+        let source = BackupVolumes(
+            try reader.sealedVolumes(),
+            of: label,
+            on: VolumeShelf(beside: path)
+        )
+        let shelf =
+            volumes.map(VolumeShelf.init(directory:)) ?? VolumeShelf(beside: directory.database)
+        let inventory = try await restore(source, of: label, to: shelf)
+
+        var notes = [
+            """
+            Everything up to position \(kept) is in \(data). Its last write was at \(time); what was written later is \
+            lost, except what store agents send again. New positions begin after \(position).
+            """
+        ]
+        if leftOut > 0 {
+            notes.append(
+                "Requests left out: \(leftOut), listed in \(list). See: estoque resend --help"
+            )
+        }
+        if let foreign = replay?.foreignCount, foreign > 0 {
+            notes.append(
+                "Archive files of other clusters or ledgers, which were ignored: \(foreign)."
+            )
+        }
+        notes += inventory.notes(
+            in: shelf.directory,
+            remedy:
+                "Copy the files there from a node or a backup directory; the node may be running."
+        )
+        var settings = StartSettings(
+            hasRoles: try label.hadRoles || reader.hasGrants(),
+            hasTLS: label.hadTLS,
+            volumes: volumes
+        )
+        // An archive elsewhere may be a temporary download, where new entries would not be safe.
+        if archive == nil, replay?.ownCount ?? 0 > 0 { settings.archive = file }
+        let json: JSONValue = [
+            "restoredPosition": .number(kept), "restoredTime": .string(time),
+            "leftOut": .number(UInt64(leftOut)),
+        ]
+        return settings.report(
+            starting: cluster,
+            in: data,
+            json: json + inventory.json,
+            notes: notes
+        )
+    }
+
+    /// Copies the volumes that the node's directory lacks, and records those that the old node had dropped.
+    private func restore(
+        _ source: BackupVolumes,
+        of label: BackupLabel,
+        to shelf: VolumeShelf
+    ) async throws -> BackupVolumes.Inventory {
+        shelf.assign(to: label.ledger)
+        var names = try shelf.names()
+        for volume in source.sealed where !names.contains(volume.name) {
+            if try await shelf.copy(volume, from: source.shelf) { names.insert(volume.name) }
+        }
+        let inventory = source.inventory { names.contains($0.name) }
+        try shelf.drop(through: inventory.droppedThrough)
+        return inventory
     }
 
     /// The path of the newest one that has nothing beyond the goal.
     private func generation(in folder: BackupFolder) throws -> String {
         let all = try folder.generations()
-        let clusters = Set(all.map(\.cluster) + (try archived?.pieces() ?? []).map(\.cluster))
-        guard clusters.count <= 1 else {
+        let origins = Set(all.compactMap(\.origin) + (try archived?.pieces() ?? []).map(\.origin))
+        guard origins.count <= 1 else {
+            let choices = origins.map { origin in
+                "\(origin), with \(all.last { $0.origin == origin }?.name ?? "no backup")"
+            }
             throw CommandFailure(
-                "\(file) has files of several clusters (\(clusters.sorted().joined(separator: ", "))); name the backup that is meant, and the directory with --archive"
+                """
+                \(file) has files of several clusters or ledgers: \(choices.sorted().joined(separator: "; ")). Name \
+                the backup that is meant, and the directory with --archive
+                """
             )
         }
         let fitting = all.filter { generation in
@@ -134,77 +220,21 @@ struct RestoreCommand: AsyncParsableCommand {
         return folder.path(of: newest.name)
     }
 
-    private func replay(
-        after label: BackupLabel,
-        in directory: DataDirectory,
-        listingIn list: String
-    ) throws -> (kept: UInt64, leftOut: Int) {
-        guard let archived else { return (label.position, 0) }
-        let store = StoreFile(path: directory.database, cluster: label.cluster)
+    /// Applies the archived entries up to the goal; nil if there is no archive.
+    private func replay(after label: BackupLabel, into database: StoreFile) throws -> ArchiveReplay?
+    {
+        guard let archived else { return nil }
         let isTooLate =
             switch goal {
             case .end: false
             case .position(let last): label.position > last
-            case .before(let time): try store.verifyImmutable().ledger.logTime >= time
+            case .before(let time): try database.verifyImmutable().ledger.logTime >= time
             }
         guard !isTooLate else {
             throw CommandFailure("the backup is later than that already; take an older one")
         }
         var replay = try ArchiveReplay(archived, after: label)
-        try replay.apply(to: store, until: goal)
-        return (replay.reached.rawValue, try replay.listLeftOut(in: list))
-    }
-
-    private func make(_ directory: DataDirectory) throws {
-        guard !FileManager.default.fileExists(atPath: directory.restoring) else {
-            throw CommandFailure("\(data) can't be used: \(DataDirectory.unfinishedRestore)")
-        }
-        do {
-            try FileManager.default.createDirectory(
-                atPath: data,
-                withIntermediateDirectories: true
-            )
-            guard try FileManager.default.contentsOfDirectory(atPath: data).isEmpty else {
-                throw CommandFailure(
-                    "\(data) holds something; a backup is restored into an empty directory"
-                )
-            }
-        } catch let failure as CommandFailure {
-            throw failure
-        } catch {
-            throw CommandFailure("\(data) can't be made: \(error.localizedDescription)")
-        }
-    }
-}
-
-/// The one node of a new cluster.
-struct FoundingOptions: ParsableArguments {
-    @Option(name: .long, help: "The node's name, such as n1.")
-    var id: String
-
-    @Option(name: .long, help: "HOST:PORT on which other nodes will reach it.")
-    var peerAddress: String
-
-    @Option(name: .long, help: "table for people, json for programs.")
-    var output: OutputFormat = .table
-
-    func cluster() throws -> NewCluster {
-        guard let node = NodeID(id) else { throw ValidationError("--id \(id) is no node's name") }
-        guard let address = PeerAddress(peerAddress) else {
-            throw ValidationError("--peer-address \(peerAddress) is not HOST:PORT")
-        }
-        return NewCluster(node: node, address: address)
-    }
-
-    /// Tells how to go on.
-    func report(_ cluster: NewCluster, data: String, json: JSONValue, note: String) {
-        let member = "\(cluster.node)=\(cluster.address)"
-        let start = """
-            estoque node start --id \(cluster.node) --data \(data) --cluster-id \(cluster.id) \
-            --members \(member) --peer-address \(cluster.address)
-            """
-        let identity: JSONValue = ["clusterId": .string(cluster.id.description)]
-        let how = "Start it with the new cluster's id, and with its other addresses as always:"
-        Report(json: identity + json, tables: [], notes: [note, how, start]).print(as: output)
+        try replay.apply(to: database, until: goal)
+        return replay
     }
 }

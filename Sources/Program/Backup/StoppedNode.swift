@@ -19,18 +19,34 @@ struct StoppedNode {
 
     private static let logger = Logger(label: "estoque") { _ in TextLogHandler(level: .error) }
 
-    func backUp(to output: SystemPackage.FileDescriptor) throws -> BackupLabel {
+    /// The directory that `--volumes` last named, or else the one in the data directory.
+    var shelf: VolumeShelf {
+        let directory = DataDirectory(path: data)
+        guard let named = try? String(contentsOfFile: directory.shelf, encoding: .utf8) else {
+            return VolumeShelf(beside: directory.database)
+        }
+        return VolumeShelf(directory: named)
+    }
+
+    /// Writes a backup, and returns its label and the number of volumes that belong to it.
+    func backUp(to output: SystemPackage.FileDescriptor) throws -> (BackupLabel, volumes: Int) {
         let work = try WorkDirectory.forCopy()
         defer { work.removeIfTemporary() }
         let path = DataDirectory(path: work.path).database
-        let label = try withFiles { BackupLabel(try $0.backUp(to: path), of: $0) }
+        var label = try withFiles { BackupLabel(try $0.backUp(to: path), of: $0) }
+        let reader = try StoreFile(path: path, cluster: label.cluster).openWholeReader()
+        label.ledger = LedgerID(of: try reader.header()) ?? .legacy
+        let shelf = shelf
+        shelf.assign(to: label.ledger)
+        label.droppedThrough = (try? shelf.dropped()) ?? 0
+        let volumes = try reader.sealedVolumes().count { $0.rows.upperBound > label.droppedThrough }
         let packer = try BackupPacker(label, to: output)
         let copy = try FileHandle(forReadingFrom: URL(filePath: path))
         while let piece = try copy.read(upToCount: 1 << 20), !piece.isEmpty {
             try packer.add(Array(piece))
         }
         try packer.finish()
-        return label
+        return (label, volumes)
     }
 
     /// Serves it to one client, for the time of `body`.

@@ -9,6 +9,9 @@
 /// ```
 /// Lines end with LF or CRLF; the last one may end with the file. Spaces around a field, or around its
 /// quotes, are none of it; those within quotes are.
+///
+/// Spreadsheets quote the fields of tab-separated files, but other programs don't. With tabs, a quote that can't be
+/// quoting is therefore ordinary text, as in `TV 32" LED`.
 struct CSVScanner: Sendable {
     /// What the bytes began with.
     enum Scan: Equatable {
@@ -27,6 +30,8 @@ struct CSVScanner: Sendable {
         case plain
         case quoted
         case closing
+        /// A space has followed the closing quote, so another quote is not an escaped one.
+        case closed
     }
 
     var limits: CSVLimits
@@ -41,16 +46,38 @@ struct CSVScanner: Sendable {
     ///   - record: Receives the fields.
     /// - Returns: How far the record reaches, or why there is none.
     func scan(_ input: Span<UInt8>, isWhole: Bool, into record: inout TableRow) -> Scan {
+        let result = scan(input, isWhole: isWhole, hasQuoting: true, into: &record)
+        guard separator == Byte.tab, case .malformed(.textAfterQuote, _) = result else {
+            return result
+        }
+        return scan(input, isWhole: isWhole, hasQuoting: false, into: &record)
+    }
+
+    private func scan(
+        _ input: Span<UInt8>,
+        isWhole: Bool,
+        hasQuoting: Bool,
+        into record: inout TableRow
+    ) -> Scan {
         record.reset()
         var state = State.start
+        var quoted = (hasTab: false, hasLineEnd: false)
         let end = min(input.count, limits.recordBytesMax)
         var index = 0
         while index < end {
             let byte = input[index]
             index += 1
             switch (state, byte) {
-            case (.quoted, Byte.quote): state = .closing
-            case (.quoted, _): take(byte, &record)
+            case (.quoted, Byte.quote):
+                // Two literal quotes on different lines would swallow the lines between them.
+                guard separator != Byte.tab || !quoted.hasTab || !quoted.hasLineEnd else {
+                    return malformed(.unclosedQuote, input, isWhole: isWhole)
+                }
+                state = .closing
+            case (.quoted, _):
+                if byte == Byte.tab { quoted.hasTab = true }
+                if byte == Byte.lineFeed { quoted.hasLineEnd = true }
+                take(byte, &record)
             case (.closing, Byte.quote):
                 take(byte, &record)
                 state = .quoted
@@ -70,12 +97,17 @@ struct CSVScanner: Sendable {
                 guard input[index] == Byte.lineFeed else {
                     return malformed(.strayCarriageReturn, input, isWhole: isWhole)
                 }
-            case (.start, Byte.quote): state = .quoted
-            case (.start, Byte.space), (.start, Byte.tab), (.closing, Byte.space),
-                (.closing, Byte.tab):
-                continue
-            case (.plain, Byte.quote): return malformed(.quoteInField, input, isWhole: isWhole)
-            case (.closing, _): return malformed(.textAfterQuote, input, isWhole: isWhole)
+            case (.start, Byte.quote) where hasQuoting:
+                state = .quoted
+                quoted = (false, false)
+            case (.start, Byte.space), (.start, Byte.tab): continue
+            case (.closing, Byte.space), (.closing, Byte.tab), (.closed, Byte.space),
+                (.closed, Byte.tab):
+                state = .closed
+            case (.plain, Byte.quote) where separator != Byte.tab:
+                return malformed(.quoteInField, input, isWhole: isWhole)
+            case (.closing, _), (.closed, _):
+                return malformed(.textAfterQuote, input, isWhole: isWhole)
             case (.start, _), (.plain, _):
                 take(byte, &record)
                 state = .plain

@@ -84,7 +84,11 @@ struct AccessRevoke: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "revoke",
         abstract: "Take a name's role and its tokens away, on all nodes.",
-        discussion: "Example: estoque access revoke lisbon-till"
+        discussion: """
+            If the name has no access, the command prints a warning and still ends with 0, so it is safe to repeat.
+
+            Example: estoque access revoke lisbon-till
+            """
     )
 
     @Argument(help: "Whose.", transform: { try Arguments.identifier($0) as Ledger.Actor })
@@ -93,7 +97,34 @@ struct AccessRevoke: AsyncParsableCommand {
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await write.run(.setAccess(SetAccess(name: name, role: nil)))
+        let request = try write.request { _ in .setAccess(SetAccess(name: name, role: nil)) }
+        let (hadAccess, answer) = try await write.connection.withClient(actor: request.actor) {
+            client in
+            // The revocation is sent whatever the lookup says, so a failed lookup leaves nobody with access.
+            let hadAccess = try? await hasAccess(before: request, client)
+            let answer =
+                write.validateOnly
+                ? try await client.validate(request) : try await client.send(request)
+            return (hadAccess, answer)
+        }
+        var report = Report(answer, to: request)
+        if let hadAccess, !answer.replayed {
+            report.json = report.json + ["hadAccess": .bool(hadAccess)]
+            if !hadAccess {
+                report.notes = ["Nothing was revoked."]
+                Terminal.err(
+                    "estoque: warning: '\(name)' has no access. It is misspelt, or was revoked before; "
+                        + "'estoque access list' shows the names."
+                )
+            }
+        }
+        report.print(as: write.connection.output)
+    }
+
+    private func hasAccess(before request: Request, _ client: EstoqueClient) async throws -> Bool {
+        // A dry run is linearizable, so the node has applied every earlier grant when it lists them.
+        _ = try await client.validate(request)
+        return try await client.accessGrants().contains { $0.name == name.text }
     }
 }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Foundation
 import Ledger
 import LedgerAPI
 import LedgerClient
@@ -66,11 +67,11 @@ struct WatchCommand: AsyncParsableCommand {
             output: connection.output,
             colour: connection.output == .table && Terminal.outIsTerminal
         )
-        if let header = printer.header { Terminal.out(header) }
+        if let header = printer.header { Self.show(header) }
         let nodes = try connection.nodes()
         var follower = WatchFollower(after: after, limit: limit) { entries in
             for entry in entries {
-                if let entry = filter.part(of: entry) { Terminal.out(printer.text(entry)) }
+                if let entry = filter.part(of: entry) { Self.show(printer.text(entry)) }
             }
         } counts: { entry in
             filter.part(of: entry) != nil
@@ -88,6 +89,13 @@ struct WatchCommand: AsyncParsableCommand {
                 try await client.follow(after: position, at: node, onChanges: take)
             }
         }
+    }
+
+    /// Prints a line, and ends the program if nobody can read it: a watch has no other end.
+    private static func show(_ line: String) {
+        Terminal.out(line)
+        Estoque.exitIfOutputFailed()
+        if Terminal.outputState == .closed { Foundation.exit(0) }
     }
 }
 

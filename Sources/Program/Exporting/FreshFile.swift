@@ -24,7 +24,9 @@ final class FreshFile {
     }
 
     /// Begins a file; `-` is standard output, and so is what leads there.
-    init(_ path: String) throws(ImportFileError) {
+    ///
+    /// A private file can't be read by other users, also where the file that it replaces could.
+    init(_ path: String, isPrivate: Bool = false) throws(ImportFileError) {
         guard path != "-" else {
             (self.path, descriptor, end) = (path, .standardOutput, .leave)
             return
@@ -39,6 +41,12 @@ final class FreshFile {
         }
         self.path = destination
         (descriptor, end) = begun
+        guard isPrivate else { return }
+        switch end {
+        case .leave, .close: break
+        case .rename: Self.hideFromOthers(descriptor)
+        case .copy(let old): Self.hideFromOthers(old)
+        }
     }
 
     /// Whoever doesn't finish leaves nothing behind.
@@ -184,6 +192,12 @@ final class FreshFile {
             (own.userID, own.groupID) == (status.userID, status.groupID)
             || fchown(file.rawValue, status.userID.rawValue, status.groupID.rawValue) == 0
         return isOwned && fchmod(file.rawValue, status.permissions.rawValue) == 0
+    }
+
+    /// A file system without permissions, such as FAT, refuses this; the file is written all the same.
+    private static func hideFromOthers(_ file: FileDescriptor) {
+        guard let status = try? file.stat() else { return }
+        fchmod(file.rawValue, status.permissions.subtracting(.otherReadWriteExecute).rawValue)
     }
 
     /// A file that is nowhere to be found, and gone with its descriptor.

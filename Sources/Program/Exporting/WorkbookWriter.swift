@@ -30,25 +30,12 @@ struct WorkbookWriter {
                 buffer += "<c><v>\(field)</v></c>".utf8
             } else {
                 buffer += "<c s=\"1\" t=\"inlineStr\"><is><t xml:space=\"preserve\">".utf8
-                append(FormulaGuard.typedCell(field))
+                buffer += CellText.escaped(FormulaGuard.typedCell(field))
                 buffer += "</t></is></c>".utf8
             }
         }
         buffer += "</row>".utf8
         if buffer.count >= Self.bufferBytes { try flush() }
-    }
-
-    private mutating func append(_ text: String) {
-        for byte in text.utf8 {
-            switch byte {
-            case UInt8(ascii: "&"): buffer += "&amp;".utf8
-            case UInt8(ascii: "<"): buffer += "&lt;".utf8
-            case UInt8(ascii: ">"): buffer += "&gt;".utf8
-            case 0x09, 0x0A, 0x20...: buffer.append(byte)
-            // XML has no way to say the others.
-            default: buffer += "\u{FFFD}".utf8
-            }
-        }
     }
 
     private mutating func flush() throws {
@@ -121,12 +108,17 @@ struct WorkbookWriter {
         ),
         (
             "xl/styles.xml",
-            head
-                + "<styleSheet \(main)><fonts count=\"1\"><font/></fonts><fills count=\"1\"><fill/>"
+            head + "<styleSheet \(main)><fonts count=\"1\"><font><sz val=\"11\"/>"
+                // Spreadsheets reserve the first two fills, and openpyxl rejects a fill without a pattern.
+                + "<name val=\"Calibri\"/></font></fonts><fills count=\"2\">"
+                + "<fill><patternFill patternType=\"none\"/></fill>"
+                + "<fill><patternFill patternType=\"gray125\"/></fill>"
                 + "</fills><borders count=\"1\"><border/></borders><cellStyleXfs count=\"1\"><xf/>"
                 + "</cellStyleXfs><cellXfs count=\"2\"><xf numFmtId=\"0\" xfId=\"0\"/>"
                 // 49 is text.
-                + "<xf numFmtId=\"49\" xfId=\"0\" applyNumberFormat=\"1\"/></cellXfs></styleSheet>"
+                + "<xf numFmtId=\"49\" xfId=\"0\" applyNumberFormat=\"1\"/></cellXfs>"
+                + "<cellStyles count=\"1\"><cellStyle name=\"Normal\" xfId=\"0\" builtinId=\"0\"/>"
+                + "</cellStyles></styleSheet>"
         ),
     ]
 }

@@ -12,15 +12,15 @@ extension Item: Importable {
         "sku": [
             "skucode", "productsku", "itemsku", "codigosku", "codigo", "cod", "code", "itemcode",
             "productcode", "codigodoproduto", "codigoproduto", "referencia", "reference", "ref",
-            "ean", "gtin",
+            "ean", "gtin", "variantsku",
         ],
         "title": [
             "descricao", "name", "nome", "itemname", "productname", "nomedoproduto", "product",
             "produto", "description", "designacao", "titulo", "artigo",
         ],
         "price": [
-            "unitprice", "preco", "precounitario", "precodevenda", "precovenda", "pvp", "saleprice",
-            "retailprice", "valorunitario", "valor",
+            "unitprice", "preco", "precounitario", "precodevenda", "precovenda", "pvp",
+            "regularprice", "saleprice", "retailprice", "valorunitario", "valor", "variantprice",
         ],
         "currency": ["moeda", "currencycode", "divisa"],
     ]

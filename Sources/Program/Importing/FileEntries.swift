@@ -108,6 +108,7 @@ final class FileEntries<Rows: RowMapping>: EntrySource {
     private func content(of row: TableRow) -> ImportEntry.Content {
         do throws(Rejection) {
             try rows.check(row)
+            try survey.checkCells(of: row)
             guard !rows.saysNothing(row) else { return .settled(.saysNothing) }
             let command = try rows.checkedCommand(of: row)
             try survey.check(row, rows)

@@ -10,6 +10,8 @@ struct FileSurvey<Rows: RowMapping>: Sendable {
     /// The lines of rows that aren't the only ones about their subject, by its hash.
     private let repeated: [UInt64: [Int]]
     private let notes: [String]
+    /// The positions of the columns that the import reads.
+    private let readColumns: [Int]
     /// The same for the same rows, in whatever order they stand.
     let digest: String
 
@@ -23,6 +25,10 @@ struct FileSurvey<Rows: RowMapping>: Sendable {
         _ wishes: ImportWishes = ImportWishes()
     ) throws {
         found = try HeaderSearch.find(in: input, of: rows, map: wishes.columns)
+        let ignored = Rows.columns.filter { !$0.isRead }.map(\.name)
+        readColumns = found.header.names.enumerated().compactMap { index, name in
+            name.flatMap { ignored.contains($0) ? nil : index }
+        }
         var manner = ImportManner()
         manner.currency = wishes.currency
         manner.clearsEmpty = wishes.clearsEmpty
@@ -39,7 +45,9 @@ struct FileSurvey<Rows: RowMapping>: Sendable {
             sum = (sum.0 &+ hash.first, sum.1 &+ hash.last)
             letters.note(row)
             for field in rows.numbers
-            where !row.isNumber(field.index) && !row.isDigits(field.index) {
+            where !row.isNumber(field.index) && !row.isDigits(field.index)
+                && row.cellProblem(field.index) == nil
+            {
                 numbers.note(row, field)
             }
             if !rows.subject.isEmpty, !rows.saysNothing(row) {
@@ -70,6 +78,17 @@ struct FileSurvey<Rows: RowMapping>: Sendable {
         var manner = manner
         manner.places = places
         return try Rows(found.header, manner)
+    }
+
+    /// Refuses a row that has an unusable cell in a column that is read.
+    func checkCells(of row: TableRow) throws(Rejection) {
+        for index in readColumns {
+            guard let problem = row.cellProblem(index) else { continue }
+            throw Rejection(
+                .invalidCell,
+                problem.message(column: found.header.texts[index], text: row.trimmed(index))
+            )
+        }
     }
 
     /// Refuses a row that isn't the only one about its subject.

@@ -11,6 +11,8 @@ struct DeliveryName: Equatable, Sendable {
     var isContinued = false
     /// Its codes are new ones, though the ledger has the same with zeros in front.
     var hasNewCodes = false
+    /// The user has confirmed that the delivery is not among the journal rows that the node has dropped.
+    var acceptsShortHistory = false
     /// Deliveries from before it are forgotten.
     var since = LogTime(microseconds: 0)
 
@@ -37,6 +39,8 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         var end: JournalMark?
         /// `past` has all of it.
         var knowsAll = false
+        /// Nil until the node has been asked whether it has dropped rows.
+        var gap: HistoryGap??
         /// Items that aren't there and were looked for under names like theirs.
         private var lookedFor = 0
 
@@ -62,6 +66,9 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     /// - Throws: `ImportFileError` if others like them have, and nobody has said which delivery this is.
     func begin(_ batch: ImportBatch, _ step: ImportPace.Step) async throws -> String? {
         try await checkZeros(batch, step)
+        if let gap = try await gap(for: batch) {
+            throw ImportFileError(gap.message + ". Nothing was imported")
+        }
         // Before several batches ask for the same at once.
         try await learn(of: batch.entries, checksEach: false, step)
         let lines = batch.entries.filter { $0.pastKey?.isLevel == true }
@@ -83,6 +90,16 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         guard !own.isEmpty else { return nil }
         return example.text(own.count, of: sample.count)
             + ", and aren't added again. If this is another delivery, name it: --import-id NAME."
+    }
+
+    /// Returns the dropped rows that could hide an earlier import of the batch's lines, if there are any.
+    private func gap(for batch: ImportBatch) async throws -> HistoryGap? {
+        guard !delivery.acceptsShortHistory, batch.entries.contains(where: { $0.pastKey != nil })
+        else { return nil }
+        if let known = state.withLock(\.gap) { return known }
+        let gap = try await HistoryGap.find(since: delivery.since, reader, from: position)
+        state.withLock { $0.gap = .some(gap) }
+        return gap
     }
 
     /// Stops where a spreadsheet has taken the zeros off that codes begin with.
@@ -130,6 +147,15 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         exactly: Bool,
         _ step: ImportPace.Step
     ) async throws -> (rest: ImportBatch, read: PresentState?) {
+        var batch = batch
+        // `begin` sees only the first batch, which may have no movements.
+        if let gap = try await gap(for: batch) {
+            for index in batch.entries.indices where batch.entries[index].pastKey != nil {
+                batch.entries[index].content = .settled(
+                    .refused(Rejection(.historyDropped, gap.message))
+                )
+            }
+        }
         let checksEach = state.withLock(\.checksEach)
         try await learn(of: batch.entries, checksEach: checksEach, step)
         // Of movements only that matters, and mostly nothing has come in before.
@@ -144,7 +170,6 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             step
         )
         return state.withLock { state in
-            var batch = batch
             for (index, entry) in batch.entries.enumerated() {
                 guard case .command(let command, var identity) = entry.content else { continue }
                 if let line = PastLine(command),

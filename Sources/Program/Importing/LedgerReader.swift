@@ -28,6 +28,13 @@ protocol LedgerReader: Sendable {
     func locations(from position: Position) async throws(EstoqueError) -> [Location]
     /// The newest row of the journal; nil when there is none.
     func lastRow(from position: Position) async throws(EstoqueError) -> JournalMark?
+    /// The oldest row that the node has from a time on; nil when there is none.
+    func firstRow(
+        since time: LogTime,
+        from position: Position
+    ) async throws(EstoqueError) -> JournalMark?
+    /// Whether the node has a row from before a time.
+    func hasRow(before time: LogTime, from position: Position) async throws(EstoqueError) -> Bool
     /// The requests that named a document, or moved a level, in a range of time.
     func requests(
         _ subject: HistoryQuestion.Subject,

@@ -33,9 +33,9 @@ package struct OnlineRetailCatalogue: Sendable {
         while try reader.next(&row) {
             guard row.line > survey.headerLine, !row.isBlank else { continue }
             // Lines that are refused are named when they would be imported.
-            guard (try? rows.check(row)) != nil, let line = try? rows.line(of: row) else {
-                continue
-            }
+            guard (try? rows.check(row)) != nil, (try? survey.checkCells(of: row)) != nil,
+                let line = try? rows.line(of: row)
+            else { continue }
             try catalogue.add(line)
         }
         return catalogue

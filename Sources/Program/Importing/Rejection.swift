@@ -28,6 +28,10 @@ package struct Rejection: Error, Equatable, Sendable {
         case invalidDocument = "INVALID_DOCUMENT"
         case invalidNumber = "INVALID_NUMBER"
         case malformed = "MALFORMED"
+        /// A cell holds an error, or a formula without a result.
+        case invalidCell = "INVALID_CELL"
+        /// The journal no longer has the rows that would show whether the line was imported before.
+        case historyDropped = "HISTORY_DROPPED"
         /// A row says too little for something that isn't there yet.
         case isNew = "NOT_THERE_YET"
         /// Two rows say something about the same.

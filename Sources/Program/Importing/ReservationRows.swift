@@ -114,11 +114,9 @@ struct ReservationRows: RowMapping {
             return ttl
         }
         guard let text = expires.map(row.trimmed), !text.isEmpty else { return Self.ttlDefault }
-        guard let end = try? GivenTime.parsed(text).time else {
-            throw Rejection(
-                .invalidNumber,
-                "expires '\(FieldText.shortened(text))' must be a time such as 2026-11-25 18:00"
-            )
+        let end: LogTime
+        do { end = try GivenTime.parsed(text).time } catch {
+            throw Rejection(.invalidNumber, "expires \(error)")
         }
         // No hold lasts longer than the limit; the clocks of two machines may differ.
         let left = Milliseconds((max(end, now).microseconds - now.microseconds) / 1_000)

@@ -47,7 +47,7 @@ struct StockRows: RowMapping {
                     "deliverynote", "invoice",
                 ]
             ),
-        ] + shown.map { TableColumn(name: $0, isRequired: false) }
+        ] + shown.map { TableColumn(name: $0, isRequired: false, isRead: false) }
     /// In exports for whoever counts, and passed over when they come back.
     private static let shown = [
         "title", "shelf", "reserved", "allotted", "unavailable", "incoming", "safety_stock",

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CProgram
 import Replica
+import Threads
 
 /// The noun `node`.
 struct NodeCommand: AsyncParsableCommand {
@@ -23,7 +24,7 @@ struct NodeStart: AsyncParsableCommand {
             httpAddress, members, cluster, clusterID, join, watchersMax, connectionsMax, changesKept, readMemory, \
             bufferMemory, factsShare, staffAddress, certificates, allowPlaintext, access, visitorHolds, visitorShare, \
             visitorHoldsAll, trustedProxies, storefront, archive, archiveCommand, archiveSeconds, volumes, \
-            volumesDays, logLevel, logFormat.
+            volumesDays, accessLog, logLevel, logFormat.
 
             All nodes of a new cluster are started with the same --members and --cluster; \
             afterwards their data directories remember which cluster they belong to.
@@ -45,6 +46,7 @@ struct NodeStart: AsyncParsableCommand {
     func run() async throws {
         // Before anything is read: a file of settings may be a pipe.
         estoque_restart_with_allocator_caches()
+        PrivateFiles.restrictNewFiles()
         let configuration = try await options.resolve()
         if exitWithParent { ParentWatch.begin() }
         try await NodeProcess(configuration).run()

@@ -28,6 +28,7 @@ struct NodeConfiguration {
     var volumes: VolumesDirectory?
     var logLevel: Logger.Level
     var logsJSON: Bool
+    var hasAccessLog = false
     var httpLimits = HTTPLimits()
     /// Who is believed over HTTP when it says for whom it asks.
     var trustedProxies = TrustedProxies()
@@ -165,12 +166,14 @@ struct NodeConfiguration {
         case "json": logsJSON = true
         case let other: throw ValidationError("--log-format '\(other)' is neither text nor json")
         }
+        hasAccessLog = try settings.flag("accessLog")
         node.ports = ports
         let reached = PeerAddress(
             host: http.isWildcard ? (node.peerAddress ?? node.peerListen).host : http.host,
             port: http.port
         )
         node.url = "\(wire == nil ? "http" : "https")://\(reached)"
+        try checkCertificate()
     }
 
     /// One port speaks gRPC and HTTP.
@@ -211,7 +214,7 @@ struct NodeConfiguration {
         storefront    \(storefront.name)
         archive       \(archive?.description ?? "none")
         volumes       in \(node.shelf.directory), \(node.shelf.days.map { "dropped after \($0) days" } ?? "for good")
-        certificates  \(wire.map { "valid until \($0.validUntil.formatted(.iso8601))" } ?? "none")
+        certificates  \(certificateSummary)
         """
     }
 
@@ -277,7 +280,7 @@ struct NodeConfiguration {
         case (nil, nil) where seconds == nil: return nil
         default: throw ValidationError("an archive needs one of --archive and --archive-command")
         }
-        return ArchiveSettings(destination: destination, seconds: seconds ?? 5)
+        return ArchiveSettings(destination: destination, seconds: seconds ?? 1)
     }
 
     private static func wire(_ settings: Settings) throws -> SecureWire? {

@@ -147,7 +147,7 @@ struct NodeOptions: ParsableArguments {
         name: .long,
         help: ArgumentHelp(
             """
-            Holds that callers without a name may have open over HTTP from one address, 1 to 100000 or none \
+            Holds that callers without a name may have open from one address, 1 to 100000 or none \
             (default: 20 with --access roles, else none).
             """,
             valueName: "number"
@@ -221,7 +221,7 @@ struct NodeOptions: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "So often entries are archived, 1 to 60 (default: 5).",
+            "The interval at which this node archives, 1 to 60 (default: 1).",
             valueName: "seconds"
         )
     )
@@ -248,6 +248,12 @@ struct NodeOptions: ParsableArguments {
     )
     var volumesDays: String?
 
+    @Flag(
+        name: .long,
+        help: "Log every HTTP request and gRPC call, with its caller, status and trace ids."
+    )
+    var accessLog = false
+
     @Option(name: .long, help: "trace, debug, info, notice, warning, error or critical.")
     var logLevel: String?
 
@@ -269,6 +275,7 @@ struct NodeOptions: ParsableArguments {
             "peerListen": peerListen, "archive": archive, "archiveCommand": archiveCommand,
             "archiveSeconds": archiveSeconds, "storefront": storefront, "volumes": volumes,
             "volumesDays": volumesDays, "connectionsMax": connectionsMax,
+            "accessLog": accessLog ? "true" : nil,
         ]
     }
 

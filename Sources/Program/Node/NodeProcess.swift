@@ -93,11 +93,23 @@ struct NodeProcess {
         http.storefront = configuration.storefront
         http.trustedProxies = configuration.trustedProxies
         http.limits = shares.http
+        let carts = CartService(node: node, limits: shares.http, logger: logger)
+        let requestLog = RequestLog(logger, isAccessLogOn: configuration.hasAccessLog)
+        let openLedger = OpenLedgerWarning(
+            node.access,
+            enforcesRoles: configuration.hasRoles,
+            logger: logger
+        )
+        http.carts = carts
+        http.requestLog = requestLog
         let services = LedgerServices(
             node: node,
             books: node,
             access: node.access,
             doorkeeper: doorkeeper,
+            carts: carts,
+            trustedProxies: configuration.trustedProxies,
+            requestLog: requestLog,
             limits: configuration.rpcLimits
         )
         let health = ServiceHealth(of: node)
@@ -129,7 +141,7 @@ struct NodeProcess {
                 logger: logger,
                 samples: { [wire = configuration.wire] in
                     let optional = [
-                        doorkeeper?.samples, archive?.samples, wire.map { [$0.expirySample] },
+                        doorkeeper?.samples, archive?.samples, wire?.samples,
                         MachineSamples.read(disk: data.path),
                     ]
                     let connections = NodeMetrics.Sample(
@@ -141,7 +153,7 @@ struct NodeProcess {
                     let shared =
                         acceptor.places.samples(of: "rpc") + acceptor.buffers.samples(of: "rpc")
                     return services.samples + [connections] + shared
-                        + optional.flatMap { $0 ?? [] } + [Self.versionSample]
+                        + optional.flatMap { $0 ?? [] } + [Self.versionSample, openLedger.sample]
                 }
             ),
         ]
@@ -149,7 +161,7 @@ struct NodeProcess {
         running.insert(rpc, at: configuration.sharesPort ? 2 : 1)
         if let archive { running.insert(archive, at: 1) }
         if let wire = configuration.wire {
-            running.append(CertificateWatch(wire: wire, logger: logger))
+            running.append(configuration.certificateWatch(wire, of: node, logger: logger))
         }
         warn(of: configuration.ports(), logger)
         configuration.volumes?.noteStart(logger)
@@ -163,6 +175,8 @@ struct NodeProcess {
                     node: node,
                     ledger: configuration.rpc,
                     doorkeeper: doorkeeper,
+                    trustedProxies: configuration.trustedProxies,
+                    requestLog: requestLog,
                     on: httpLoops,
                     logger: logger
                 )

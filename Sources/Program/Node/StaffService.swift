@@ -19,6 +19,8 @@ struct StaffService: Service {
         node ledgerNode: any LedgerNode,
         ledger: PeerAddress,
         doorkeeper: Doorkeeper?,
+        trustedProxies: TrustedProxies = TrustedProxies(),
+        requestLog: RequestLog? = nil,
         on loops: any EventLoopGroup,
         logger: Logger
     ) {
@@ -37,6 +39,8 @@ struct StaffService: Service {
             desk: shelf,
             node: ledgerNode,
             doorkeeper: doorkeeper,
+            trustedProxies: trustedProxies,
+            requestLog: requestLog,
             host: address.host,
             port: address.port,
             limits: limits,

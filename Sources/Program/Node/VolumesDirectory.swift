@@ -38,6 +38,10 @@ struct VolumesDirectory {
                 metadata: ["directory": "\(path)"]
             )
         }
+        // Earlier releases left volumes readable. The share may be slow, and each node changes the files that it owns.
+        PlatformThread(name: "volume-modes") { [path] in
+            _ = PrivateFiles.restrict(["*.volume*"], in: path)
+        }
         // A node starts on a full disk too; the next start writes it.
         if !wasUsed {
             try? PosixFileSystem().replace(data.shelf, in: data.path, with: Array(path.utf8))

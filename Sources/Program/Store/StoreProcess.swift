@@ -52,8 +52,12 @@ struct StoreProcess {
         options.token = configuration.token
         // Two seconds of a line of 128 kbit/s: behind a long feed every call would else time out.
         options.aheadBytesMax = 32 << 10
-        let centre = LedgerClientCentre(at: configuration.location, timeout: callTimeout) {
-            [options] in
+        let binding = LedgerBinding(in: configuration.data)
+        let centre = LedgerClientCentre(
+            at: configuration.location,
+            timeout: callTimeout,
+            binding: binding
+        ) { [options] in
             EstoqueClient(nodes: nodes, actor: actor, options: options)
         }
         let directory = try takeDirectory()
@@ -61,7 +65,7 @@ struct StoreProcess {
             "the agent",
             [(configuration.rpc, "--rpc-address"), (configuration.http, "--http-address")]
         )
-        let agent = try makeAgent(centre, directory)
+        let agent = try makeAgent(centre, binding, directory)
         let desk = AgentDesk(of: agent, settings: configuration.settings)
         let forward: TillServer.Forward = { await Self.forward($0, $1, through: centre) }
         let till = TillNode(desk: desk, on: loops.next(), forward: forward)
@@ -151,11 +155,14 @@ struct StoreProcess {
 
     private func makeAgent(
         _ centre: LedgerClientCentre,
+        _ binding: LedgerBinding,
         _ directory: HeldDirectory
     ) throws -> AgentService<ProtobufFactCodec> {
         do throws(StoreError) {
+            let rows = try directory.open(configuration.location)
+            if try rows.head().cluster == nil { binding.reset() }
             return try AgentService(
-                rows: directory.open(configuration.location),
+                rows: rows,
                 codec: ProtobufFactCodec(),
                 centre: centre,
                 settings: configuration.settings,

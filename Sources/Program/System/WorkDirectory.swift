@@ -38,7 +38,8 @@ package struct WorkDirectory: Sendable {
         isTemporary = false
         do {
             try files.createDirectory(atPath: path, withIntermediateDirectories: true)
-            guard try files.contentsOfDirectory(atPath: path).isEmpty else {
+            guard try files.contentsOfDirectory(atPath: path).allSatisfy({ $0 == "lost+found" })
+            else {
                 throw CommandFailure(
                     "\(path) is not empty: give the name of a new or an empty directory"
                 )

@@ -38,8 +38,10 @@ enum HeaderSearch {
             }
         }
         if let best { return best.found }
-        throw nearest?.error
-            ?? ImportFileError("the file is empty; its first line must name the columns")
+        let cause =
+            nearest?.error.description ?? "the file is empty; its first line must name the columns"
+        // The notes name the sheet that was read, which may be only a cover.
+        throw ImportFileError(([cause] + input.notes).joined(separator: "; "))
     }
 
     /// How many of the row's fields are names of columns.

@@ -8,6 +8,8 @@ struct TableColumn: Sendable {
     /// What else it is called, in English and Portuguese, the likeliest first; without accents, capitals
     /// and spaces.
     var alsoCalled: [String] = []
+    /// False for a column that exports include for the reader, and imports ignore.
+    var isRead = true
 }
 
 /// Names of columns as people tell them apart: `Preço unitário` is `precounitario`.

@@ -19,9 +19,14 @@ package struct TableHeader: Sendable {
         texts = (0..<row.count).map(row.trimmed)
         names = try Self.names(texts, of: rows, map)
         for column in rows.columns where column.isRequired && !names.contains(column.name) {
+            // People follow the hint, so it names a column only if exactly one looks like the missing one.
+            let alike = unused.filter {
+                $0.split { !$0.isLetter }.contains { $0.lowercased() == column.name.lowercased() }
+            }
+            let hint = alike.count == 1 ? Printable.text(alike[0]) : "COLUMN"
             throw ImportFileError(
                 "the column \(column.name) is missing; the file has \(Self.list(texts)). If one of "
-                    + "them is it, say so: --map \"\(texts.first ?? "Name")=\(column.name)\""
+                    + "them is it, say so: --map \"\(hint)=\(column.name)\""
             )
         }
     }

@@ -17,6 +17,8 @@ package struct TableRow: Sendable {
     private(set) var ends: [Int] = []
     /// The fields that are numbers by their type, as workbooks have them; their decimal sign is a point.
     private var numbers: [Int] = []
+    /// The cells that have no usable value according to their workbook.
+    private var cellProblems: [(index: Int, problem: CellProblem)] = []
 
     package var count: Int { ends.count }
 
@@ -39,6 +41,13 @@ package struct TableRow: Sendable {
 
     /// Its type says that it is a number.
     func isNumber(_ index: Int) -> Bool { numbers.contains(index) }
+
+    /// Returns why a cell has no usable value, or nil if it has one.
+    func cellProblem(_ index: Int) -> CellProblem? {
+        if let marked = cellProblems.first(where: { $0.index == index }) { return marked.problem }
+        guard index < ends.count, bytes[start(of: index)] == UInt8(ascii: "#") else { return nil }
+        return CellProblem.errorTexts.contains(trimmed(index)) ? .error : nil
+    }
 
     /// The text of a field; empty when the row is too short for it.
     ///
@@ -103,6 +112,7 @@ package struct TableRow: Sendable {
         bytes.removeAll(keepingCapacity: true)
         ends.removeAll(keepingCapacity: true)
         numbers.removeAll(keepingCapacity: true)
+        cellProblems.removeAll(keepingCapacity: true)
     }
 
     mutating func append(_ byte: UInt8) { bytes.append(byte) }
@@ -123,7 +133,8 @@ package struct TableRow: Sendable {
     }
 
     /// Appends a whole field.
-    mutating func append(field: String, isNumber: Bool = false) {
+    mutating func append(field: String, isNumber: Bool = false, problem: CellProblem? = nil) {
+        if let problem { cellProblems.append((ends.count, problem)) }
         if isNumber { numbers.append(ends.count) }
         bytes.append(contentsOf: field.utf8)
         endField()

@@ -4,15 +4,37 @@ public import Bytes
 /// addresses, and who is joining in whose place; from version 3 on, the level is before all that.
 ///
 /// At level 0 it is as programs write it that know no levels.
+///
+/// The ledger's identity is written among the retired names, as `ledger=` and its digits. Releases that know no
+/// identities preserve that list, so the identity survives their changes of members, their snapshots and their backups.
 extension Configuration {
     private static let codecVersion: UInt8 = 2
     private static let leveledVersion: UInt8 = 3
+    private static let ledgerPrefix = "ledger="
+
+    private var retiredAndLedger: [NodeID] {
+        guard ledger != .legacy, let name = NodeID("\(Self.ledgerPrefix)\(ledger)") else {
+            return retired
+        }
+        return Self.normalised(retired + [name])
+    }
+
+    /// Removes the ledger's identity from a list of retired names, and returns it.
+    private static func removeLedger(from names: inout [NodeID]) -> LedgerID {
+        for (index, id) in names.enumerated() where id.name.starts(with: ledgerPrefix) {
+            guard let ledger = LedgerID(id.name.dropFirst(ledgerPrefix.count)), ledger != .legacy
+            else { continue }
+            names.remove(at: index)
+            return ledger
+        }
+        return .legacy
+    }
 
     /// Appends the configuration's encoding, which is the payload of a configuration entry.
     public func encode(into bytes: inout [UInt8]) {
         bytes.append(level == 0 ? Self.codecVersion : Self.leveledVersion)
         if level > 0 { bytes.append(level) }
-        for list in [voters, outgoing, learners, learnersNext, retired] {
+        for list in [voters, outgoing, learners, learnersNext, retiredAndLedger] {
             bytes.appendInteger(UInt16(list.count))
             for id in list { id.encode(into: &bytes) }
         }
@@ -60,7 +82,11 @@ extension Configuration {
         let outgoing = try Self.list(from: bytes, at: &cursor, countMax: members)
         let learners = try Self.list(from: bytes, at: &cursor, countMax: members)
         let learnersNext = try Self.list(from: bytes, at: &cursor, countMax: members)
-        let retired = try Self.list(from: bytes, at: &cursor, countMax: limits.retiredMax)
+        var retired = try Self.list(from: bytes, at: &cursor, countMax: limits.retiredMax + 1)
+        let ledger = Self.removeLedger(from: &retired)
+        guard retired.count <= limits.retiredMax else {
+            throw .limitExceeded(.members, found: retired.count)
+        }
         let addresses = try Self.addresses(from: bytes, at: &cursor, countMax: 3 * members)
         let joining = try Self.joining(from: bytes, at: &cursor)
         guard
@@ -72,7 +98,8 @@ extension Configuration {
                 joining: joining,
                 retired: retired,
                 addresses: addresses,
-                level: level
+                level: level,
+                ledger: ledger
             )
         else { throw .badConfiguration(at: start) }
         self = configuration

@@ -28,7 +28,11 @@ struct Progress: Sendable {
     /// The commit index that it has been told.
     var toldCommit: LogIndex = 0
     /// When a message of this term came from it.
-    var heardAt: Tick
+    var heardAt: Tick { didSet { hasAnswered = true } }
+    /// Whether any message of this term came from it; until then `heardAt` is only a starting point.
+    private(set) var hasAnswered = false
+    /// Whether this leader added it in the current term, and it has been a learner ever since.
+    var isNewLearner = false
     /// The newest round of heartbeats that it answered.
     var answeredSequence: UInt64 = 0
     /// What was offered to it, while in `snapshot`; nil while a copy is being taken.

@@ -157,8 +157,22 @@ extension RaftCore {
         hasOfferedTransfer = false
         leaseRounds = LeaseRounds()
         refreshMembership()
-        let noop = Entry(term: term, index: termStartIndex, kind: .noop, payload: [])
-        try log.append(noop)
+        if log.lastIndex == 0, let ledger = settings.proposedLedger {
+            // The voters stay the same, so this configuration can take the no-op's place (rule 30).
+            var first = log.activeConfiguration.configuration
+            first.ledger = ledger
+            try log.append(
+                Entry(
+                    term: term,
+                    index: termStartIndex,
+                    kind: .configuration,
+                    payload: first.encoded
+                )
+            )
+            configurationChanged(&effects)
+        } else {
+            try log.append(Entry(term: term, index: termStartIndex, kind: .noop, payload: []))
+        }
         mustRecount = true
     }
 }

@@ -17,7 +17,13 @@ extension RaftCore {
         } else {
             switch plan(request.change) {
             case .success(let configuration):
+                let before = log.activeConfiguration.configuration
+                // A learner at a corrected address gets the full time to catch up.
+                catchUp = nil
                 result = .accepted(try append(configuration, &effects))
+                for learner in configuration.learners where !before.isMember(learner) {
+                    if let place = place(of: learner) { peers[place].isNewLearner = true }
+                }
             case .failure(let refusal):
                 result = .refused(refusal.reason)
             }
@@ -38,10 +44,17 @@ extension RaftCore {
             return .configurationMoved(to: active.index)
         }
         guard isConfigurationSettled else { return .changeInProgress(active.index) }
-        // Whoever is joining can be called back; everything else waits for it.
-        guard let joining = active.configuration.joining, request.change != .remove(joining.node)
-        else { return nil }
-        return .changeInProgress(active.index)
+        guard let joining = active.configuration.joining else { return nil }
+        // A joining node can be removed or given another address; every other change waits for it.
+        switch request.change {
+        case .remove(joining.node):
+            return nil
+        case .add(joining.node, let address, _) where isCorrection(address, of: joining.node),
+            .replace(_, joining.node, let address) where isCorrection(address, of: joining.node):
+            return nil
+        default:
+            return .changeInProgress(active.index)
+        }
     }
 
     /// Whether the last configuration is committed and not joint, and this term has begun (rule 8).

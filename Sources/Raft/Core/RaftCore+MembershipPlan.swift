@@ -23,7 +23,9 @@ extension RaftCore {
         let active = log.activeConfiguration.configuration
         switch change {
         case .add(let node, let address, let asLearner):
-            guard !active.isMember(node) else { throw PlanRefused(reason: .alreadySo(node)) }
+            guard !active.isMember(node) || isCorrection(address, of: node) else {
+                throw PlanRefused(reason: .alreadySo(node))
+            }
             return try welcome(
                 node,
                 address,
@@ -34,7 +36,7 @@ extension RaftCore {
             guard active.voters.contains(old) else { throw PlanRefused(reason: .unknownNode(old)) }
             guard !active.voters.contains(node) else { throw PlanRefused(reason: .alreadySo(node)) }
             let joining = Joining(node: node, replacing: old)
-            return active.learners.contains(node)
+            return active.learners.contains(node) && !isCorrection(address, of: node)
                 ? try promote(joining, in: active)
                 : try welcome(node, address, joining: joining, in: active)
         case .promote(let node):
@@ -50,8 +52,10 @@ extension RaftCore {
         case .remove(let node):
             guard active.isMember(node) else { throw PlanRefused(reason: .unknownNode(node)) }
             let edits = [ConfigurationEdit(.remove, node)]
-            return active.voters.contains(node)
-                ? try entering(edits, from: active) : try changing(edits, in: active)
+            guard !active.voters.contains(node) else { return try entering(edits, from: active) }
+            var planned = try changing(edits, in: active)
+            if hasNeverTakenPart(node) { planned.retired.removeAll { $0 == node } }
+            return planned
         case .raise(let level):
             var planned = active
             planned.level = max(active.level, level)
@@ -61,7 +65,29 @@ extension RaftCore {
         }
     }
 
-    /// A new member, always a learner first.
+    /// Whether an address may replace the one that the log has for a member (rule 8).
+    ///
+    /// Only a learner's address changes, so no quorum depends on the new one: the learner must
+    /// acknowledge this change there before it gets a vote. A learner that answers keeps its
+    /// address, because a mistake would cut off a working node.
+    func isCorrection(_ address: String, of node: NodeID) -> Bool {
+        let active = log.activeConfiguration.configuration
+        guard !address.isEmpty, address != active.address(of: node),
+            active.learners.contains(node), let place = place(of: node)
+        else { return false }
+        let peer = peers[place]
+        return !peer.hasAnswered || peer.heardAt.distance(to: now) >= settings.electionTicks
+    }
+
+    /// Whether a learner's name can be used again after its removal (rule 19).
+    ///
+    /// Only the leader that added the learner knows that no configuration ever gave it a vote. To
+    /// a later leader it looks the same as a demoted voter that is down, whose name must be retired.
+    private func hasNeverTakenPart(_ node: NodeID) -> Bool {
+        place(of: node).map { peers[$0].isNewLearner && !peers[$0].hasAnswered } ?? false
+    }
+
+    /// A new member, always a learner first, or a learner at a corrected address.
     private func welcome(
         _ node: NodeID,
         _ address: String,
@@ -75,6 +101,7 @@ extension RaftCore {
             guard let found = MemberAddress(id: node, text: address) else {
                 throw PlanRefused(reason: .badAddress)
             }
+            planned.addresses.removeAll { $0.id == node }
             planned.addresses = (planned.addresses + [found]).sorted { $0.id < $1.id }
         }
         return planned

@@ -98,6 +98,7 @@ extension RaftCore {
                 ?? Progress(id: member, next: log.lastIndex.next, now: now)
             progress.isVoter = configuration.voters.contains(member)
             progress.isOutgoing = configuration.outgoing.contains(member)
+            if progress.isVoter { progress.isNewLearner = false }
             return progress
         }
         if let current = catchUp, configuration.joining?.node != current.node { catchUp = nil }

@@ -12,8 +12,10 @@ public struct MembershipToken: RawRepresentable, Hashable, Sendable {
 public enum MembershipChange: Hashable, Sendable {
     /// A new node: a learner first, then, unless it is to stay one, a voter as soon as it has caught
     /// up. The address may be empty where the transport needs none.
+    ///
+    /// For a learner that does not answer, another address replaces the recorded one.
     case add(NodeID, address: String, asLearner: Bool)
-    /// A member goes, for good.
+    /// A member goes, and its name is retired unless it has provably never taken part.
     case remove(NodeID)
     /// A learner becomes a voter as soon as it has caught up.
     case promote(NodeID)

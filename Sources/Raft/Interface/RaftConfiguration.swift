@@ -12,6 +12,8 @@ public struct RaftConfiguration: Hashable, Sendable {
     public var limits: Limits
     /// Reads without a round, on trust in clocks; off unless given (rule 15).
     public var lease: Lease?
+    /// The identity that this node gives the ledger if it writes the log's first entry (rule 30).
+    public var proposedLedger: LedgerID?
     #if KNOWN_BUGS
     /// The mistake that a test has switched on.
     public var knownBug: KnownBug?

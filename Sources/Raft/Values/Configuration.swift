@@ -23,6 +23,8 @@ public struct Configuration: Hashable, Sendable {
     public internal(set) var addresses: [MemberAddress]
     /// What entries may hold: each member understands this level and those below it, and so must whoever joins.
     public internal(set) var level: UInt8
+    /// The identity of the ledger. The log's first entry sets it, and every later configuration keeps it.
+    public internal(set) var ledger = LedgerID.legacy
 
     /// Sorts the lists and drops repeats; nil unless the invariant holds.
     public init?(
@@ -33,7 +35,8 @@ public struct Configuration: Hashable, Sendable {
         joining: Joining? = nil,
         retired: [NodeID] = [],
         addresses: [MemberAddress] = [],
-        level: UInt8 = 0
+        level: UInt8 = 0,
+        ledger: LedgerID = .legacy
     ) {
         self.voters = Self.normalised(voters)
         self.outgoing = Self.normalised(outgoing)
@@ -43,6 +46,7 @@ public struct Configuration: Hashable, Sendable {
         self.retired = Self.normalised(retired)
         self.addresses = addresses.sorted { $0.id < $1.id }
         self.level = level
+        self.ledger = ledger
         guard isConsistent else { return nil }
     }
 

@@ -2,8 +2,9 @@ import Raft
 
 /// Puts sealed frames into segment files, in order, and knows how far they are durable.
 ///
-/// Invariants: a segment begins only after everything before it was synced; no byte of a frame is
-/// written twice; after the first failure nothing is written any more (rule 17).
+/// Invariants: a segment begins only after everything before it was synced; a frame that was written
+/// is never written again; after the first failure nothing is written any more (rule 17). A write that
+/// finds no space is not a failure, and can be repeated. A sync that finds no space is one.
 struct FrameWriter {
     /// The failure that ended all writing.
     private(set) var failure: LogError?
@@ -39,8 +40,10 @@ struct FrameWriter {
         self.segmentBytes = segmentBytes
     }
 
-    /// Whether the synced mark was written and not synced.
-    var hasUnsyncedMark: Bool { mark.isUnsynced && failure == nil }
+    /// Whether the synced mark still has to be written or synced.
+    var hasUnsyncedMark: Bool {
+        (mark.isUnsynced || mark.sequence < durableSequence) && failure == nil
+    }
 
     /// Fails with the first failure, if there was one.
     func checkAlive() throws(LogError) {
@@ -54,7 +57,7 @@ struct FrameWriter {
         return error
     }
 
-    /// Ends all writing, unless what failed was to find space: then nothing was written yet.
+    /// Ends all writing, unless what failed was to find space: then the call can be repeated.
     private mutating func failUnlessFull(_ error: FileSystemError) -> LogError {
         error.reason == .noSpace ? .noSpace(error) : fail(.disk(error))
     }
@@ -137,7 +140,9 @@ extension FrameWriter {
                 at: isFirst ? 0 : offset
             )
         } catch {
-            throw fail(LogError(error))
+            // A copy-on-write file system needs space even to overwrite the segment's zeros. A part of the frame may
+            // be in the file: the repeated write covers it, and after a crash it is a torn tail.
+            throw failUnlessFull(error)
         }
         header = nil
         end += builder.frameBytes
@@ -151,12 +156,13 @@ extension FrameWriter {
     mutating func sync() throws(LogError) -> Bool {
         try checkAlive()
         guard durableSequence < sequence else { return false }
+        do { try file.sync() } catch { throw fail(LogError(error)) }
+        durableSequence = sequence
         do {
-            try file.sync()
-            durableSequence = sequence
             try mark.write(sequence)
         } catch {
-            throw fail(LogError(error))
+            // The frames are durable, and a mark that lags is still true. `syncMark` catches up.
+            if error.reason != .noSpace { throw fail(.disk(error)) }
         }
         return true
     }
@@ -164,6 +170,7 @@ extension FrameWriter {
     /// Makes the mark durable.
     mutating func syncMark() throws(LogError) {
         try checkAlive()
+        do { try mark.write(durableSequence) } catch { throw failUnlessFull(error) }
         do { try mark.sync() } catch { throw fail(LogError(error)) }
     }
 }

@@ -89,9 +89,9 @@ package final class LogStore {
     /// after ``sync()``. A batch that installs a snapshot goes alone, and is durable at once.
     ///
     /// - Returns: The position after the last command that was written.
-    /// - Throws: ``LogError/noSpace(_:)`` with ``failure`` still `nil` if there is no room for the
-    ///   next segment; nothing was written then, and the same call can be made again later. Any
-    ///   other error has ended all writing.
+    /// - Throws: ``LogError/noSpace(_:)`` with ``failure`` still `nil` if the disk is full;
+    ///   nothing has taken effect then, and the same call can be made again later. Any other error
+    ///   has ended all writing.
     package func appendGroup(
         of commands: [LogCommand],
         startingAt start: Int
@@ -148,7 +148,11 @@ package final class LogStore {
     }
 
     /// Makes the synced mark durable too: for times when there is nothing else to do.
-    package func settle() throws(LogError) { try frames.syncMark() }
+    ///
+    /// On a full disk the log stays unsettled, and a later call tries again.
+    package func settle() throws(LogError) {
+        do { try frames.syncMark() } catch { if failure != nil { throw error } }
+    }
 
     /// Whether ``settle()`` has something to do.
     package var isUnsettled: Bool { frames.hasUnsyncedMark }

@@ -20,7 +20,7 @@ struct SyncedMark {
 
     /// Takes over the open file; an empty or invalid one marks nothing.
     ///
-    /// The file gets its full size here, so that a full disk never fails a mark.
+    /// The file gets its full size here, so that a full disk fails a mark only on a copy-on-write file system.
     init(file: any LogFile, salt: LogSalt) throws(FileSystemError) {
         self.file = file
         self.salt = salt

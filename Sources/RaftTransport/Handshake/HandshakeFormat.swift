@@ -23,6 +23,21 @@ enum HandshakeFormat {
         )
     }
 
+    /// Appends the ledger's identity if the node knows it. It is the last field of a payload.
+    static func write(_ ledger: LedgerID?, to buffer: inout ByteBuffer) {
+        guard let ledger else { return }
+        buffer.writeMultipleIntegers(ledger.high, ledger.low, endianness: .big)
+    }
+
+    /// Returns nil if the payload ends first, as that of an earlier release or of an empty node does.
+    static func readLedger(_ bytes: RawSpan, at offset: Int) -> LedgerID? {
+        guard offset + 16 <= bytes.byteCount else { return nil }
+        return LedgerID(
+            high: bytes.bigEndian(UInt64.self, at: offset),
+            low: bytes.bigEndian(UInt64.self, at: offset + 8)
+        )
+    }
+
     static func write(_ node: NodeID, to buffer: inout ByteBuffer) {
         buffer.writeInteger(UInt8(node.name.utf8.count))
         buffer.writeString(node.name)

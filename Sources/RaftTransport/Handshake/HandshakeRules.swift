@@ -9,6 +9,8 @@ struct HandshakeRules {
     let incarnation: Incarnation
     private(set) var versions: ClosedRange<UInt16>
     let address: PeerAddress
+    /// The ledger that this node holds; nil until it has applied an entry.
+    var ledger: LedgerID?
 
     init(_ configuration: PeerNetworkConfiguration) {
         node = configuration.node
@@ -32,7 +34,8 @@ struct HandshakeRules {
             cluster: cluster,
             node: node,
             expected: peer,
-            returnAddress: address.port == 0 ? nil : address
+            returnAddress: address.port == 0 ? nil : address,
+            ledger: ledger
         )
     }
 
@@ -46,6 +49,9 @@ struct HandshakeRules {
         else { throw Refusal(.selfConnection, "\(node) was dialled under its own name") }
         guard hello.expected == node
         else { throw Refusal(.wrongNode, "this is \(node), not \(hello.expected)") }
+        if let ledger, let other = hello.ledger, other != ledger {
+            throw Refusal(.wrongLedger, "\(node) holds ledger \(ledger), not \(other)")
+        }
         let version = min(versions.upperBound, hello.versions.upperBound)
         guard versions.contains(version), hello.versions.contains(version) else {
             throw Refusal(.versionMismatch, "speaks \(versions), not \(hello.versions)")

@@ -11,6 +11,8 @@ struct Hello: Equatable {
     var expected: NodeID
     /// Where the dialler itself listens, as its peers reach it; nil if it doesn't say.
     var returnAddress: PeerAddress?
+    /// The ledger that the dialler holds; nil if it holds none yet, or runs an earlier release.
+    var ledger: LedgerID?
 
     private static let fixedByteCount = 36
 
@@ -21,7 +23,8 @@ struct Hello: Equatable {
         cluster: ClusterIdentity,
         node: NodeID,
         expected: NodeID,
-        returnAddress: PeerAddress? = nil
+        returnAddress: PeerAddress? = nil,
+        ledger: LedgerID? = nil
     ) {
         self.versions = versions
         self.group = group
@@ -30,6 +33,7 @@ struct Hello: Equatable {
         self.node = node
         self.expected = expected
         self.returnAddress = returnAddress
+        self.ledger = ledger
     }
 
     func write(to buffer: inout ByteBuffer) {
@@ -45,6 +49,7 @@ struct Hello: Equatable {
         HandshakeFormat.write(node, to: &buffer)
         HandshakeFormat.write(expected, to: &buffer)
         HandshakeFormat.write(returnAddress, to: &buffer)
+        HandshakeFormat.write(ledger, to: &buffer)
     }
 
     /// Reads a hello; throws ``Refusal/Reason/malformed`` when it isn't one.
@@ -66,5 +71,6 @@ struct Hello: Equatable {
         self.node = node
         self.expected = expected
         returnAddress = try HandshakeFormat.readAddress(bytes, at: &offset)
+        ledger = HandshakeFormat.readLedger(bytes, at: offset)
     }
 }

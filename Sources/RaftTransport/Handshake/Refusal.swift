@@ -20,6 +20,8 @@ package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
         case wrongGroup = 7
         /// The node was removed from the cluster, for good.
         case retired = 8
+        /// The two nodes have one cluster id, but hold different ledgers.
+        case wrongLedger = 9
         /// A code that this version doesn't know.
         case other = 255
     }

@@ -10,6 +10,7 @@ package final class AccessBook: Sendable {
         var byToken: [TokenDigest: Ledger.Actor] = [:]
         /// Who has the token of this machine, which no ledger knows.
         var local: (token: TokenDigest, grant: AccessGrant)?
+        var onFirstGrant: (@Sendable () -> Void)?
 
         mutating func put(_ next: [AccessGrant], in row: Int) {
             for grant in rows[row] {
@@ -41,8 +42,25 @@ package final class AccessBook: Sendable {
     func take(_ record: StoreRecord?, of row: Int) {
         var next: [AccessGrant] = []
         if case .access(let kept)? = record { next = kept }
-        grants.withLock { $0.put(next, in: row) }
+        let onFirstGrant = grants.withLock { grants in
+            let wasEmpty = grants.byName.isEmpty
+            grants.put(next, in: row)
+            return wasEmpty && !next.isEmpty ? grants.onFirstGrant : nil
+        }
+        onFirstGrant?()
     }
+
+    /// Calls `observer` at once if the ledger has grants, and whenever a ledger without any gets one.
+    package func whenGranted(_ observer: @escaping @Sendable () -> Void) {
+        let hasGrants = grants.withLock { grants in
+            grants.onFirstGrant = observer
+            return !grants.byName.isEmpty
+        }
+        if hasGrants { observer() }
+    }
+
+    /// The number of names that have access.
+    package var count: Int { grants.withLock { $0.byName.count } }
 
     /// Takes all there are in the place of those before: a store's agent has no ledger's rows.
     package func take(all: [AccessGrant]) {

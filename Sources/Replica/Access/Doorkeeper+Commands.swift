@@ -15,16 +15,17 @@ package enum CommandObjection: Error, Sendable {
 
 /// Who may have which command done, whatever port it came to.
 extension Doorkeeper {
-    /// What is left to be looked at by ``check(_:of:_:on:deadline:_:)`` before a command may be done.
+    /// What is left to be looked at by ``check(_:of:_:from:on:deadline:_:)`` before a command may be done.
     ///
     /// Whoever may not is counted; the log names what was `asked`.
     package func reach(
         of command: Command,
         by grant: AccessGrant,
-        _ asked: String
+        _ asked: String,
+        from origin: RequestOrigin
     ) throws(CommandObjection) -> Set<CommandReach> {
         guard let rest = grant.reachToCheck(of: command) else {
-            note(.role, of: grant, asked)
+            note(.role, of: grant, asked, from: origin)
             throw .role(grant)
         }
         return rest
@@ -35,6 +36,7 @@ extension Doorkeeper {
         _ reach: Set<CommandReach>,
         of grant: AccessGrant,
         _ asked: String,
+        from origin: RequestOrigin,
         on node: any LedgerNode,
         deadline: NIODeadline,
         _ completion: @escaping @Sendable (CommandObjection?) -> Void
@@ -43,10 +45,18 @@ extension Doorkeeper {
         guard let next = rest.popFirst() else { return completion(nil) }
         let decide: @Sendable ([LocationID]) -> Void = { [rest] places in
             guard places.allSatisfy(grant.locations.contains) else {
-                self.note(.storeScope, of: grant, asked)
+                self.note(.storeScope, of: grant, asked, from: origin)
                 return completion(.scope(grant))
             }
-            self.check(rest, of: grant, asked, on: node, deadline: deadline, completion)
+            self.check(
+                rest,
+                of: grant,
+                asked,
+                from: origin,
+                on: node,
+                deadline: deadline,
+                completion
+            )
         }
         // What somebody took elsewhere a moment ago is there, too.
         switch next {

@@ -78,46 +78,64 @@ package final class Doorkeeper: Sendable {
         on channel: any Channel,
         token: TokenDigest?,
         to need: AccessNeed,
-        _ asked: String
+        _ asked: String,
+        from origin: RequestOrigin
     ) throws(Objection) -> AccessGrant {
-        try admit(grant(on: channel, token: token), showsToken: token != nil, to: need, asked)
+        try admit(
+            grant(on: channel, token: token),
+            showsToken: token != nil,
+            to: need,
+            asked,
+            from: origin
+        )
     }
 
     /// The same where a token alone says who asks; on any thread.
     package func admit(
         token: TokenDigest?,
         to need: AccessNeed,
-        _ asked: String
+        _ asked: String,
+        from origin: RequestOrigin
     ) throws(Objection) -> AccessGrant {
         let grant = token.flatMap { book.grant(token: $0) }
-        return try admit(grant, showsToken: token != nil, to: need, asked)
+        return try admit(grant, showsToken: token != nil, to: need, asked, from: origin)
     }
 
     private func admit(
         _ found: AccessGrant?,
         showsToken: Bool,
         to need: AccessNeed,
-        _ asked: String
+        _ asked: String,
+        from origin: RequestOrigin
     ) throws(Objection) -> AccessGrant {
-        guard let grant = found else { throw stranger(showsToken: showsToken, asked) }
-        guard !grant.role.allows(need) else { return grant }
+        guard let grant = found else { throw stranger(showsToken: showsToken, asked, from: origin) }
+        guard !grant.allows(need) else { return grant }
         // Somebody without a name may come back with one.
         guard grant.name != .anonymous else {
-            note(.unauthenticated, of: grant, asked)
+            note(.unauthenticated, of: grant, asked, from: origin)
             throw .unknown(showsToken: false)
         }
-        note(.role, of: grant, asked)
+        note(.role, of: grant, asked, from: origin)
         throw .role(grant)
     }
 
     /// What somebody is told whom nobody knows here; it is counted.
-    package func stranger(showsToken: Bool, _ asked: String) -> Objection {
-        note(.unauthenticated, of: nil, asked)
+    package func stranger(
+        showsToken: Bool,
+        _ asked: String,
+        from origin: RequestOrigin
+    ) -> Objection {
+        note(.unauthenticated, of: nil, asked, from: origin)
         return unreadiness().map(Objection.notReady) ?? .unknown(showsToken: showsToken)
     }
 
     /// Counts somebody who was turned away, and has the log say so at most once a second.
-    package func note(_ denial: Denial, of grant: AccessGrant?, _ asked: String) {
+    package func note(
+        _ denial: Denial,
+        of grant: AccessGrant?,
+        _ asked: String,
+        from origin: RequestOrigin
+    ) {
         let isLogged = denied.withLock { denied in
             denied.counts[denial.rawValue] += 1
             let now = NIODeadline.now()
@@ -128,10 +146,11 @@ package final class Doorkeeper: Sendable {
         guard isLogged else { return }
         logger.notice(
             "access denied",
-            metadata: [
-                "access.reason": "\(denial.label)", "access.asked": "\(asked)",
+            metadata: origin.adding(to: [
+                "access.reason": "\(denial.label)",
+                "access.asked": "\(RequestLog.path(of: asked))",
                 "access.name": "\(grant?.name.text ?? "unknown")",
-            ]
+            ])
         )
     }
 

@@ -1,28 +1,31 @@
 import Bytes
 package import Raft
 
-/// Committed entries that follow each other, in a file that says whose they are.
+/// A file of consecutive committed entries, which names the cluster and the ledger that they belong to.
 ///
-/// A ``CheckedRecord`` of the cluster's id and the entries, as nodes send them to each other.
+/// It is a ``CheckedRecord`` of the cluster's id, the ledger's identity unless that is ``LedgerID/legacy``, and the
+/// entries in the encoding that nodes send to each other.
 package struct ArchivePiece: Equatable, Sendable {
     package let cluster: String
+    package let ledger: LedgerID
     package let range: ClosedRange<LogIndex>
-    /// `CLUSTER-FIRST-LAST-WRITER.entries`: nodes that share a directory never write the same file.
+    /// `CLUSTER-FIRST-LAST-WRITER.LEDGER.entries`, so that no two nodes or ledgers write the same file.
     package let name: String
 
-    /// "ARC1".
-    private static let magic: UInt32 = 0x3143_5241
     private static let ending = ".entries"
 
     /// Nil without entries.
-    package init?(of entries: [Entry], cluster: String, node: NodeID) {
+    package init?(of entries: [Entry], cluster: String, ledger: LedgerID, node: NodeID) {
         guard let first = entries.first, let last = entries.last else { return nil }
         self.cluster = cluster
+        self.ledger = ledger
         range = first.index...last.index
         let numbers = [first, last].map { "\($0.index.rawValue)" }
             .map { String(repeating: "0", count: 20 - $0.count) + $0 }
         let writer = String(node.name.map { $0.isLetter || $0.isNumber ? $0 : "_" })
-        name = ([cluster] + numbers + [writer]).joined(separator: "-") + Self.ending
+        name =
+            ([cluster] + numbers + [writer]).joined(separator: "-")
+            + (ledger == .legacy ? "" : ".\(ledger)") + Self.ending
     }
 
     /// Nil for any other file.
@@ -32,22 +35,30 @@ package struct ArchivePiece: Equatable, Sendable {
             let last = UInt64(parts[2]), 0 < first, first <= last, last <= .max >> 2
         else { return nil }
         cluster = String(parts[0])
+        let suffixes = parts[3].split(separator: ".").dropFirst().dropLast()
+        ledger = suffixes.first.flatMap { LedgerID($0) } ?? .legacy
         range = LogIndex(first)...LogIndex(last)
         self.name = name
     }
 
-    package func encode(_ entries: [Entry]) -> [UInt8] {
-        var payload = Array(cluster.utf8)
-        for entry in entries { entry.encode(into: &payload) }
-        return CheckedRecord.encode(Self.magic, payload)
+    /// "ARC1", or "ARC2" where the ledger's identity follows the cluster's id.
+    private var magic: UInt32 { ledger == .legacy ? 0x3143_5241 : 0x3243_5241 }
+
+    private var header: [UInt8] {
+        Array((ledger == .legacy ? cluster : "\(cluster)\(ledger)").utf8)
     }
 
-    /// Nil unless they are whole, and those that the name says.
+    package func encode(_ entries: [Entry]) -> [UInt8] {
+        var payload = header
+        for entry in entries { entry.encode(into: &payload) }
+        return CheckedRecord.encode(magic, payload)
+    }
+
+    /// Nil unless the entries are whole, and are those that the file's name promises.
     package func decode(_ bytes: [UInt8]) -> [Entry]? {
-        guard let payload = CheckedRecord.decode(Self.magic, bytes),
-            payload.starts(with: cluster.utf8)
+        guard let payload = CheckedRecord.decode(magic, bytes), payload.starts(with: header)
         else { return nil }
-        var cursor = ByteCursor(offset: cluster.utf8.count)
+        var cursor = ByteCursor(offset: header.count)
         var entries: [Entry] = []
         while cursor.offset < payload.count {
             guard let entry = try? Entry(decoding: payload.span.bytes, at: &cursor),

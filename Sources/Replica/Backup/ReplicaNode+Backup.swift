@@ -1,3 +1,4 @@
+package import LedgerStore
 package import NIOCore
 package import Raft
 
@@ -10,6 +11,22 @@ extension ReplicaNode {
         let run = BackupRun(tell)
         onLoop { loop in loop.backUp(run, consistency, deadline: deadline) }
         return run
+    }
+
+    package func readVolume(
+        _ volume: Volume,
+        at offset: Int,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<[UInt8]?, BookFailure>) -> Void
+    ) {
+        onReader(
+            deadline,
+            then: { [shelf = store.shelf] _ in
+                let chunk = shelf.piece(of: volume, at: offset, count: VolumeFrame.pieceBytes)
+                completion(.success(chunk))
+            },
+            orFail: { completion(.failure($0)) }
+        )
     }
 
     /// The next committed entries behind those that an archive has, which the log may let go.

@@ -86,10 +86,15 @@ package struct NewCluster: Sendable {
         after header: StoreHeader,
         _ term: Term
     ) throws(StoreError) -> SnapshotInstall {
-        // What entries may hold stays as it was: the ledger may have such things.
-        let level = Membership.decode(header.membership)?.configuration.level ?? 0
+        // It is still the same ledger, so it keeps its identity and its feature version.
+        let old = Membership.decode(header.membership)?.configuration ?? .empty
         guard let place = MemberAddress(id: node, text: address.description),
-            let members = Configuration(voters: [node], addresses: [place], level: level)
+            let members = Configuration(
+                voters: [node],
+                addresses: [place],
+                level: old.level,
+                ledger: old.ledger
+            )
         else { throw StoreError(.notAStore, "\(address) is too long for an address") }
         let last = LogPosition(
             index: LogIndex(header.ledger.position.rawValue + Self.positionsSkipped),

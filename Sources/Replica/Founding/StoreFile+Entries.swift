@@ -1,4 +1,4 @@
-import Ledger
+package import Ledger
 package import LedgerStore
 package import Raft
 
@@ -8,14 +8,22 @@ extension StoreFile {
 
     /// Applies entries to a database that no node has open.
     ///
-    /// - Parameter entries: Gives some that begin at an index, and none at the end.
+    /// - Parameters:
+    ///   - entries: Gives some that begin at an index, and none at the end.
+    ///   - answered: Receives the ledger's answer to each request.
     /// - Throws: What `entries` does, or why they can't be applied.
-    package func apply(_ entries: (LogIndex) throws -> [Entry]) throws {
-        while try applySome(entries) {}
+    package func apply(
+        _ entries: (LogIndex) throws -> [Entry],
+        answered: (LogIndex, Answer) -> Void = { _, _ in }
+    ) throws {
+        while try applySome(entries, answered) {}
     }
 
     /// False at the end.
-    private func applySome(_ entries: (LogIndex) throws -> [Entry]) throws -> Bool {
+    private func applySome(
+        _ entries: (LogIndex) throws -> [Entry],
+        _ answered: (LogIndex, Answer) -> Void
+    ) throws -> Bool {
         var state = try openState()
         let writer = try openWriter()
         var changes = LedgerChanges()
@@ -26,6 +34,7 @@ extension StoreFile {
             guard let last = some.last else { return false }
             for entry in some {
                 let effect = try state.take(entry, changes: &changes)
+                if let answer = effect.answer { answered(entry.index, answer) }
                 if let members = effect.members { membership = Membership.encode(members) }
             }
             changes.removeAll()

@@ -69,7 +69,9 @@ package final class StateExchange: SnapshotExchange {
         do throws(FileSystemError) {
             try InstallMarker.remove(from: directory, fileSystem)
         } catch {
-            throw error.reason == .tooManyFiles ? .disk(error) : .exchange(error.description)
+            // `.noSpace` would make the writer repeat the batch, which is in the log already.
+            let isShortage = [.tooManyFiles, .noSpace].contains(error.reason)
+            throw isShortage ? .disk(error) : .exchange(error.description)
         }
         reopen(install)
     }

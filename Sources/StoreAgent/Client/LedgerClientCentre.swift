@@ -15,22 +15,26 @@ package final class LedgerClientCentre: StoreCentre {
     private let edits: CallSize
     private let location: LocationID
     private let timeout: Duration
+    private let binding: LedgerBinding?
 
     /// A way to the cluster for the agent of a location.
     ///
     /// - Parameters:
     ///   - location: The store.
     ///   - timeout: After so long a call is given up; less than what the agent's core waits.
+    ///   - binding: Keeps the agent away from any ledger but its own.
     ///   - makeClient: Makes a client that speaks for the agent.
     package init(
         at location: LocationID,
         timeout: Duration = .seconds(8),
+        binding: LedgerBinding? = nil,
         makeClient: @escaping @Sendable () -> EstoqueClient
     ) {
         self.makeClient = makeClient
         current = Mutex(makeClient())
         self.location = location
         self.timeout = timeout
+        self.binding = binding
         pages = CallSize(64...500, timeout: timeout)
         edits = CallSize(16...CentreCall.itemsMax, timeout: timeout)
     }
@@ -65,10 +69,12 @@ package final class LedgerClientCentre: StoreCentre {
         let (id, doubts) = known.withLock { ($0.id, $0.doubts) }
         if let id { return id }
         let found: Reference?
-        do throws(EstoqueError) {
-            found = Reference(try await client.leaderStatus(timeout: timeout).clusterID)
+        do {
+            let status = try await client.leaderStatus(timeout: timeout)
+            try binding?.check(status.ledgerID)
+            found = Reference(status.clusterID)
         } catch {
-            note(error)
+            failure.withLock { $0 = "\(error)" }
             throw error
         }
         known.withLock { $0.learn(found, askedAt: doubts) }
@@ -77,6 +83,13 @@ package final class LedgerClientCentre: StoreCentre {
 
     /// Carries a call to the cluster.
     package func answer(_ call: CentreCall) async -> CentreAnswer {
+        // A ledger takes facts only from a registered agent, so this is the one way into another ledger.
+        if binding != nil, case .command(let request) = call.question,
+            case .registerStore = request.command
+        {
+            known.withLock { $0.doubt() }
+            do { _ = try await find() } catch { return .failed }
+        }
         do throws(EstoqueError) {
             let answer = try await ask(call.question)
             note(nil)

@@ -1,5 +1,6 @@
 package import LedgerStore
 import RaftLog
+import Threads
 
 /// The directory in which a store's agent keeps its database; nothing in it is ever deleted here.
 package struct AgentDirectory: Sendable {
@@ -17,51 +18,41 @@ package struct AgentDirectory: Sendable {
 
     /// Takes the directory for this process, and makes it if it isn't there.
     ///
+    /// It also completes a database swap that was interrupted, so that the caller never sees half of one.
+    ///
     /// - Throws: Who has it, or why it can't be made.
     package func take() throws(StoreError) -> HeldDirectory {
+        let held = try lock()
+        try translated { () throws(FileSystemError) in try DatabaseSwap(in: self).finish() }
+        return held
+    }
+
+    /// Makes the directory if it isn't there, locks it, and closes it to other users.
+    func lock() throws(StoreError) -> HeldDirectory {
         try translated { () throws(FileSystemError) in try files.createDirectory(path) }
-        return try HeldDirectory(self, files)
+        let held = try HeldDirectory(self, files)
+        // Earlier releases left the database readable. Files of another owner fail to open right afterwards.
+        _ = PrivateFiles.restrictDataDirectory(path, owning: ["agent.sqlite*", "next*", "old-*"])
+        return held
     }
 
     /// Takes a directory that must have a database.
     package func takeExisting() throws(StoreError) -> HeldDirectory {
+        let isSwapping = try translated { () throws(FileSystemError) in
+            try DatabaseSwap(in: self).hasBegun()
+        }
+        guard !isSwapping else {
+            throw StoreError(
+                .notAStore,
+                "the reprovisioning of \(path) was interrupted; run 'estoque store reprovision' again, "
+                    + "and it names the directory of the old database"
+            )
+        }
         guard try exists(database) else {
             throw StoreError(.notAStore, "there is no agent's database in \(path)")
         }
         return try HeldDirectory(self, files)
     }
-
-    package func takeIfThere() throws(StoreError) -> HeldDirectory? {
-        try exists(path) ? HeldDirectory(self, files) : nil
-    }
-
-    /// Where a directory is made anew before it takes this one's place.
-    package var next: AgentDirectory { AgentDirectory(path + ".next") }
-
-    /// Renames the directory out of the way, under a name that is free; nil: there is none.
-    ///
-    /// - Returns: The name.
-    package func putAside() throws(StoreError) -> AgentDirectory? {
-        guard try exists(path) else { return nil }
-        for number in 1...Self.asideMax {
-            let aside = AgentDirectory("\(path).old-\(number)")
-            if try exists(aside.path) { continue }
-            try move(to: aside)
-            return aside
-        }
-        throw StoreError(.sqlite, "\(path): \(Self.asideMax) old directories are kept already")
-    }
-
-    /// Renames the directory, durably; both names are in the same one.
-    package func move(to other: AgentDirectory) throws(StoreError) {
-        try translated { () throws(FileSystemError) in
-            try files.rename(path, to: other.path)
-            let parent = path.lastIndex(of: "/").map { String(path[..<$0]) }
-            try files.syncDirectory(parent.map { $0.isEmpty ? "/" : $0 } ?? ".")
-        }
-    }
-
-    private static let asideMax = 1_000
 
     private func exists(_ path: String) throws(StoreError) -> Bool {
         try translated { () throws(FileSystemError) in try files.exists(path) }
@@ -69,6 +60,7 @@ package struct AgentDirectory: Sendable {
 }
 
 /// Does something with files; what is wrong with them is the store's to say.
+@discardableResult
 func translated<Value>(_ body: () throws(FileSystemError) -> Value) throws(StoreError) -> Value {
     do throws(FileSystemError) {
         return try body()

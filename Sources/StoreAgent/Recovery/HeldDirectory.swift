@@ -29,18 +29,20 @@ package struct HeldDirectory: Sendable {
     ///
     /// - Parameters:
     ///   - location: The store.
+    ///   - instance: The name for a database that has to be made; a random one by default.
     ///   - isToBeWhole: Whether a damaged one is refused.
     /// - Returns: Its rows.
     /// - Throws: What is wrong with it.
     package func open(
         _ location: LocationID,
+        instance: Reference? = nil,
         isToBeWhole: Bool = true
     ) throws(StoreError) -> SQLiteAgentRows {
         var random = SystemRandomNumberGenerator()
         return try AgentFile.open(
             directory.database,
             location: location,
-            instance: AgentFile.mintInstance(using: &random),
+            instance: instance ?? AgentFile.mintInstance(using: &random),
             isToBeWhole: isToBeWhole
         )
     }

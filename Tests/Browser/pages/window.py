@@ -64,7 +64,8 @@ def searchable(visitor):
 def the_button_is_under_the_price_and_sold_out_says_where_and_when(shop):
     sku, braga, evora, *_ = shop.item("Tin watering can", Braga=1, Evora=3, **{f"Shop{n}": 1 for n in range(12)})
     shop.sell(sku, braga, 1)
-    with shop.visitor(viewport=PHONE) as visitor:
+    # On the last Saturday of March, the clocks of Nuuk skip from 23:00 to midnight.
+    with shop.visitor(viewport=PHONE, timezone_id="America/Nuuk") as visitor:
         page = visitor.go(f"/item/{sku}")
         button = page.locator(".order .primary")
         expect(button).to_be_in_viewport(ratio=1)
@@ -78,7 +79,7 @@ def the_button_is_under_the_price_and_sold_out_says_where_and_when(shop):
         asking.ask(shop.node, "CreateTransfer", transfer_id=transfer, from_location_id=evora, to_location_id=braga,
                    lines=[{"sku": sku, "quantity": 2}])
         asking.ask(shop.node, "ShipTransfer", transfer_id=transfer)
-        for day, said in (("2999-03-04", ["Expected back on 4 March 2999."]), ("2001-03-04", [])):
+        for day, said in (("2999-03-30", ["Expected back on 30 March 2999."]), ("2001-03-04", [])):
             asking.ask(shop.node, "UpsertItem", sku=sku, title="Tin watering can", state=1, attributes={"restock": day})
             expect(page.locator(".prospects p")).to_have_text(["More is on its way to Braga.", *said])
         assert_accessible(page, "sold out")

@@ -103,12 +103,13 @@ METHODS = {
     "GetTransfer": (BOOKS, lambda p: reads_pb2.GetTransferRequest(transfer_id=p.outgoing)),
     "GetOffer": (ALL, lambda p: reads_pb2.GetOfferRequest(sku=p.sku, location_id=p.location)),
     "ListHistory": (BOOKS, lambda p: books_pb2.ListHistoryRequest(sku=p.sku)),
-    "GetStockAsOf": (BOOKS, lambda p: books_pb2.GetStockAsOfRequest(sku=p.sku, position=1)),
+    "GetStockAsOf": (ALL, lambda p: books_pb2.GetStockAsOfRequest(sku=p.sku, position=1)),
     "SearchItems": (ALL, lambda p: books_pb2.SearchItemsRequest(text="tea")),
-    "ListTable": (BOOKS, lambda p: books_pb2.ListTableRequest(table=1)),
+    "ListTable": (BOOKS, lambda p: books_pb2.ListTableRequest(table=4)),
     "WatchChanges": (BOOKS, lambda p: books_pb2.WatchChangesRequest()),
     "Verify": (OPERATIONS, lambda p: books_pb2.VerifyRequest()),
     "Backup": (OPERATIONS, lambda p: books_pb2.BackupRequest()),
+    "ReadVolume": (OPERATIONS, lambda p: books_pb2.ReadVolumeRequest()),
     "RegisterStore": (SHOP, lambda p: tried_store("RegisterStore", location_id=p.location, instance="till")),
     "SubmitFacts": (SHOP, lambda p: make_store(
         "SubmitFacts", location_id=p.location, epoch=1, first_sequence=1, previous_hash=bytes(32))),
@@ -147,6 +148,7 @@ ROUTES = {
     "/v1/offers/{location}/{sku}": ALL, "/v1/changes:poll?wait=0": ALL, "/v1/reservations/{hold}": HOLDS,
     "/v1/transfers/{outgoing}": BOOKS, "/v1/sales/none": BOOKS, "/v1/movements": BOOKS, "/v1/stores": BOOKS,
     "/v1/stores/{location}": BOOKS, "/v1/conflicts": BOOKS, "/v1/cluster": OPERATIONS, "/metrics": OPERATIONS,
+    "/v1/stock/{location}/{sku}?as_of=1": ALL,
 }
 
 

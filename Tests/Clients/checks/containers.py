@@ -52,3 +52,17 @@ def pods_find_each_other_and_are_probed_where_nodes_answer(cluster):
     for probe in ("startupProbe", "readinessProbe", "livenessProbe"):
         assert http_ask(cluster.nodes[0], container[probe]["httpGet"]["path"]).status == 200, probe
     assert http_ask(cluster.nodes[0], re.search(r"HEALTHCHECK.*:7003(\S+)", IMAGE)[1]).status == 200
+
+
+@check
+def an_update_of_pods_waits_until_a_node_has_caught_up(cluster):
+    parts = list(yaml.safe_load_all((CONTAINERS / "kubernetes.yaml").read_text()))
+    pods = next(part["spec"] for part in parts if part["kind"] == "StatefulSet")
+    container, = pods["template"]["spec"]["containers"]
+    assert container["readinessProbe"]["httpGet"]["path"] == "/readyz/caught-up"
+    # Catching up needs a majority, so pods must start together, find each other, and not be killed while they wait.
+    peers = next(part["spec"] for part in parts if part["kind"] == "Service" and part["metadata"]["name"] == pods["serviceName"])
+    assert pods["podManagementPolicy"] == "Parallel" and peers["publishNotReadyAddresses"]
+    assert {container[probe]["httpGet"]["path"] for probe in ("startupProbe", "livenessProbe")} == {"/livez"}
+    assert container["image"].startswith("localhost/") and container["imagePullPolicy"] == "IfNotPresent"
+    assert container["lifecycle"]["preStop"] and container["resources"]["requests"].keys() == {"cpu", "memory"}

@@ -1,7 +1,10 @@
 """Members that come and go, and leadership that moves, by any client."""
+import subprocess
+
 import grpc
 
 from checks.asking import ask, failing, level, line, stocked
+from checks.cluster import reserve_ports
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
 from estoque.v1 import cluster_pb2, reads_pb2
@@ -146,6 +149,33 @@ def a_node_joins_serves_gets_a_vote_and_goes_for_good(cluster):
         eventually(lambda: "this node was removed from its cluster" in new.log, 20, "its log too")
     refused(asked, "Add", "NODE_ID_RETIRED", Code.FAILED_PRECONDITION, node_id="n4",
             peer_address=address)
+
+
+def administer(binary, node, *arguments):
+    return subprocess.run([binary, "cluster", *arguments, "--node", f"127.0.0.1:{node.rpc_port}"],
+                          capture_output=True, text=True, timeout=60)
+
+
+@check
+def a_typo_in_an_address_does_not_cost_a_node_its_name(cluster):
+    asked = cluster.followers()[0]
+
+    def done(*arguments):
+        result = administer(cluster.binary, asked, *arguments)
+        assert result.returncode == 0, result
+        return result.stdout
+
+    with cluster.joiner("mistyped") as new, reserve_ports(1)[0] as unused:
+        typo, right = (f"mistyped=127.0.0.1:{port}" for port in (unused.getsockname()[1], new.peer_port))
+        eventually(lambda: reachable(new), 20, "the new node answers")
+        done("add", typo, "--learner")
+        assert "accepts it again" in done("remove", "mistyped")
+        done("add", typo, "--learner")
+        assert "mistyped is a voter" in done("add", right)
+        again = administer(cluster.binary, asked, "add", typo)
+        assert again.returncode == 1 and f"already a voter, at 127.0.0.1:{new.peer_port}" in again.stderr, again
+        done("remove", "mistyped")
+    cluster.leader()
 
 
 def reachable(node):

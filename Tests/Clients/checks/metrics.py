@@ -64,9 +64,11 @@ def metrics_named_in_rules_and_dashboard_exist(cluster):
     expressions += [entry for entry in re.findall(r"(?<=expr: )(?:\|\n(?: {10,}.*\n)+|.*)", rules)]
     assert len(expressions) > 50, len(expressions)
     named = {name for expression in expressions for name in NAME.findall(expression)}
-    # They come with certificates, archives and backups, whose checks ask for them.
+    # They come with certificates, roles, archives and backups, whose checks ask for them.
     missing = sorted(named - known_names - {"estoque_certificate_expiry_timestamp_seconds", "estoque_archive_lag_seconds",
-                                            "estoque_archive_gaps_total", "estoque_backup_timestamp_seconds"})
+                                            "estoque_archive_gaps_total", "estoque_backup_timestamp_seconds",
+                                            "estoque_access_denied_total", "estoque_certificate_renewal_rejected",
+                                            "estoque_backup_volumes_missing"})
     assert not missing, missing
     # And each rule is tried: by a name of its own among those that must fire.
     tried = (MONITORING / "alerts_test.yml").read_text()
@@ -84,8 +86,13 @@ def metrics_have_help_a_type_and_base_units(cluster):
         base = re.sub(r"_(bucket|sum|count)$", "", family)
         kind = types.get(family) or types[base]
         assert helps.get(family) or helps[base], family
-        assert (kind == "counter") == family.endswith("_total"), (family, kind)
+        assert (kind in ("counter", "untyped")) == family.endswith("_total"), (family, kind)
         assert not re.search(r"_(ms|milliseconds|kb|mib|percent)(_|$)", family), family
+    # Parsers name a counter's family without `_total`.
+    families = [name.removesuffix("_total") if kind == "counter" else name for name, kind in types.items()]
+    assert len(families) == len(set(families)), sorted(name for name in families if families.count(name) > 1)
+    assert {name for name, kind in types.items() if kind == "untyped"} == {
+        "estoque_http_connections_total", "estoque_feed_watchers_total"}
     if promtool():
         done = subprocess.run([promtool(), "check", "metrics"], input=text, text=True,
                               capture_output=True, timeout=30)
@@ -102,6 +109,27 @@ def metrics_alert_rules_pass_their_tests(cluster):
     done = subprocess.run([promtool(), "test", "rules", "alerts_test.yml"], cwd=MONITORING,
                           capture_output=True, text=True, timeout=60)
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+@check
+def metrics_dashboard_and_scrape_example_are_valid(cluster):
+    panels = json.loads((MONITORING / "dashboard.json").read_text())["panels"]
+    expressions = [target["expr"] for panel in panels for target in panel.get("targets", [])]
+    for name in ("backup_timestamp", "archive_lag", "archive_gaps", "volumes_missing", "access_denied"):
+        assert any(f"estoque_{name}" in expression for expression in expressions), name
+    if not promtool():
+        print("        promtool is not installed: the queries and the example are not parsed", flush=True)
+        return
+    folder = shutil.copytree(MONITORING, cluster.nodes[0].directory / "monitoring")
+    (folder / "estoque").mkdir()
+    for name in ("authority.pem", "token"):
+        (folder / "estoque" / name).touch()
+    rules = [{"record": f"panel{number}", "expr": expression}
+             for number, expression in enumerate(expressions)]
+    (folder / "panels.yml").write_text(json.dumps({"groups": [{"name": "panels", "rules": rules}]}))
+    for arguments in (("config", "prometheus.yml"), ("rules", "panels.yml")):
+        done = subprocess.run([promtool(), "check", *arguments], cwd=folder, capture_output=True, text=True, timeout=60)
+        assert done.returncode == 0, done.stdout + done.stderr
 
 
 @check

@@ -4,11 +4,11 @@ import os
 import shutil
 import subprocess
 
-from checks.cluster import listens
+from checks.cluster import FILES, limited, listens
 from checks.runner import eventually
 
 FLAGS = {"nginx": ("-p", ".", "-e", "stderr", "-g", "daemon off; master_process off; pid nginx.id;", "-c"),
-         "haproxy": ("-n", "100", "-f")}
+         "haproxy": ("-f",)}
 OWN_FOLDERS = "access_log off; client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;"
 
 
@@ -25,7 +25,7 @@ def running(program, settings, directory, *ports):
     name = os.path.basename(program)
     (directory / "proxy.conf").write_text(settings.replace("\nhttp {", "\nhttp { " + OWN_FOLDERS))
     with open(directory / f"{name}.log", "ab") as log:
-        process = subprocess.Popen([program, *FLAGS[name], "proxy.conf"], cwd=directory, stdout=log, stderr=log)
+        process = subprocess.Popen([*limited(FILES), program, *FLAGS[name], "proxy.conf"], cwd=directory, stdout=log, stderr=log)
     (directory / "proxy.pid").write_text(str(process.pid))
     try:
         eventually(lambda: all(map(listens, ports)), 10, f"{name} listens")

@@ -201,6 +201,9 @@ def reflection_describes_every_service(cluster):
                         "estoque.v1.ClusterService", "estoque.v1.StoreService",
                         "grpc.health.v1.Health"}, services
     pool = DescriptorPool(database)
+    # grpcurl resolves every service that is listed, and fails if one has no descriptor.
+    for name in services:
+        assert pool.FindServiceByName(name).methods, name
     for module in (reads_pb2, cluster_pb2, stores_pb2, types_pb2):
         for name, service in module.DESCRIPTOR.services_by_name.items():
             told = pool.FindServiceByName(service.full_name)

@@ -8,6 +8,7 @@ from checks.access import closed, grant, places
 from checks.apart import fetch
 from checks.cluster import reserve_ports
 from checks.runner import check, eventually
+from checks.workbooks import damaged, saved
 
 
 class Desk:
@@ -49,13 +50,20 @@ def staff_import_what_their_tokens_may_and_go_on_after_the_nodes_end(cluster):
         assert desk.ask("")["reason"] == "UNAUTHENTICATED"
         assert desk.ask(looker)["reason"] == "ROLE"
 
+        book = saved(node.directory / "note.xlsx", ("sku", "location", "receive"),
+                     (mine.sku, mine.location, 177), (mine.sku, mine.location, "=3*6"))
+        uploads = [desk.ask(porto, "?kind=stock&name=note.xlsx", "--data-binary", f"@{file}")["id"]
+                   for file in (book, damaged(book, b">177<", b">197<"))]
+        assert desk.wait(porto, uploads[0], "checked")["report"]["lines"]["refusedByReason"]["INVALID_CELL"] == 1
+        assert "checksum" in desk.wait(porto, uploads[1], "asks")["message"]
+
         text = "sku,location,receive,document\n" + "".join(
             f"{mine.sku},{place.location},5,note-7\n" for place in (mine, theirs))
         identity = desk.ask(lisbon, "?kind=stock&name=note.csv", "--data-binary", text)["id"]
         checked = desk.wait(lisbon, identity, "checked")["report"]["lines"]
         assert (checked["imported"], checked["refusedByReason"]) == (1, {"STORE_SCOPE": 1}), checked
         assert desk.ask(porto, f"/{identity}")["reason"] == "NOT_FOUND"
-        assert [one["owner"] for one in desk.ask(own.admin_token)["imports"]] == ["lisbon"]
+        assert sorted(one["owner"] for one in desk.ask(own.admin_token)["imports"]) == ["lisbon", "porto", "porto"]
 
         # As a node leaves it that ends in the middle.
         node.process.terminate()

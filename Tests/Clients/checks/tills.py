@@ -136,6 +136,7 @@ def a_till_works_at_its_agent_over_grpc_as_at_a_node(cluster):
         node = own.leader()
         mine, theirs = places(node)
         tokens = people(node, mine, theirs)
+        grant(node, "anonymous", 4)
         with running(own, mine, tokens.agent) as agent, \
                 grpc.insecure_channel(f"127.0.0.1:{agent.rpc_port}") as channel:
             ledger = ledger_pb2_grpc.LedgerServiceStub(channel)
@@ -153,7 +154,9 @@ def a_till_works_at_its_agent_over_grpc_as_at_a_node(cluster):
                 return [line(place.sku, place.location, 1)]
 
             eventually(lambda: reason("Sell", tokens.ana, lines=one(mine)) == "", 30, "ana sells")
-            assert reason("Sell", None, lines=one(mine)) == "UNAUTHENTICATED"
+            assert reason("Sell", None, lines=one(mine)) == "ROLE"
+            # The agent would forward this under its own name.
+            assert reason("Release", None, reservation_id=mine.hold) == "UNAUTHENTICATED"
             assert reason("Sell", tokens.eve, lines=one(mine)) == "UNAUTHENTICATED"
             assert reason("Sell", tokens.ana, lines=one(theirs)) == "STORE_SCOPE"
             assert reason("UpsertItem", tokens.ana, sku="x", title="x", state=1) == "ROLE"
@@ -185,4 +188,5 @@ def a_till_works_at_its_agent_over_grpc_as_at_a_node(cluster):
 
         access = access_pb2_grpc.AccessServiceStub(node.channel)
         told = access.ListStoreAccess(access_pb2.ListStoreAccessRequest(location_id=mine.location), timeout=TIMEOUT)
-        assert {one.name: len(one.token_digests) for one in told.grants} == {"ana": 1, "the-agent": 1}, told
+        assert {one.name: len(one.token_digests) for one in told.grants} == {
+            "ana": 1, "anonymous": 0, "the-agent": 1}, told

@@ -6,7 +6,8 @@ import subprocess
 
 import grpc
 
-from checks.backup import kill, killed_later, run
+from checks.archive import new_folder, restore
+from checks.backup import founded, kill, killed_later, run
 from checks.cluster import preloaded
 from checks.runner import check, eventually
 from estoque.v1 import books_pb2
@@ -46,6 +47,28 @@ class Shop:
         return list(csv.DictReader(file.read_text(encoding="utf-8-sig").splitlines()))
 
 
+def backups_bring_volumes_along(shop, names):
+    first, _, dropper = shop.own.nodes
+    folder = new_folder(shop.own, "with-volumes")
+    dropped = shop("backup", "create", folder, at=dropper)
+    assert (dropped["volumes"], dropped["volumesMissing"]) == (0, 0), dropped
+    with founded(shop.own, shop.directory, "dropped", lambda new: restore(shop.own, folder, "dropped", peer=new.peer)) as new:
+        shown = shop("retention", "show", at=new)
+        assert (shown["rowsDropped"], shown["volumesMissing"]) == (10, 0), shown
+        assert f"dropped-{dropped['ledger']}" in os.listdir(shop.directory / "dropped/volumes")
+
+    file = shop("backup", "create", folder)["file"]
+    assert sorted(os.listdir(folder / "volumes")) == names
+    (folder / "volumes" / names[0]).write_bytes(b"damaged")
+    assert run(shop.own, "backup", "verify", file)["volumesMissing"] == 1
+    inodes = [(folder / "volumes" / name).stat().st_ino for name in names[1:]]
+    file = shop("backup", "create", folder, "--keep", 1)["file"]
+    assert inodes == [(folder / "volumes" / name).stat().st_ino for name in names[1:]]
+    assert run(shop.own, "backup", "verify", file)["volumes"] == len(names)
+    with founded(shop.own, shop.directory, "whole-history", lambda new: restore(shop.own, folder, "whole-history", peer=new.peer)) as new:
+        assert shop.kinds("--item", "tea", at=new) == shop.kinds("--item", "tea", at=first)
+
+
 @check
 def old_rows_move_into_volumes_that_history_exports_returns_and_new_nodes_use(cluster):
     with days_ago(cluster.nodes[0].directory, 40), contextlib.ExitStack() as stack:
@@ -83,6 +106,13 @@ def old_rows_move_into_volumes_that_history_exports_returns_and_new_nodes_use(cl
         assert shop("sale", "get", "old-sale")["sale"]["lines"][0]["sold"] == 2
         assert "NOT_KEPT" in shop("watch", "--after", "1", code=1)
 
+        # The first delivery is in a volume, so only the node that has dropped it can't recognize it.
+        delivery = shop.directory / "delivery.csv"
+        delivery.write_text("sku,location,receive\ntea,shop,100\n")
+        assert "came in before" in shop("import", "stock", delivery, code=1)
+        assert "--accept-short-history" in shop("import", "stock", delivery, at=dropper, code=1)
+        assert shop("import", "stock", delivery, "--accept-short-history", "--dry-run", at=dropper)["lines"]["imported"] == 1
+
         # The node that takes a return brings the sale along, also to the one that has dropped it.
         back = ("sale", "return", "old-sale", "tea@shop=1")
         shop(*back, "--validate-only")
@@ -109,8 +139,13 @@ def old_rows_move_into_volumes_that_history_exports_returns_and_new_nodes_use(cl
             assert run(own, "cluster", "verify", "--node", nodes)["isWell"]
 
         backup = shop.directory / "volumes.backup"
-        shop("backup", "create", backup)
-        assert run(own, "backup", "verify", backup)["isWell"]
+        assert shop("backup", "create", backup)["volumesMissing"] == len(names)
+        proof = run(own, "backup", "verify", backup)
+        assert proof["isWell"] and proof["volumesMissing"] == len(names), proof
+        assert restore(own, backup, "without-volumes")["volumesMissing"] == len(names)
+        backups_bring_volumes_along(shop, names)
         journal = shop.exported("journal", *at_first)
         kill(first)
+        offline = run(own, "backup", "create", new_folder(own, "offline-volumes"), "--data", first.directory / first.name)
+        assert (offline["volumes"], offline["volumesMissing"]) == (len(names), 0), offline
         assert shop.exported("journal", "--data", first.directory / first.name) == journal and journal[0]["sequence"] == "1"

@@ -32,6 +32,9 @@ final class FakeCluster: BatchSender, LedgerReader {
         /// How much later than its position says it is.
         var delay: UInt64 = 0
         var journalOffset: UInt64 = 0
+        var droppedRows = 0
+
+        var retainedRows: ArraySlice<JournalRow> { ledger.journal.dropFirst(droppedRows) }
     }
 
     private let state = Mutex(State())
@@ -62,6 +65,9 @@ final class FakeCluster: BatchSender, LedgerReader {
         state.withLock { $0.delay += days * 86_400_000_000 }
         apply(.upsertItem(UpsertItem(sku: SKU(unchecked: "later"), title: "Later")))
     }
+
+    /// Drops every row that the journal has now, as a node does that keeps no volumes.
+    func dropJournal() { state.withLock { $0.droppedRows = $0.ledger.journal.count } }
 
     var journalCount: Int { state.withLock { $0.ledger.journal.count } }
     var calls: Int { state.withLock { $0.calls } }
@@ -268,10 +274,25 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     func lastRow(from position: Position) async throws(EstoqueError) -> JournalMark? {
         state.withLock { state in
-            state.ledger.journal.last.map {
+            state.retainedRows.last.map {
                 JournalMark(sequence: $0.sequence + state.journalOffset, time: $0.logTime)
             }
         }
+    }
+
+    func firstRow(
+        since time: LogTime,
+        from position: Position
+    ) async throws(EstoqueError) -> JournalMark? {
+        state.withLock { state in
+            state.retainedRows.first { $0.logTime >= time }.map {
+                JournalMark(sequence: $0.sequence, time: $0.logTime)
+            }
+        }
+    }
+
+    func hasRow(before time: LogTime, from position: Position) async throws(EstoqueError) -> Bool {
+        state.withLock { $0.retainedRows.contains { $0.logTime < time } }
     }
 
     func requests(
@@ -281,7 +302,7 @@ final class FakeCluster: BatchSender, LedgerReader {
     ) async throws(EstoqueError) -> [PastRequest] {
         await read { state in
             let ledger = state.ledger
-            return ledger.journal.compactMap { row -> PastRequest? in
+            return state.retainedRows.compactMap { row -> PastRequest? in
                 guard times.contains(row.logTime),
                     case .request(let id, _, let actor, let outcome) = row.cause
                 else { return nil }

@@ -87,6 +87,11 @@ extension World {
         let unsound = nodes.filter {
             configuration.isVoter($0.id) && !$0.isSound
         }
+        if let mistyped = configuration.learners.first(where: configuration.hasTypo),
+            !faults.chance.once(in: 4)
+        {
+            return correcting(mistyped)
+        }
         if let lost = unsound.first, !faults.chance.once(in: 4) { return replacing(lost.id) }
         if !configuration.learners.isEmpty, faults.chance.once(in: 3) {
             return ofLearner(faults.chance.pick(configuration.learners))
@@ -112,11 +117,37 @@ extension World {
             return .replace(old, with: faults.chance.pick(learners), address: "")
         }
         guard let new = spare() else { return .remove(old) }
-        return .replace(old, with: new, address: "\(new):7000")
+        return .replace(old, with: new, address: typedAddress(of: new))
     }
 
     private func adding() -> MembershipChange? {
-        spare().map { .add($0, address: "\($0):7000", asLearner: faults.chance.once(in: 3)) }
+        spare().map {
+            .add($0, address: typedAddress(of: $0), asLearner: faults.chance.once(in: 3))
+        }
+    }
+
+    /// Removes a learner with a wrong address, or repeats a command, perhaps with another typo.
+    private func correcting(_ learner: NodeID) -> MembershipChange {
+        let address = typedAddress(of: learner)
+        let configuration = checks.committed.configuration
+        if faults.chance.once(in: 3) { return .remove(learner) }
+        if let old = configuration.joining?.replacing {
+            return .replace(old, with: learner, address: address)
+        }
+        return .add(learner, address: address, asLearner: faults.chance.once(in: 3))
+    }
+
+    private func typedAddress(of node: NodeID) -> String {
+        let isWrong = plan.membership?.makesTypos == true && faults.chance.once(in: 2)
+        return "\(node):\(isWrong ? faults.chance.number(in: 7001...7002) : 7000)"
+    }
+
+    /// Whether a node's messages to a peer are lost because its configuration has a wrong address.
+    ///
+    /// Like every other fault this ends with the breaking stage, after which no operator acts.
+    func dialsWrongAddress(_ node: SimulatedNode, of peer: NodeID) -> Bool {
+        stage == .breaking && plan.membership?.makesTypos == true
+            && node.core?.raftStatus.configuration.configuration.hasTypo(peer) == true
     }
 
     /// A machine that waits to be added: one that is there already, or a new one.
@@ -173,5 +204,12 @@ extension World {
             }
             return !voters.isEmpty && sound <= voters.count / 2
         }
+    }
+}
+
+extension Configuration {
+    /// Whether the member's recorded address is not the one at which a simulated node listens.
+    func hasTypo(_ member: NodeID) -> Bool {
+        address(of: member).map { !$0.hasSuffix(":7000") } ?? false
     }
 }

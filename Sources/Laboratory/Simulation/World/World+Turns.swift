@@ -126,7 +126,7 @@ extension World {
     }
 
     private func send(_ kind: Parcel.Kind, from: Int, to peer: NodeID) {
-        guard let to = slots[peer] else { return }
+        guard let to = slots[peer], !dialsWrongAddress(nodes[from], of: peer) else { return }
         let delivery = network.send(kind, from: from, to: to, at: now)
         statistics.messagesSent += 1
         if delivery.arrivals.isEmpty { statistics.messagesLost += 1 }

@@ -2195,6 +2195,8 @@ function wishes(state, check) {
   /\.xlsx$/i.test(state.name) ? text("sheet", "importSheet") : null,
   h("label", {}, t("importColumns"), columns),
   state.kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
+  told.acceptShortHistory || state.message?.includes("--accept-short-history") || state.report?.lines?.refusedByReason.HISTORY_DROPPED
+    ? flag("acceptShortHistory", "importShortHistory") : null,
   state.kind === "items" ? flag("newCodes", "importNewCodes") : null,
   h("button", { class: "button", type: "submit" }, t("importAgain")));
 }
@@ -2284,6 +2286,7 @@ export const importWords = {
     importDelivery: "Name of the delivery",
     importContinue: "These lines belong to a delivery that came in before, in part",
     importClearEmpty: "An empty field empties what is there",
+    importShortHistory: "This delivery was not imported before the journal's oldest row",
     importNewCodes: "Codes are of other items than those that differ by zeros in front",
     importNew: "new",
     importChanges: "What changes",
@@ -2338,6 +2341,7 @@ export const importWords = {
     importDelivery: "Nome da entrega",
     importContinue: "Estas linhas são de uma entrega que já entrou em parte",
     importClearEmpty: "Um campo vazio esvazia o que há",
+    importShortHistory: "Esta entrega não foi importada antes da linha mais antiga do diário",
     importNewCodes: "Os códigos são de outros itens que os que só diferem por zeros à esquerda",
     importNew: "novo",
     importChanges: "O que muda",
@@ -3498,8 +3502,9 @@ export function picker(choose) {
 
 /** The day that a `restock` attribute names; one that has passed promises nothing. */
 function comingDay(text) {
-  const end = new Date(`${text}T23:59:59`);
-  return /^\d{4}-\d\d-\d\d$/.test(text) && end >= new Date() ? calendarDay(end) : null;
+  // Clocks may skip the first or the last hour of a day, but never noon.
+  const noon = new Date(`${text}T12:00:00`);
+  return /^\d{4}-\d\d-\d\d$/.test(text) && noon >= new Date().setHours(0, 0, 0, 0) ? calendarDay(noon) : null;
 }
 
 /** Where there is some, and where and when there will be. `isOffline`: the chosen shelf is in a store that is offline. */

@@ -63,6 +63,8 @@ function wishes(state, check) {
   /\.xlsx$/i.test(state.name) ? text("sheet", "importSheet") : null,
   h("label", {}, t("importColumns"), columns),
   state.kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
+  told.acceptShortHistory || state.message?.includes("--accept-short-history") || state.report?.lines?.refusedByReason.HISTORY_DROPPED
+    ? flag("acceptShortHistory", "importShortHistory") : null,
   state.kind === "items" ? flag("newCodes", "importNewCodes") : null,
   h("button", { class: "button", type: "submit" }, t("importAgain")));
 }

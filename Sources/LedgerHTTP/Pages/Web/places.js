@@ -50,8 +50,9 @@ export function picker(choose) {
 
 /** The day that a `restock` attribute names; one that has passed promises nothing. */
 function comingDay(text) {
-  const end = new Date(`${text}T23:59:59`);
-  return /^\d{4}-\d\d-\d\d$/.test(text) && end >= new Date() ? calendarDay(end) : null;
+  // Clocks may skip the first or the last hour of a day, but never noon.
+  const noon = new Date(`${text}T12:00:00`);
+  return /^\d{4}-\d\d-\d\d$/.test(text) && noon >= new Date().setHours(0, 0, 0, 0) ? calendarDay(noon) : null;
 }
 
 /** Where there is some, and where and when there will be. `isOffline`: the chosen shelf is in a store that is offline. */

@@ -42,11 +42,8 @@ struct WriteOptions: ParsableArguments {
         try await run(alsoTelling: secret) { _ in command }
     }
 
-    /// Sends the command that belongs to the request's identity, and prints its answer.
-    func run(
-        alsoTelling secret: (name: String, text: String)? = nil,
-        _ command: (RequestID) -> Command
-    ) async throws {
+    /// Makes the request for a command, and checks its fields.
+    func request(_ command: (RequestID) -> Command) throws -> Request {
         let id = requestID ?? .mint()
         let request = Request(
             id: id,
@@ -59,6 +56,15 @@ struct WriteOptions: ParsableArguments {
                 violations.map { "\($0.field) \($0.description)" }.joined(separator: "; ")
             )
         }
+        return request
+    }
+
+    /// Sends the command that belongs to the request's identity, and prints its answer.
+    func run(
+        alsoTelling secret: (name: String, text: String)? = nil,
+        _ command: (RequestID) -> Command
+    ) async throws {
+        let request = try request(command)
         let answer = try await connection.withClient(actor: request.actor) { client in
             validateOnly ? try await client.validate(request) : try await client.send(request)
         }

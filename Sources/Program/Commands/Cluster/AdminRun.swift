@@ -73,7 +73,12 @@ struct AdminRun<Admin: ClusterAdmin> {
                 ).rawValue
         } catch {
             guard let position = Self.begun(error, after: seen) else {
-                return result(of: error, seen)
+                var refusal = result(of: error, seen)
+                if error.reason == .nodeAlreadySo, let text = change.explainExistingMember(in: seen)
+                {
+                    refusal.message = text
+                }
+                return refusal
             }
             accepted = position
         }
@@ -86,7 +91,14 @@ struct AdminRun<Admin: ClusterAdmin> {
                 accepted: accepted
             )
         }
-        return await watch(ChangeGoal(change), accepted: accepted)
+        var end = await watch(ChangeGoal(change), accepted: accepted)
+        if end.outcome == .done, let text = change.explainUnusedRemoval(before: seen) {
+            end.message = text
+        } else if end.outcome == .givenUp, let text = change.explainUnchangedAddress(in: end.report)
+        {
+            end.message += " " + text
+        }
+        return end
     }
 
     /// Where the change is, if its answer got lost and the status shows it all the same.

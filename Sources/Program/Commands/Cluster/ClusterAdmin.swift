@@ -39,6 +39,7 @@ struct ClusterLook: Sendable {
 
     /// The failure to tell of when nobody says anything.
     var silence: CommandFailure {
+        if let refusal = asked.compactMap(\.refusal).first { return CommandFailure(refusal) }
         let reasons = asked.compactMap { node in
             node.failure.map { "\(node.address): \($0)" }
         }
@@ -54,6 +55,8 @@ struct AskedNode: Sendable {
     var address: NodeAddress
     var report: NodeReport?
     var failure: String?
+    /// The error, if the node answered with one that a retry won't change, such as a denial.
+    var refusal: EstoqueError?
 }
 
 /// The cluster behind some addresses.
@@ -108,7 +111,11 @@ struct ClientClusterAdmin: ClusterAdmin {
             )
             return AskedNode(address: address, report: NodeReport(answer))
         } catch {
-            return AskedNode(address: address, failure: "\(error.reason): \(error.explanation)")
+            return AskedNode(
+                address: address,
+                failure: "\(error.reason): \(error.explanation)",
+                refusal: error.isUnavailable ? nil : error
+            )
         }
     }
 }

@@ -20,6 +20,9 @@ struct ClusterAdd: AsyncParsableCommand {
             that makes no progress is given up and stays a learner: see to it, then 'estoque cluster \
             promote'. A name that was a member's once is never used again.
 
+            If the address was wrong, run the command again with the right one: a learner that does \
+            not answer gets the new address.
+
             Example: estoque cluster add n4=10.0.0.4:7001
             """
     )
@@ -56,7 +59,8 @@ struct ClusterRemove: AsyncParsableCommand {
         discussion: """
             A voter goes by joint consensus, so that nothing acknowledged is lost. Refused where too few \
             of the remaining voters live. Stop the node afterwards, and delete its data: its name \
-            is never used again. A node that is still joining is called back.
+            is never used again. A node that is still joining is called back. If it never connected, and \
+            the leader has not changed since it was added, its name stays free.
 
             For a node that is dead and to be replaced, 'estoque cluster replace' does both in one step.
 
@@ -80,7 +84,8 @@ struct ClusterReplace: AsyncParsableCommand {
         discussion: """
             Start the new node with --join first, as for 'estoque cluster add'. It gets everything as a \
             learner; once it keeps up, it comes in and the old one goes, together: at no time \
-            are there more or fewer voters. A learner takes the place without an address.
+            are there more or fewer voters. A learner takes the place without an address. If the \
+            address was wrong, run the command again with the right one.
 
             Example: estoque cluster replace n2 n4=10.0.0.4:7001
             """

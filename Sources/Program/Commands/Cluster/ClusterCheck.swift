@@ -30,6 +30,7 @@ struct ClusterCheck {
                 }
             } catch {
                 result.silence[index] = Self.reason(error)
+                if !CommandFailure.isUnavailability(error) { result.hasLastingFailure = true }
             }
         }
         await client.close()
@@ -56,7 +57,9 @@ struct ClusterCheck {
             result.digestPosition = comparison.position
             result.digests = comparison.digests
             result.complaints += comparison.complaints
+            if comparison.hasLastingFailure { result.hasLastingFailure = true }
         } catch {
+            if !CommandFailure.isUnavailability(error) { result.hasLastingFailure = true }
             result.complaints.append(
                 "\(nodes[first]) gave no digest to compare with: \(Self.reason(error))"
             )
@@ -81,6 +84,8 @@ struct ClusterCheckResult {
     var digests: [String?]
     /// Why the digests don't show that all hold the same.
     var complaints: [String] = []
+    /// Whether a node refused or failed, as opposed to being unreachable or without a leader.
+    var hasLastingFailure = false
 
     init(nodes: [NodeAddress]) {
         self.nodes = nodes
@@ -99,14 +104,12 @@ struct ClusterCheckResult {
             return CommandFailure("the books are wrong, as named above")
         }
         let missing = nodes.indices.filter { reports[$0] == nil }
-        guard missing.isEmpty else {
-            let reasons = missing.map { "\(nodes[$0]): \(silence[$0] ?? "no report")" }
-            return CommandFailure(
-                "unavailable: \(reasons.joined(separator: "; "))",
-                isUnavailable: true
-            )
-        }
-        return complaints.isEmpty ? nil : CommandFailure(complaints.joined(separator: "; "))
+        let reasons = missing.map { "\(nodes[$0]): \(silence[$0] ?? "no report")" } + complaints
+        guard !reasons.isEmpty else { return nil }
+        return CommandFailure(
+            (hasLastingFailure ? "failed: " : "unavailable: ") + reasons.joined(separator: "; "),
+            isUnavailable: !hasLastingFailure
+        )
     }
 
     private var digestsDiffer: Bool { Set(digests.compactMap { $0 }).count > 1 }

@@ -14,7 +14,8 @@ struct ClusterVerify: AsyncParsableCommand {
             named with the node, the invariant and the place. A big ledger takes minutes; nodes go on \
             serving. A node that is silent for --timeout is named and left out; the others are checked.
 
-            Exit codes: 0 all is well, 1 something is wrong, 69 a node did not answer.
+            Exit codes: 0 all is well, 1 something is wrong or access was denied, 69 a node did not answer \
+            or knows no leader.
 
             Example: estoque cluster verify --node 10.0.0.1:7002,10.0.0.2:7002,10.0.0.3:7002
             """

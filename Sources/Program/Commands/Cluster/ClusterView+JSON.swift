@@ -5,6 +5,7 @@ extension ClusterView {
             "leader": .text(leader),
             "term": .number(term),
             "commitPosition": .number(commit),
+            "ledgerID": .text(best?.ledger),
             "clusterID": .text(best?.cluster),
             "configurationPosition": .number(best?.configuration),
             "joint": .bool(best?.isJoint ?? false),
@@ -81,6 +82,7 @@ extension AskedNode {
                 "ready": .bool(report.isReady),
                 "writeRefusal": report.writeRefusal.isEmpty
                     ? .null : .string(report.writeRefusal),
+                "ledgerID": .text(report.ledger),
                 "clusterID": .string(report.cluster),
                 "configurationPosition": .number(report.configuration),
                 "joint": .bool(report.isJoint),

@@ -85,6 +85,12 @@ extension ClusterView {
                     "\(report.node) at \(node.address) belongs to another cluster, "
                         + "\(report.cluster)."
                 )
+            } else if let best, let ledger = best.ledger, let other = report.ledger, other != ledger
+            {
+                notes.append(
+                    "\(report.node) at \(node.address) holds another ledger (\(other)) than "
+                        + "\(best.node) (\(ledger)). One of them was started on an empty data directory."
+                )
             } else if let best, best.part(of: report.node) == nil {
                 notes.append(
                     "\(report.node) at \(node.address), of cluster \(report.cluster), waits to be "
@@ -111,7 +117,9 @@ extension NodeReport.GivenUp {
             text += "it was silent for ten election timeouts, or made no progress for many more."
             if let peer {
                 text += " Does it run, started with --join, and do the others reach it at "
-                text += "\(peer.address) (connection: \(peer.connection))?"
+                text +=
+                    "\(peer.address) (connection: \(peer.connection))? If that address is wrong, "
+                text += "repeat the command with the right one. If not, fix the cause."
             }
         case .tooSlow:
             text +=

@@ -8,6 +8,8 @@ package struct DigestComparison: Sendable {
     package var digests: [String?]
     /// Why some are missing.
     package var complaints: [String] = []
+    /// Whether a digest is missing for another reason than that its node was unavailable.
+    var hasLastingFailure = false
     /// A node that has no digest of this position, and may well have one of a later.
     private var lacking: Int?
 
@@ -82,6 +84,7 @@ package struct DigestComparison: Sendable {
                 }
             } catch {
                 complaints.append("\(addresses[index]) gave no digest at \(position): \(error)")
+                if !CommandFailure.isUnavailability(error) { hasLastingFailure = true }
                 if Self.isLack(error) { lacking = index }
             }
         }

@@ -18,6 +18,7 @@ extension NodeReport {
             writeRefusal: proto.writeRefusal,
             members: proto.members.map(Peer.init),
             cluster: proto.clusterID,
+            ledger: proto.ledgerID.isEmpty ? nil : proto.ledgerID,
             configuration: proto.configurationPosition,
             isJoint: proto.joint,
             joining: proto.hasJoining ? Joining(proto.joining) : nil,

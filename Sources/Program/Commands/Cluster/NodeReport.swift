@@ -76,6 +76,8 @@ struct NodeReport: Equatable, Sendable {
     var members: [Peer]
     /// The cluster's identity, 32 hexadecimal digits.
     var cluster = ""
+    /// The ledger's identity; nil if the node has no state yet or runs an earlier version.
+    var ledger: String?
     /// Where the log has the active configuration.
     var configuration: UInt64 = 0
     var isJoint = false

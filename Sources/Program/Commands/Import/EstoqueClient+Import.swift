@@ -93,6 +93,27 @@ extension EstoqueClient: BatchSender, LedgerReader {
         }
     }
 
+    func firstRow(
+        since time: LogTime,
+        from position: Position
+    ) async throws(EstoqueError) -> JournalMark? {
+        let question = HistoryQuestion(
+            .all,
+            oldestFirst: true,
+            from: time,
+            pageSize: 1,
+            minPosition: position
+        )
+        return try await history(question).value.rows.first.map {
+            JournalMark(sequence: $0.sequence, time: $0.logTime)
+        }
+    }
+
+    func hasRow(before time: LogTime, from position: Position) async throws(EstoqueError) -> Bool {
+        let question = HistoryQuestion(.all, until: time, pageSize: 1, minPosition: position)
+        return try await !history(question).value.rows.isEmpty
+    }
+
     func requests(
         _ subject: HistoryQuestion.Subject,
         in times: ClosedRange<LogTime>,

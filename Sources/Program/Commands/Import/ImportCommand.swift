@@ -18,7 +18,8 @@ struct ImportCommand: AsyncParsableCommand {
 
             The same delivery can be imported again, for example after a cut, sorted or corrected: \
             lines that came in before are recognised by their document, what they say, and how often \
-            that comes, for 60 days. Lines that were refused are tried again.
+            that comes, for 60 days. If the node has dropped journal rows of that period, the import \
+            stops and says so. Lines that were refused are tried again.
 
             Try it first: --dry-run checks every line and shows what would change.
 

@@ -77,6 +77,15 @@ struct ImportOptions: ParsableArguments {
     )
     var newCodes = false
 
+    @Flag(
+        name: .long,
+        help: ArgumentHelp(
+            "Import stock although the node has less than 60 days of its journal.",
+            discussion: "A delivery from before the journal's oldest row is then booked again."
+        )
+    )
+    var acceptShortHistory = false
+
     @Option(
         name: .customLong("map"),
         help: ArgumentHelp(
@@ -148,6 +157,7 @@ struct ImportOptions: ParsableArguments {
             importID: chosenImportID,
             isContinued: isContinued,
             hasNewCodes: newCodes,
+            acceptsShortHistory: acceptShortHistory,
             since: LogTime.now.earlier(by: DeliveryName.kept)
         )
     }

@@ -40,9 +40,10 @@ struct StoreReprovision: AsyncParsableCommand {
         commandName: "reprovision",
         abstract: "Give a store a new database, which takes the store over with the next epoch.",
         discussion: """
-            For a database that is lost, damaged, forked or an old copy. The old directory is kept under \
-            another name and never deleted; what the old epoch was allotted stays frozen until a count \
-            settles it, or 'estoque store revoke'. Stop the store's agent first.
+            For a database that is lost, damaged, forked or an old copy. The old database is kept in the \
+            subdirectory old-N and never deleted; what the old epoch was allotted stays frozen until a count \
+            settles it, or 'estoque store revoke'. Stop the store's agent first, and run this as its user. \
+            If it is interrupted, run it again.
 
             Example: estoque store reprovision --data /var/lib/estoque-store --location store-7
             """
@@ -66,7 +67,7 @@ struct StoreReprovision: AsyncParsableCommand {
                 "kept": .text(report.aside),
             ],
             tables: [table],
-            notes: report.aside.map { ["The old directory is kept as \($0)"] } ?? []
+            notes: report.aside.map { ["The old database is kept in \($0)"] } ?? []
         ).print(as: options.connection.output)
     }
 }
@@ -80,7 +81,7 @@ struct StoreSalvage: AsyncParsableCommand {
             The facts are put aside, and change no stock until an admin looks at them: see \
             'estoque store quarantine'. The same again does no harm.
 
-            Example: estoque store salvage --data /var/lib/estoque-store.old-1 --location store-7
+            Example: estoque store salvage --data /var/lib/estoque-store/old-1 --location store-7
             """
     )
 

@@ -26,6 +26,7 @@ struct ImportOrder: Codable, Equatable, Sendable {
     ]
     private static let flags = [
         "continue": "--continue", "clearEmpty": "--clear-empty", "newCodes": "--new-codes",
+        "acceptShortHistory": "--accept-short-history",
     ]
 
     var id: String

@@ -39,6 +39,8 @@ enum CellNumber {
             Date.ISO8601FormatStyle(dateTimeSeparator: .space, timeZone: .gmt).year().month().day()
                 .time(includingFractionalSeconds: false)
         )
+        // A value below 1 is a time of day without a date.
+        guard number >= 1 else { return String(text.suffix(8)) }
         return text.hasSuffix(" 00:00:00") ? String(text.prefix(10)) : text
     }
 }

@@ -16,20 +16,15 @@ struct SheetInput: TableInput {
         let sheet = try workbook.sheet(named: wanted, in: name)
         let kept = try KeptFile()
         var sheetRows = SheetRows(workbook)
-        do {
-            var lines: [UInt8] = []
-            try workbook.read(sheet.path) { event in
-                guard let line = sheetRows.take(event) else { return }
-                lines += line
-                guard lines.count > 256 * 1_024 else { return }
-                try kept.append(lines)
-                lines.removeAll(keepingCapacity: true)
-            }
+        var lines: [UInt8] = []
+        try workbook.read(sheet.path) { event in
+            guard let line = try sheetRows.take(event) else { return }
+            lines += line
+            guard lines.count > 256 * 1_024 else { return }
             try kept.append(lines)
-        } catch {
-            throw error as? ByteSourceError
-                ?? ByteSourceError(description: "\(name) can't be read: its XML is damaged")
+            lines.removeAll(keepingCapacity: true)
         }
+        try kept.append(lines)
         rows = kept
         let hidden = sheetRows.hiddenRows
         var notes: [String] = []
@@ -39,6 +34,11 @@ struct SheetInput: TableInput {
             )
         }
         if hidden > 0 { notes.append("\(hidden) hidden rows were read too") }
+        if let range = sheetRows.mergedRows {
+            notes.append(
+                "merged cells, such as \(FieldText.shortened(range)), count only in their first row"
+            )
+        }
         self.notes = notes
     }
 
@@ -70,8 +70,12 @@ private struct SheetReader: TableReader {
         guard line.problem == nil else { return true }
         let cells = line.fields.dropFirst()
         for text in cells.isEmpty ? [""] : cells {
-            let isNumber = text.utf8.first == SheetRows.numberMark
-            row.append(field: isNumber ? String(text.dropFirst()) : text, isNumber: isNumber)
+            let mark = text.utf8.first
+            row.append(
+                field: String(decoding: text.utf8.dropFirst(), as: UTF8.self),
+                isNumber: mark == SheetRows.numberMark,
+                problem: mark.flatMap(CellProblem.init)
+            )
         }
         return true
     }

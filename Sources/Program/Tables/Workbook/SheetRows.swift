@@ -1,20 +1,27 @@
 /// Makes the rows of a sheet out of its XML, as CSV of a kind of its own.
 ///
-/// The first field is the row's number; numbers begin with a mark that no text has. So a sheet is unpacked
-/// once, read several times, and never in memory whole.
+/// The first field is the row's number. Every other field that isn't empty begins with a byte that says whether it
+/// is text, a number or a `CellProblem`. So a sheet is unpacked once, read several times, and never in memory whole.
 struct SheetRows {
+    /// The sheet contradicts itself, so any reading of it could drop or misplace values.
+    struct Invalid: Error {
+        var cause: String
+    }
+
     /// Stands before fields that are numbers by their type.
     static let numberMark = UInt8(0x01)
+    private static let textMark = UInt8(0x02)
 
     private let workbook: Workbook
     private var row = 0
     private var column = 0
-    private var cells: [(column: Int, text: [UInt8], isNumber: Bool)] = []
-    private var type = ""
-    private var format = CellFormat.number
-    private var value: [UInt8] = []
-    private var isValue = false
+    private var cell: SheetCell?
+    private var cells: [(column: Int, value: SheetCell.Value)] = []
+    /// By column, the last row that an uncomputed array formula fills; only its first cell holds the formula.
+    private var arrays: [Int: (lastRow: Int, value: SheetCell.Value)] = [:]
     private(set) var hiddenRows = 0
+    /// The first range of merged cells that spans several rows.
+    private(set) var mergedRows: String?
 
     /// What rows of spreadsheets can have.
     private static let columnsMax = 16_384
@@ -22,72 +29,88 @@ struct SheetRows {
     init(_ workbook: Workbook) { self.workbook = workbook }
 
     /// Takes a part of the sheet; gives a row when it is whole.
-    mutating func take(_ event: XMLScanner.Event) -> [UInt8]? {
+    mutating func take(_ event: XMLScanner.Event) throws(Invalid) -> [UInt8]? {
         switch event {
         case .start("row", let facts):
-            row = facts["r"].flatMap { Int($0) } ?? row + 1
-            column = 0
-            cells.removeAll(keepingCapacity: true)
+            // A row whose number is not above the header's would be skipped as a title.
+            let number = facts["r"].map { Int32($0).map(Int.init) ?? 0 } ?? row + 1
+            guard number > row else { throw Invalid(cause: "the row after \(row) is out of order") }
+            (row, column) = (number, 0)
             if ["1", "true"].contains(facts["hidden"] ?? "") { hiddenRows += 1 }
         case .start("c", let facts):
-            column = facts["r"].flatMap(Self.column) ?? column + 1
-            type = facts["t"] ?? "n"
-            let style = facts["s"].flatMap { Int($0) } ?? 0
-            format = workbook.formats.indices.contains(style) ? workbook.formats[style] : .number
-            value.removeAll(keepingCapacity: true)
-        case .start("v", _), .start("t", _): isValue = true
-        case .end("v"), .end("t"): isValue = false
-        case .text(let bytes) where isValue: value += bytes
-        case .end("c"): endCell()
-        case .end("row"): return line()
-        default: break
+            column = facts["r"].map { Self.position($0[...])?.column ?? 0 } ?? column + 1
+            guard 1...Self.columnsMax ~= column else {
+                throw Invalid(cause: "a cell of row \(row) has an invalid address")
+            }
+            cell = SheetCell(column: column, facts)
+        case .end("c"): try endCell()
+        case .end("row"): return try endRow()
+        case .start("mergeCell", let facts):
+            guard mergedRows == nil, let range = facts["ref"].flatMap(Self.range) else { break }
+            if range.first.row != range.last.row { mergedRows = facts["ref"] }
+        default: cell?.take(event)
         }
         return nil
     }
 
-    private mutating func endCell() {
-        guard !value.isEmpty, 1...Self.columnsMax ~= column else { return }
-        switch type {
-        case "s":
-            let index = Int(String(decoding: value, as: UTF8.self))
-            cells.append((column, Array(index.flatMap { workbook.texts[$0] } ?? []), false))
-        case "n":
-            let text = CellNumber.text(
-                String(decoding: value, as: UTF8.self),
-                format,
-                from1904: workbook.countsFrom1904
-            )
-            cells.append((column, Array(text.utf8), format == .number))
-        default: cells.append((column, value, false))
+    private mutating func endCell() throws(Invalid) {
+        guard let cell = cell.take() else { return }
+        guard let value = cell.value(in: workbook) else {
+            throw Invalid(cause: "the text of a cell in row \(row) is missing")
         }
+        if value.problem == .uncomputedFormula, let range = cell.arrayRange.flatMap(Self.range) {
+            for column in stride(from: range.first.column, through: range.last.column, by: 1) {
+                arrays[column] = (range.last.row, value)
+            }
+        }
+        if !value.text.isEmpty { cells.append((cell.column, value)) }
     }
 
-    private func line() -> [UInt8] {
+    private mutating func endRow() throws(Invalid) -> [UInt8] {
+        defer { cells.removeAll(keepingCapacity: true) }
+        if !arrays.isEmpty {
+            arrays = arrays.filter { [row] in $0.value.lastRow >= row }
+            cells = cells.filter { arrays[$0.column] == nil } + arrays.map { ($0, $1.value) }
+        }
+        cells.sort { $0.column < $1.column }
         var line = Array("\(row)".utf8)
         var at = 0
-        for cell in cells where cell.column > at {
-            for _ in at..<cell.column { line.append(UInt8(ascii: ",")) }
-            at = cell.column
+        for (column, value) in cells {
+            guard column > at else { throw Invalid(cause: "row \(row) has a cell twice") }
+            for _ in at..<column { line.append(UInt8(ascii: ",")) }
+            at = column
             line.append(UInt8(ascii: "\""))
-            if cell.isNumber { line.append(Self.numberMark) }
-            for byte in cell.text {
+            line.append(
+                value.problem?.rawValue ?? (value.isNumber ? Self.numberMark : Self.textMark)
+            )
+            for byte in value.text {
                 if byte == UInt8(ascii: "\"") { line.append(byte) }
                 line.append(byte)
             }
             line.append(UInt8(ascii: "\""))
         }
         line.append(UInt8(ascii: "\n"))
+        // The CSV reader would resume inside such a row, and take lines of its text for rows.
+        let limit = CSVLimits().recordBytesMax
+        guard line.count <= limit else {
+            throw Invalid(cause: "row \(row) is longer than \(limit) bytes")
+        }
         return line
     }
 
-    /// `C5` is in the third column.
-    private static func column(_ reference: String) -> Int? {
-        var column = 0
-        for byte in reference.utf8 {
-            guard UInt8(ascii: "A")...UInt8(ascii: "Z") ~= byte else { break }
-            column = column * 26 + Int(byte - UInt8(ascii: "A")) + 1
-            guard column <= columnsMax else { return nil }
-        }
-        return column > 0 ? column : nil
+    private typealias Position = (column: Int, row: Int)
+
+    /// Reads a range such as `C2:D9`.
+    private static func range(_ text: String) -> (first: Position, last: Position)? {
+        let corners = text.split(separator: ":").compactMap(position)
+        return corners.count == 2 ? (corners[0], corners[1]) : nil
+    }
+
+    /// Reads an address: `C5` is in the third column and the fifth row.
+    private static func position(_ address: Substring) -> Position? {
+        let letters = address.utf8.prefix { UInt8(ascii: "a")...UInt8(ascii: "z") ~= $0 | 0x20 }
+        guard 1...3 ~= letters.count else { return nil }
+        let column = letters.reduce(0) { $0 * 26 + Int($1 & 0x1F) }
+        return (column, Int(address[letters.endIndex...]) ?? 0)
     }
 }

@@ -8,24 +8,32 @@ struct Workbook {
         var isHidden: Bool
     }
 
-    let archive: ZipArchive
+    private let archive: ZipArchive
+    private let name: String
     private(set) var sheets: [Sheet] = []
     /// Days are counted from 1904, as old Macs did, and not from 1900.
     private(set) var countsFrom1904 = false
+    /// The program that wrote the workbook didn't compute its formulas, so a stored 0 is only a placeholder.
+    private(set) var needsCalculation = false
     private(set) var formats: [CellFormat] = []
     /// The texts that cells name by number.
     private(set) var texts = SharedTexts()
 
     init(_ archive: ZipArchive, name: String) throws(ByteSourceError) {
         self.archive = archive
-        do {
-            try readSheets()
-            if archive.has("xl/styles.xml") { try readFormats() }
-            if archive.has("xl/sharedStrings.xml") { try readTexts() }
-        } catch {
-            throw error as? ByteSourceError
-                ?? ByteSourceError(description: "\(name) is no workbook that can be read: \(error)")
+        self.name = name
+        // Some programs leave relationships out and rely on Excel's paths.
+        let main =
+            try relationships(of: "").path(type: "officeDocument") ?? "xl/workbook.xml"
+        let parts = try relationships(of: main)
+        try readSheets(main, parts)
+        let styles = parts.path(type: "styles")
+        if styles != nil || archive.has("xl/styles.xml") {
+            try readFormats(styles ?? "xl/styles.xml")
         }
+        // A missing table of texts is an error only when a cell refers to it.
+        let texts = parts.path(type: "sharedStrings") ?? "xl/sharedStrings.xml"
+        if archive.has(texts) { try readTexts(texts) }
     }
 
     /// The sheet of a name, in any letter case; without one, the first that is shown.
@@ -45,36 +53,55 @@ struct Workbook {
 
     // MARK: - Parts
 
-    private mutating func readSheets() throws {
-        var targets: [String: String] = [:]
-        try read("xl/_rels/workbook.xml.rels") { event in
-            guard case .start("Relationship", let facts) = event, let id = facts["Id"],
-                let target = facts["Target"]
-            else { return }
-            targets[id] = target.hasPrefix("/") ? String(target.dropFirst()) : "xl/" + target
-        }
+    private func relationships(of part: String) throws(ByteSourceError) -> PartRelationships {
+        var found = PartRelationships()
+        let path = PartRelationships.path(for: part)
+        if archive.has(path) { try read(path) { found.take($0, of: part) } }
+        return found
+    }
+
+    private mutating func readSheets(
+        _ path: String,
+        _ parts: PartRelationships
+    ) throws(ByteSourceError) {
         var found: [Sheet] = []
         var is1904 = false
-        try read("xl/workbook.xml") { event in
+        var isUncalculated = false
+        try read(path) { [name] event in
             switch event {
             case .start("workbookPr", let facts):
-                is1904 = ["1", "true"].contains(facts["date1904"] ?? "")
+                // Excel writes a second element of this name, without the date system, in an extension.
+                is1904 = is1904 || ["1", "true"].contains(facts["date1904"] ?? "")
+            case .start("calcPr", let facts):
+                isUncalculated =
+                    ["1", "true"].contains(facts["fullCalcOnLoad"] ?? "")
+                    || ["0", "false"].contains(facts["calcOnSave"] ?? "")
             case .start("sheet", let facts):
-                guard let name = facts["name"], let path = facts["id"].flatMap({ targets[$0] })
-                else { return }
+                let title = CellText.unescaped(Array((facts["name"] ?? "").utf8))
                 let isHidden = facts["state"] ?? "visible" != "visible"
-                found.append(Sheet(name: name, path: path, isHidden: isHidden))
+                // Leaving a visible sheet out would import the next one in its place.
+                guard let path = facts["id"].flatMap(parts.path(id:)) else {
+                    if isHidden { return }
+                    throw ByteSourceError.damagedWorkbook(name, "one of its sheets is missing")
+                }
+                found.append(
+                    Sheet(
+                        name: String(decoding: title, as: UTF8.self),
+                        path: path,
+                        isHidden: isHidden
+                    )
+                )
             default: break
             }
         }
-        (sheets, countsFrom1904) = (found, is1904)
+        (sheets, countsFrom1904, needsCalculation) = (found, is1904, isUncalculated)
     }
 
-    private mutating func readFormats() throws {
+    private mutating func readFormats(_ path: String) throws(ByteSourceError) {
         var codes: [Int: String] = [:]
         var found: [CellFormat] = []
         var isInCells = false
-        try read("xl/styles.xml") { event in
+        try read(path) { event in
             switch event {
             case .start("numFmt", let facts):
                 guard let id = facts["numFmtId"].flatMap({ Int($0) }) else { return }
@@ -90,35 +117,41 @@ struct Workbook {
         formats = found
     }
 
-    private mutating func readTexts() throws {
+    private mutating func readTexts(_ path: String) throws(ByteSourceError) {
         var all = SharedTexts()
-        var text: [UInt8] = []
-        var isText = false
-        // How words are read aloud is beside the text, and none of it.
-        var isSpoken = false
-        try read("xl/sharedStrings.xml") { event in
+        var text = RichText()
+        try read(path) { event in
             switch event {
-            case .start("si", _): text.removeAll(keepingCapacity: true)
-            case .end("si"): all.append(text)
-            case .start("rPh", _): isSpoken = true
-            case .end("rPh"): isSpoken = false
-            case .start("t", _): isText = !isSpoken
-            case .end("t"): isText = false
-            case .text(let bytes) where isText: text += bytes
-            default: break
+            case .start("si", _): text = RichText()
+            case .end("si"): all.append(text.bytes)
+            default: text.take(event)
             }
         }
         texts = all
     }
 
-    func read(_ path: String, _ tell: (XMLScanner.Event) throws -> Void) throws {
+    /// Passes the XML of a part to `handle`, and throws if the part is damaged or incomplete.
+    func read(
+        _ path: String,
+        _ handle: (XMLScanner.Event) throws -> Void
+    ) throws(ByteSourceError) {
         var scanner = XMLScanner()
         var failure: (any Error)?
-        try archive.unpack(path) { (piece) throws(ByteSourceError) in
+        // Unpacking continues after a failure, because a wrong checksum is the better explanation.
+        try archive.unpack(path) { chunk in
             guard failure == nil else { return }
-            do { try scanner.take(piece, tell) } catch { failure = error }
+            do { try scanner.take(chunk, handle) } catch { failure = error }
         }
-        if let failure { throw failure }
+        do {
+            if let failure { throw failure }
+            try scanner.finish()
+        } catch let error as ByteSourceError {
+            throw error
+        } catch let error as SheetRows.Invalid {
+            throw .damagedWorkbook(name, error.cause)
+        } catch {
+            throw .damagedWorkbook(name, "\(Printable.text(path)) is not complete and valid XML")
+        }
     }
 }
 

@@ -14,6 +14,9 @@ struct XMLScanner {
 
     private var buffer: [UInt8] = []
     private var start = 0
+    /// The number of elements that have begun and not ended.
+    private var depth = 0
+    private var hasRoot = false
 
     /// What one tag, or one text, may have.
     private static let tokenBytesMax = 16 * 1_024 * 1_024
@@ -28,6 +31,11 @@ struct XMLScanner {
             start = end
         }
         guard buffer.count - start <= Self.tokenBytesMax else { throw Flaw() }
+    }
+
+    /// Checks that the document is complete, because a sheet that was cut off would lose rows unnoticed.
+    func finish() throws {
+        guard hasRoot, depth == 0 else { throw Flaw() }
     }
 
     /// Where the tag or text ends that begins here; nil when that is still to come.
@@ -67,7 +75,7 @@ struct XMLScanner {
     }
 
     /// What a tag or text says; the beginning of an element that ends with its own tag is told before.
-    private func token(
+    private mutating func token(
         _ range: Range<Int>,
         _ tell: (Event) throws -> Void
     ) throws -> Event? {
@@ -80,13 +88,19 @@ struct XMLScanner {
         guard !bytes.starts(with: "<!".utf8) else { throw Flaw() }
         var inner = bytes.dropFirst().dropLast()
         if inner.first == UInt8(ascii: "/") {
+            depth -= 1
+            guard depth >= 0 else { throw Flaw() }
             return .end(Self.name(inner.dropFirst().prefix { !Self.isSpace($0) }))
         }
         let isEmpty = inner.last == UInt8(ascii: "/")
         if isEmpty { inner.removeLast() }
         let name = Self.name(inner.prefix { !Self.isSpace($0) })
         let attributes = try Self.attributes(inner.drop { !Self.isSpace($0) })
-        guard isEmpty else { return .start(name, attributes) }
+        hasRoot = true
+        guard isEmpty else {
+            depth += 1
+            return .start(name, attributes)
+        }
         try tell(.start(name, attributes))
         return .end(name)
     }

@@ -76,7 +76,28 @@ struct CommittedLog: Sendable {
         guard next.level >= configuration.level else {
             throw Violation(.levels, "level \(next.level) follows \(configuration.level)")
         }
+        guard entry.index == 1 || next.ledger == configuration.ledger else {
+            throw Violation(
+                .oneLedger,
+                "\(next.ledger) follows \(configuration.ledger) at \(entry.index)"
+            )
+        }
+        try checkIdentities(in: next)
         configurations.append(logged)
+    }
+
+    private func checkIdentities(in next: Configuration) throws(Violation) {
+        for voter in next.members where next.isVoter(voter) {
+            guard next.address(of: voter) == configuration.address(of: voter) else {
+                throw Violation(.memberIdentity, "the address of the voter \(voter) changed")
+            }
+        }
+        for earlier in [founding] + configurations.map(\.configuration) {
+            for voter in earlier.voters where !next.isMember(voter) && !next.retired.contains(voter)
+            {
+                throw Violation(.memberIdentity, "the name of the former voter \(voter) is free")
+            }
+        }
     }
 
     func entry(at index: LogIndex) -> Entry? {

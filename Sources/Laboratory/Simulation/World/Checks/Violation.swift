@@ -13,6 +13,8 @@ package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
         case snapshots = "a fetched state is the one that was offered"
         case durableQuorum = "what is committed is durable on a quorum"
         case oneChange = "one configuration change at a time"
+        case memberIdentity = "a voter keeps its address, and its name is never used again"
+        case oneLedger = "a ledger's identity is set by its first entry, and never changes"
         case levels = "no entry is paced below its level, which never falls"
         case equalDigests = "equal position, equal ledger digest"
         case ledger = "the ledger's own invariants"

@@ -63,6 +63,8 @@ extension SwarmPlan {
 
     /// What no known mistake needs: it is drawn apart, so that their seeds stay good.
     mutating func drawApart(_ chance: inout Chance) {
+        // This is drawn last on every path, so that it does not shift the other draws.
+        defer { membership?.makesTypos = chance.once(in: 2) }
         if !faults.isEmpty { faults += FaultKind.drawnApart.filter { _ in chance.once(in: 2) } }
         opensInPeace = !chance.once(in: 3)
         guard opensInPeace else { return }

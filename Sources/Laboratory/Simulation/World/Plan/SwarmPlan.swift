@@ -98,6 +98,8 @@ struct SwarmPlan: Sendable {
         var every: Nanoseconds
         /// Of what the operator does, so many of a thousand are transfers of leadership.
         var transferPermille: Int
+        /// Whether the operator sometimes mistypes the address of a new node.
+        var makesTypos = false
     }
 
     /// The entry level is raised, and many holds run out at one moment: before that, amid it or after.
@@ -164,6 +166,9 @@ extension SwarmPlan {
                 lease: lease
             )
         )
+        // Each node proposes another identity, so that a second one in the log would be noticed.
+        let nameHash = id.name.utf8.reduce(UInt64(0)) { $0 &* 31 &+ UInt64($1) }
+        settings.raft.proposedLedger = LedgerID(high: 1, low: nameHash)
         #if KNOWN_BUGS
         settings.raft.knownBug = knownBug
         #endif

@@ -1,8 +1,6 @@
 import Ledger
-import LedgerAPI
 import Logging
 import NIOCore
-import Replica
 import Synchronization
 
 /// Lets callers without a name take holds as long as there is room for them, and keeps their account.
@@ -35,7 +33,7 @@ final class VisitorDesk: Sendable {
         for reserve: Reserve,
         of client: String,
         by deadline: NIODeadline
-    ) async throws(Problem) {
+    ) async throws(CartRefusal) {
         let wish = VisitorHolds.Wish(reserve, client)
         let skus = readsStock ? Array(wish.units.keys) : []
         let loaded = try await load(skus, deadline)
@@ -59,7 +57,7 @@ final class VisitorDesk: Sendable {
             excess = still
         }
         note(excess, client)
-        throw Problem(excess)
+        throw CartRefusal(excess)
     }
 
     /// Takes up what became of a command on a hold, whoever has asked for a change.
@@ -124,7 +122,7 @@ final class VisitorDesk: Sendable {
     private func load(
         _ skus: [SKU],
         _ deadline: NIODeadline
-    ) async throws(Problem) -> [ItemView?] {
+    ) async throws(CartRefusal) -> [ItemView?] {
         guard !skus.isEmpty else { return [] }
         if let read = node.itemsInView(skus) { return read.value }
         switch await node.items(skus, .stale, deadline) {
@@ -201,28 +199,27 @@ extension VisitorHolds.Excess {
     }
 }
 
-extension Problem {
+extension CartRefusal {
     fileprivate init(_ excess: VisitorHolds.Excess) {
         switch excess {
         case .client(let open):
-            self.init(
-                .tooManyHolds,
-                detail: "this address has \(open) holds open; confirm or give back one, or wait "
-                    + "until one expires"
+            self = .tooManyHolds(
+                "this address has \(open) holds open; confirm or give back one, or wait "
+                    + "until one expires",
+                of: nil
             )
         case .item(let sku, let left):
-            self.init(
-                .tooManyHolds,
-                detail: "so much of \(sku.text) is in carts that \(left) more may be held; take "
-                    + "fewer, or wait until a hold ends"
+            self = .tooManyHolds(
+                "so much of \(sku.text) is in carts that \(left) more may be held; take "
+                    + "fewer, or wait until a hold ends",
+                of: sku
             )
-            members = [Member(name: "sku", value: .text(sku.text))]
         case .node(let open):
-            self.init(
-                .tooManyHolds,
-                detail: "\(open) holds are open at this node; wait until some end"
+            self = .tooManyHolds(
+                "\(open) holds are open at this node; wait until some end",
+                of: nil
             )
-        case .otherwise: self.init(.reservationExists)
+        case .otherwise: self = .holdExists
         }
     }
 }

@@ -1,5 +1,3 @@
-import NIOHTTP1
-
 /// The proxies that are believed when they say for whom they ask (`X-Forwarded-For`).
 package struct TrustedProxies: Sendable, CustomStringConvertible {
     /// A part of a list that is neither an address nor a network.
@@ -57,15 +55,19 @@ package struct TrustedProxies: Sendable, CustomStringConvertible {
         networks.contains { $0.contains(address) }
     }
 
-    /// For whom a proxy that is believed asks.
+    /// The client behind the other end of a connection, given the entries of `X-Forwarded-For`.
     ///
     /// Each proxy adds whom it heard, so the list is true from its end up to the first that isn't a trusted
     /// proxy itself: that is the client, and what stands before it is what the client says. Behind
     /// something that is no address nothing can be known, and the nearest address counts.
-    func client(behind proxy: IPAddress, _ headers: HTTPHeaders) -> IPAddress {
-        var nearest = proxy
-        for text in headers[canonicalForm: "x-forwarded-for"].reversed() where !text.isEmpty {
-            guard let address = Self.address(text) else { break }
+    package func client(
+        behind peer: IPAddress,
+        forwardedFor: @autoclosure () -> [some StringProtocol]
+    ) -> IPAddress {
+        guard contains(peer) else { return peer }
+        var nearest = peer
+        for text in forwardedFor().reversed() where !text.isEmpty {
+            guard let address = Self.address(Substring(text)) else { break }
             nearest = address
             guard contains(address) else { break }
         }

@@ -1,12 +1,12 @@
-import NIOCore
+package import NIOCore
 
 /// An address of IPv4 or IPv6 as 128 bits; IPv4's are the mapped ones (`::ffff:a.b.c.d`), however they came.
-struct IPAddress: Hashable, Sendable {
+package struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     let bits: UInt128
 
     private static let mapped = UInt128(0xFFFF) << 32
 
-    init?(_ text: some StringProtocol) {
+    package init?(_ text: some StringProtocol) {
         // A zone (`fe80::1%eth0`) has a meaning on one machine only, and would be looked up there.
         guard !text.utf8.contains(UInt8(ascii: "%")),
             let address = try? SocketAddress(ipAddress: String(text), port: 0)
@@ -15,7 +15,7 @@ struct IPAddress: Hashable, Sendable {
     }
 
     /// Nil for a socket that has none.
-    init?(_ address: SocketAddress) {
+    package init?(_ address: SocketAddress) {
         // By their places: `sockaddr_in` has the address behind the port, `sockaddr_in6` also behind the flow.
         switch address {
         case .v4(let address):
@@ -35,8 +35,15 @@ struct IPAddress: Hashable, Sendable {
 
     var isIPv4: Bool { bits >> 32 == Self.mapped >> 32 }
 
+    /// The whole address, in the usual notation.
+    package var description: String {
+        guard !isIPv4 else { return client }
+        let packed = ByteBuffer(integer: bits)
+        return (try? SocketAddress(packedIPAddress: packed, port: 0))?.ipAddress ?? client
+    }
+
     /// What limits on clients count by: an IPv4 address, or the /64 of an IPv6 one, which is one customer's.
-    var client: String {
+    package var client: String {
         guard !isIPv4 else {
             let bytes = [24, 16, 8, 0].map { "\(UInt8(truncatingIfNeeded: bits >> $0))" }
             return bytes.joined(separator: ".")

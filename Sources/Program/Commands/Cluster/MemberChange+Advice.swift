@@ -1,0 +1,54 @@
+import LedgerClient
+
+/// Explains the outcome of a membership change from the leader's view of the member.
+///
+/// The command line does this, not the leader, so that it also works with a leader of an earlier
+/// version.
+extension MemberChange {
+    /// The node that is to join, and the address that was given for it.
+    private var newcomer: (node: String, address: String?)? {
+        switch self {
+        case .add(let node, let address, _): (node, address)
+        case .replace(_, let node, let address): (node, address)
+        case .remove, .promote, .demote: nil
+        }
+    }
+
+    /// Explains a `NODE_ALREADY_SO` refusal; nil if the report does not show the member.
+    func explainExistingMember(in report: NodeReport?) -> String? {
+        let node = AdminTask.change(self).node
+        guard let member = report?.members.first(where: { $0.node == node }) else { return nil }
+        let role = member.part == .learner ? "learner" : "voter"
+        let fact = "\(member.node) is already a \(role), at \(member.address)."
+        guard newcomer != nil else { return fact }
+        guard member.part == .learner else { return fact + " A new node needs a new name." }
+        return fact + " "
+            + (explainUnchangedAddress(in: report)
+                ?? "To make it a voter, run 'estoque cluster promote \(member.node)'.")
+    }
+
+    /// Explains why a learner does not have the address that was given; nil if it has.
+    func explainUnchangedAddress(in report: NodeReport?) -> String? {
+        guard let (node, address) = newcomer, let address,
+            let member = report?.members.first(where: { $0.node == node }),
+            member.address != address
+        else { return nil }
+        let cause =
+            member.connection == "connected"
+            ? "a node that answers keeps its address. Stop it first if it is to move."
+            : "the leader runs an earlier version, or its --members names \(node). Run 'estoque "
+                + "cluster transfer-leader' to another node, then this command again."
+        return "Its address was not changed to \(address): \(cause)"
+    }
+
+    /// Reports the removal of a learner that the leader has sent nothing; nil for any other change.
+    func explainUnusedRemoval(before report: NodeReport?) -> String? {
+        guard case .remove(let node) = self,
+            let member = report?.members.first(where: { $0.node == node }),
+            member.part == .learner, member.match == 0
+        else { return nil }
+        return
+            "\(node) is no longer a member. If it never connected, 'estoque cluster add' accepts "
+            + "it again as it is. If that is refused, delete its data and give it a new name."
+    }
+}

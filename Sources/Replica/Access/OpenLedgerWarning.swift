@@ -1,0 +1,35 @@
+package import Logging
+
+/// Warns if a ledger has grants that its node doesn't enforce.
+///
+/// Somebody who made grants believes that the ledger is closed. A node that was restored or started by hand easily lacks
+/// `--access roles`, and nothing else would show it, since every request succeeds.
+package struct OpenLedgerWarning: Sendable {
+    private let book: AccessBook
+    private let enforcesRoles: Bool
+
+    /// Logs the warning now, or when the ledger gets its first grant.
+    package init(_ book: AccessBook, enforcesRoles: Bool, logger: Logger) {
+        self.book = book
+        self.enforcesRoles = enforcesRoles
+        guard !enforcesRoles else { return }
+        book.whenGranted {
+            logger.warning(
+                """
+                THIS NODE IS OPEN: the ledger has grants, but they are not enforced here, so anyone who reaches \
+                the node can read and change everything; restart it with --access roles
+                """
+            )
+        }
+    }
+
+    /// The gauge to alert on.
+    package var sample: NodeMetrics.Sample {
+        NodeMetrics.Sample(
+            "estoque_access_grants_unenforced",
+            .gauge,
+            enforcesRoles ? 0 : Double(book.count),
+            help: "Grants in the ledger while this node runs without --access roles."
+        )
+    }
+}

@@ -1,0 +1,64 @@
+package import Ledger
+package import Logging
+package import NIOCore
+
+/// Records who did what: administrative actions always, and every request if the access log is on.
+///
+/// Its lines don't depend on the node's log level. They never contain a query, a body, a token or a cart's secret.
+package struct RequestLog: Sendable {
+    private static let pathBytesMax = 256
+
+    /// Whether ``finished(_:_:status:since:by:from:)`` is wanted.
+    ///
+    /// Callers check this first, and skip their own work.
+    package let isAccessLogOn: Bool
+    private let logger: Logger
+
+    package init(_ logger: Logger, isAccessLogOn: Bool) {
+        var logger = logger
+        logger.logLevel = .info
+        self.logger = logger
+        self.isAccessLogOn = isAccessLogOn
+    }
+
+    /// Writes a line of the audit trail.
+    package func audit(
+        _ action: String,
+        _ facts: [String: String],
+        by caller: Ledger.Actor?,
+        from origin: RequestOrigin
+    ) {
+        var metadata: Logger.Metadata = facts.mapValues { .string($0) }
+        metadata["audit"] = "true"
+        metadata["caller.name"] = "\(caller ?? .anonymous)"
+        logger.notice("\(action)", metadata: origin.adding(to: metadata))
+    }
+
+    /// Writes the access log's line for a request that has ended.
+    package func finished(
+        _ method: String,
+        _ target: String,
+        status: String,
+        since start: NIODeadline,
+        by caller: Ledger.Actor?,
+        from origin: RequestOrigin
+    ) {
+        let metadata: Logger.Metadata = [
+            "caller.name": "\(caller ?? .anonymous)",
+            "request.method": "\(method)",
+            "request.path": "\(Self.path(of: target))",
+            "request.status": "\(status)",
+            "request.microseconds": "\((NIODeadline.now() - start).nanoseconds / 1_000)",
+        ]
+        logger.info("request", metadata: origin.adding(to: metadata))
+    }
+
+    /// The target without its query, cut short and with nothing in it that could forge a field or a line.
+    static func path(of target: String) -> String {
+        let bytes = target.utf8.prefix(pathBytesMax).prefix { $0 != UInt8(ascii: "?") }
+        return String(
+            decoding: bytes.map { 0x21...0x7E ~= $0 ? $0 : UInt8(ascii: "?") },
+            as: UTF8.self
+        )
+    }
+}

@@ -1,0 +1,111 @@
+package import Ledger
+
+/// Why a node doesn't pass a cart's command on to the ledger.
+package enum CartRefusal: Error, Equatable, Sendable {
+    /// A field breaks one of the ``CartRules``. It has its name in gRPC's message.
+    case invalid(field: String, String)
+    /// There is no such hold, or it belongs to another owner.
+    case holdNotFound(ReservationID)
+    /// A visitor's hold of this id exists, with other lines.
+    case holdExists
+    /// One of the ``VisitorLimits`` is reached: what to do about it, and the item if the limit is on one.
+    case tooManyHolds(String, of: SKU?)
+    /// The node can't read what it needs to decide.
+    case unreadable(ReadFailure)
+}
+
+/// What a cart may ask for, over any protocol.
+package enum CartRules {
+    /// The maximum number of lines in a hold.
+    package static let linesMax = 50
+    /// The maximum number of units in one line.
+    package static let quantityMax: Quantity = 1_000
+    /// The longest time from now that a hold may be asked to last.
+    package static let ttlMax = Milliseconds(1_800_000)
+
+    /// Returns the request as the cart of `owner` may make it, and the existing hold that it changes.
+    static func restrict(
+        _ request: Request,
+        to owner: Owner
+    ) throws(CartRefusal) -> (request: Request, changes: ReservationID?) {
+        try checkUUID(request.id.text, field: "request_id")
+        var request = request
+        let changed: ReservationID
+        switch request.command {
+        case .reserve(let reserve):
+            // The ledger itself checks the owner of a hold that is replaced.
+            request.command = .reserve(try restrict(reserve, to: owner))
+            return (request, nil)
+        case .extend(let extend):
+            try checkTTL(extend.ttl)
+            changed = extend.reservation
+        case .confirm(let confirm):
+            // Otherwise a visitor could order under a number that somebody else has paid for.
+            guard confirm.recipient == nil || confirm.order == nil else {
+                throw .invalid(
+                    field: "order_reference",
+                    "must be left out with a recipient: the ledger gives the number"
+                )
+            }
+            changed = confirm.reservation
+        case .release(var release):
+            guard release.lines.isEmpty else {
+                throw .invalid(field: "lines", "must be left out: a cart releases a whole hold")
+            }
+            release.reason = Reference(unchecked: "cart")
+            request.command = .release(release)
+            changed = release.reservation
+        default:
+            throw .invalid(
+                field: "command",
+                "of a cart must be Reserve, Extend, Confirm or Release"
+            )
+        }
+        try checkUUID(changed.text, field: "reservation_id")
+        return (request, changed)
+    }
+
+    private static func restrict(
+        _ reserve: Reserve,
+        to owner: Owner
+    ) throws(CartRefusal) -> Reserve {
+        let quantities = reserve.lines.map(\.quantity) + reserve.unplaced.map(\.quantity)
+        try checkTTL(reserve.ttl)
+        try checkLineCount(quantities.count)
+        try checkUUID(reserve.reservation.text, field: "reservation_id")
+        for quantity in quantities { try checkQuantity(quantity, field: "lines.quantity") }
+        guard reserve.owner.kind == .customer else {
+            throw .invalid(field: "owner.kind", "of a cart must be CUSTOMER")
+        }
+        var reserve = reserve
+        reserve.owner = owner
+        // Safety stock is kept for customers in the shop.
+        reserve.online = true
+        return reserve
+    }
+
+    /// Ids that people choose can be guessed, so a cart uses only UUIDs.
+    package static func checkUUID(_ text: String, field: String) throws(CartRefusal) {
+        guard RequestID(text)?.uuid != nil else {
+            throw .invalid(field: field, "must be a UUID in lower case")
+        }
+    }
+
+    package static func checkTTL(_ ttl: Milliseconds) throws(CartRefusal) {
+        guard 1...ttlMax.rawValue ~= ttl.rawValue else {
+            throw .invalid(field: "ttl_ms", "must be 1 to \(ttlMax.rawValue)")
+        }
+    }
+
+    package static func checkLineCount(_ count: Int) throws(CartRefusal) {
+        guard 1...linesMax ~= count else {
+            throw .invalid(field: "lines", "must be 1 to \(linesMax)")
+        }
+    }
+
+    package static func checkQuantity(_ quantity: Quantity, field: String) throws(CartRefusal) {
+        guard quantity <= quantityMax else {
+            throw .invalid(field: field, "must be at most \(quantityMax)")
+        }
+    }
+}

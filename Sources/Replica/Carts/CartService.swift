@@ -1,0 +1,82 @@
+package import Ledger
+package import Logging
+package import NIOCore
+import Synchronization
+
+/// A cart that sends a command.
+package struct Cart: Sendable {
+    /// The owner that the cart's secret stands for.
+    let owner: Owner
+    /// Whether the caller has no name, so that the ``VisitorLimits`` apply.
+    let isVisitor: Bool
+    let address: IPAddress?
+
+    package init(owner: Owner, isVisitor: Bool, address: IPAddress?) {
+        self.owner = owner
+        self.isVisitor = isVisitor
+        self.address = address
+    }
+}
+
+/// The only way from a cart to the ledger.
+///
+/// A node has one, which gRPC and HTTP share, so both apply the same rules and count visitors' holds together.
+package final class CartService: Sendable {
+    private let node: any LedgerNode
+    /// Nil where visitors have no limits.
+    private let visitors: VisitorDesk?
+    private let inFlightMax: Int
+    private let inFlight = Atomic<Int>(0)
+
+    package init(node: any LedgerNode, limits: VisitorLimits, inFlightMax: Int, logger: Logger) {
+        self.node = node
+        self.inFlightMax = inFlightMax
+        visitors = VisitorDesk(node: node, limits: limits, logger: logger)
+    }
+
+    /// The metrics of visitors' holds.
+    package var samples: [NodeMetrics.Sample] { visitors?.samples ?? [] }
+
+    /// Submits a cart's request if the rules, the hold's owner and the limits allow it.
+    package func submit(
+        _ asked: Request,
+        of cart: Cart,
+        validateOnly: Bool = false,
+        deadline: NIODeadline
+    ) async throws(CartRefusal) -> SubmitResult {
+        let (request, changed) = try CartRules.restrict(asked, to: cart.owner)
+        let count = inFlight.add(1, ordering: .relaxed).newValue
+        defer { inFlight.subtract(1, ordering: .relaxed) }
+        guard count <= inFlightMax else { return .overloaded }
+        if let changed { try await checkOwner(of: changed, is: cart.owner, deadline) }
+        if validateOnly { return await node.validate(request, deadline) }
+        // A named caller's new hold isn't counted, but a named caller may end a visitor's.
+        let visitors = changed == nil && !cart.isVisitor ? nil : visitors
+        if case .reserve(let reserve) = request.command {
+            try await visitors?.makeRoom(for: reserve, of: cart.address?.client ?? "", by: deadline)
+        }
+        let result = await node.submit(request, deadline)
+        visitors?.learn(result, of: request.command, by: deadline)
+        return result
+    }
+
+    /// Refuses another owner's hold in the same way as one that doesn't exist.
+    ///
+    /// An owner never changes, so any state that has the hold will do.
+    private func checkOwner(
+        of id: ReservationID,
+        is owner: Owner,
+        _ deadline: NIODeadline
+    ) async throws(CartRefusal) {
+        for consistency in [Consistency.stale, .linearizable] {
+            switch await node.reservation(id, consistency, deadline) {
+            case .success(let read):
+                guard let found = read.value else { continue }
+                if found.owner == owner { return }
+                throw .holdNotFound(id)
+            case .failure(let failure): throw .unreadable(failure)
+            }
+        }
+        throw .holdNotFound(id)
+    }
+}

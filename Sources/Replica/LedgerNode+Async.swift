@@ -1,0 +1,49 @@
+package import Ledger
+package import NIOCore
+
+/// Reads and writes for those who can wait.
+extension LedgerNode {
+    package func submit(_ request: Ledger.Request, _ deadline: NIODeadline) async -> SubmitResult {
+        await withCheckedContinuation { continuation in
+            submit([request], deadline: deadline) { _, result in
+                continuation.resume(returning: result)
+            }
+        }
+    }
+
+    /// What the result of a request would be; nothing is done.
+    func validate(_ request: Ledger.Request, _ deadline: NIODeadline) async -> SubmitResult {
+        await withCheckedContinuation { continuation in
+            validate(request, deadline: deadline) { result in
+                switch result {
+                case .success(let answer): continuation.resume(returning: .answered(answer))
+                case .failure(let failure): continuation.resume(returning: .unreadable(failure))
+                }
+            }
+        }
+    }
+
+    func reservation(
+        _ id: ReservationID,
+        _ consistency: Consistency,
+        _ deadline: NIODeadline
+    ) async -> Result<Stamped<Reservation?>, ReadFailure> {
+        await withCheckedContinuation { continuation in
+            find(.reservation(id), consistency: consistency, deadline: deadline) {
+                continuation.resume(returning: $0)
+            }
+        }
+    }
+
+    func items(
+        _ skus: [SKU],
+        _ consistency: Consistency,
+        _ deadline: NIODeadline
+    ) async -> Result<Stamped<[ItemView?]>, ReadFailure> {
+        await withCheckedContinuation { continuation in
+            items(skus, consistency: consistency, deadline: deadline) {
+                continuation.resume(returning: $0)
+            }
+        }
+    }
+}

@@ -1,0 +1,47 @@
+import Foundation
+import Ledger
+import LedgerAPI
+import TestSupport
+import Testing
+
+@testable import Program
+
+struct ResendTests {
+    private static let line = Data(
+        """
+        {"position":8121,"time":"2027-01-04T10:00:00Z","kind":"sell","request":{"requestId":"r1","actor":"ana",\
+        "lines":[{"sku":"tea","location":"porto","quantity":"2"}]}}
+        """.utf8
+    )
+
+    @Test func `a line is read back as the request that it describes`() throws {
+        let leftOut = try LeftOutRequest(line: Self.line)
+        #expect(leftOut.position == 8121 && !leftOut.wasRefused && !leftOut.isFromAgent)
+        let (kind, json) = try leftOut.request.described()
+        #expect(kind == "sell" && json.contains(#""quantity":"2""#) && json.contains(#""r1""#))
+        #expect(try CommandMethod.sell.request(json: json) == leftOut.request)
+    }
+
+    @Test func `a damaged line is refused, or is still a valid request`() {
+        var random = SplitMix(seed: 7)
+        var refused = 0
+        for _ in 0..<500 {
+            var line = Self.line
+            line[Int(random.next() % UInt64(line.count))] = UInt8(random.next() % 256)
+            if let leftOut = try? LeftOutRequest(line: line) {
+                #expect(leftOut.request.validate().isEmpty)
+            } else {
+                refused += 1
+            }
+        }
+        #expect(refused > 250)
+    }
+
+    @Test func `positions are single numbers and ranges`() throws {
+        let set = try PositionSet("3, 7-9")
+        #expect((1...10).filter(set.contains) == [3, 7, 8, 9])
+        for text in ["", "3,", "9-7", "1-2-3", "-4", "x"] {
+            #expect(throws: (any Error).self, "\(text)") { try PositionSet(text) }
+        }
+    }
+}

@@ -1,0 +1,201 @@
+import AgentCore
+import Foundation
+import Ledger
+import LedgerStore
+import RaftLog
+import Synchronization
+import TestSupport
+import Testing
+
+@testable import StoreAgent
+
+@Suite("Reprovisioning a store")
+struct ReprovisioningTests {
+    private static let store = LocationID(unchecked: "shop")
+
+    /// The ledger's side: each new instance name starts the next epoch.
+    private final class Registry {
+        private(set) var instances: [Reference] = []
+
+        func takeOver(_ instance: Reference) -> StoreAgent {
+            if instances.last != instance { instances.append(instance) }
+            return StoreAgent(
+                location: store,
+                epoch: UInt32(instances.count + 1),
+                instance: instance,
+                settings: StoreSettings(),
+                lastSeen: LogTime(microseconds: 0)
+            )
+        }
+    }
+
+    /// The real file system, which stops like a killed process after a number of changes.
+    private final class InterruptedFiles: FileSystem {
+        private let real = PosixFileSystem()
+        private let remaining: Mutex<Int>
+
+        init(after changes: Int) { remaining = Mutex(changes) }
+
+        private func change(_ path: String) throws(FileSystemError) {
+            let isAlive = remaining.withLock { remaining in
+                remaining -= 1
+                return remaining >= 0
+            }
+            guard isAlive else { throw FileSystemError(.write, path, .other("interrupted")) }
+        }
+
+        func createDirectory(_ path: String) throws(FileSystemError) {
+            try real.createDirectory(path)
+        }
+        func exists(_ path: String) throws(FileSystemError) -> Bool { try real.exists(path) }
+        func list(_ path: String) throws(FileSystemError) -> [String] { try real.list(path) }
+        func lock(_ path: String) throws(FileSystemError) -> (any FileLock)? { try real.lock(path) }
+        func syncDirectory(_ path: String) throws(FileSystemError) { try change(path) }
+
+        func open(_ path: String, create: Bool) throws(FileSystemError) -> any LogFile {
+            try real.open(path, create: create)
+        }
+
+        func rename(_ old: String, to new: String) throws(FileSystemError) {
+            try change(old)
+            try real.rename(old, to: new)
+        }
+
+        func remove(_ path: String) throws(FileSystemError) {
+            try change(path)
+            try real.remove(path)
+        }
+    }
+
+    private let registry = Registry()
+
+    /// Opens or makes the database as a starting agent does, and returns its name.
+    private func instance(in path: String) throws -> Reference {
+        let held = try AgentDirectory(path).take()
+        defer { held.release() }
+        return try held.open(Self.store).head().instance
+    }
+
+    @discardableResult
+    private func reprovision(_ path: String) async throws -> Reprovisioning.Report {
+        try await Reprovisioning(AgentDirectory(path), of: Self.store).run { registry.takeOver($0) }
+    }
+
+    private func names(in path: String) throws -> [String] { try PosixFileSystem().list(path) }
+
+    @Test(
+        "It works on a mount point with a lost+found, and keeps each old database",
+        .enabled(if: SmallDisk.isAvailable)
+    )
+    func mountPoint() async throws {
+        let disk = try SmallDisk(bytes: 4 << 20)
+        try PosixFileSystem().createDirectory(disk.path + "/lost+found")
+        #expect(try await reprovision(disk.path).aside == nil)
+        for number in 1...2 {
+            let old = try instance(in: disk.path)
+            let report = try await reprovision(disk.path)
+            #expect(report.aside == "\(disk.path)/old-\(number)")
+            #expect(try instance(in: "\(disk.path)/old-\(number)") == old)
+            #expect(try instance(in: disk.path) == report.agent.instance)
+        }
+        #expect(registry.instances.count == 3)
+        #expect(
+            try names(in: disk.path) == [
+                "agent.sqlite", "agent.sqlite-facts", "lock", "lost+found", "old-1", "old-2",
+            ]
+        )
+    }
+
+    @Test("A full disk is found before the takeover", .enabled(if: SmallDisk.isAvailable))
+    func fullDisk() async throws {
+        let disk = try SmallDisk(bytes: 1 << 20)
+        let old = try instance(in: disk.path)
+        try disk.fill()
+        await #expect(throws: StoreError.self) { try await reprovision(disk.path) }
+        #expect(registry.instances.isEmpty)
+        #expect(try instance(in: disk.path) == old)
+        try disk.free()
+        #expect(try await reprovision(disk.path).agent.epoch == 2)
+    }
+
+    @Test(
+        "A swap that stops at any step is completed by the command or the agent",
+        arguments: [false, true]
+    )
+    func interruptedSwap(byAgent: Bool) async throws {
+        var interruptions = 0
+        while true {
+            let folder = try TemporaryDirectory()
+            let path = folder.path("store")
+            let old = try instance(in: path)
+            // The old database's log must never meet the new database.
+            try Data("old log".utf8).write(to: URL(filePath: path + "/agent.sqlite-wal"))
+            let swap = DatabaseSwap(
+                in: AgentDirectory(path),
+                files: InterruptedFiles(after: interruptions)
+            )
+            let new = try instance(in: swap.next.path)
+            let epoch = registry.takeOver(new).epoch
+            try swap.begin()
+            _ = try? swap.finish()
+            guard try swap.hasBegun() else { break }
+            interruptions += 1
+
+            #expect(throws: StoreError.self) { try AgentDirectory(path).takeExisting() }
+            if !byAgent {
+                let report = try await reprovision(path)
+                #expect(report.agent.epoch == epoch && report.aside == path + "/old-1")
+            }
+            #expect(try instance(in: path) == new)
+            #expect(try names(in: path) == ["agent.sqlite", "agent.sqlite-facts", "lock", "old-1"])
+            #expect(try names(in: path + "/old-1").contains("agent.sqlite-wal"))
+            #expect(try instance(in: path + "/old-1") == old)
+        }
+        #expect(interruptions > 10)
+    }
+
+    @Test("A takeover whose reply was lost is repeated with the same database")
+    func lostReply() async throws {
+        let folder = try TemporaryDirectory()
+        let path = folder.path("store")
+        let old = try instance(in: path)
+        await #expect(throws: CancellationError.self) {
+            try await Reprovisioning(AgentDirectory(path), of: Self.store).run {
+                _ = registry.takeOver($0)
+                throw CancellationError()
+            }
+        }
+        #expect(try instance(in: path) == old)
+        #expect(try await reprovision(path).agent.epoch == 2)
+    }
+
+    @Test(
+        "An interrupted run of an earlier release is completed in its epoch",
+        arguments: [false, true]
+    )
+    func earlierRelease(hasMovedOldDirectory: Bool) async throws {
+        let folder = try TemporaryDirectory()
+        let path = folder.path("store")
+        _ = try instance(in: hasMovedOldDirectory ? path + ".old-1" : path)
+        let registered = registry.takeOver(try instance(in: path + ".next"))
+        #expect(try await reprovision(path).agent == registered)
+        #expect(try instance(in: path) == registered.instance)
+        #expect(!FileManager.default.fileExists(atPath: path + ".next"))
+        #expect(try await reprovision(path).agent.epoch == registered.epoch + 1)
+    }
+
+    @Test("A database beside the directory on which an agent has run is left alone")
+    func usedSibling() async throws {
+        let folder = try TemporaryDirectory()
+        let path = folder.path("store")
+        let used = try instance(in: path + ".next")
+        do {
+            let rows = try SQLiteAgentRows(unchecked: path + ".next/agent.sqlite")
+            var head = try rows.head()
+            head.epoch = 2
+            try rows.put(.head(head), .head)
+        }
+        #expect(try await reprovision(path).agent.instance != used)
+        #expect(try instance(in: path + ".next") == used)
+    }
+}

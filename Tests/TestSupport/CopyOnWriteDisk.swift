@@ -1,0 +1,56 @@
+import Foundation
+import Glibc
+
+/// A small btrfs in a file, mounted for as long as the value lives.
+///
+/// When it is full, even overwriting a file fails.
+package final class CopyOnWriteDisk: Sendable {
+    package struct Failure: Error {
+        package let command: String
+    }
+
+    /// Whether this process can make and mount a btrfs, which takes root and btrfs-progs.
+    package static let isAvailable = (try? CopyOnWriteDisk()) != nil
+
+    package let path = FileManager.default.temporaryDirectory
+        .appending(path: "estoque-btrfs-\(UUID().uuidString)").path
+
+    package init() throws {
+        try shell(
+            """
+            trap 'rm -f "$1.image"' EXIT
+            truncate -s 64M "$1.image" && mkfs.btrfs -q -m single "$1.image" && mkdir "$1" && mount -o loop "$1.image" "$1"
+            """
+        )
+    }
+
+    deinit {
+        umount2(path, Int32(MNT_DETACH))
+        rmdir(path)
+    }
+
+    /// Writes all dirty pages, and takes all free space.
+    package func fill() throws {
+        // Each commit of the file system releases blocks that earlier writes have replaced.
+        try shell(
+            """
+            sync -f "$1"
+            for size in 1M 4k 4k 4k; do
+                dd if=/dev/zero of="$1/ballast" bs=$size oflag=append conv=notrunc
+                sync -f "$1"
+            done
+            """
+        )
+    }
+
+    package func free() throws { try shell(#"rm "$1/ballast" && sync -f "$1""#) }
+
+    private func shell(_ command: String) throws {
+        let process = Process()
+        process.executableURL = URL(filePath: "/bin/sh")
+        process.arguments = ["-c", "exec >/dev/null 2>&1\n" + command, "sh", path]
+        try process.run()
+        process.waitUntilExit()
+        guard process.terminationStatus == 0 else { throw Failure(command: command) }
+    }
+}
