@@ -36,7 +36,7 @@ import Testing
         let options = try NodeOptions.parse([
             "--config", "\(folder)/node.json", "--certificates", "\(folder)/certificates",
         ])
-        let summary = try await options.resolve().summary
+        let summary = try options.resolve().summary
         #expect(summary.contains("rpc address   \(rpc)\n"), "\(summary)")
         #expect(summary.contains("n1=10.0.0.1:7001,n2=db2.example:7001,n3=[fd00::3]:7001"))
     }

@@ -47,7 +47,7 @@ struct NodeStart: AsyncParsableCommand {
         // Before anything is read: a file of settings may be a pipe.
         estoque_restart_with_allocator_caches()
         PrivateFiles.restrictNewFiles()
-        let configuration = try await options.resolve()
+        let configuration = try options.resolve()
         if exitWithParent { ParentWatch.begin() }
         try await NodeProcess(configuration).run()
     }
@@ -63,7 +63,7 @@ struct NodeCheckConfig: AsyncParsableCommand {
     @OptionGroup var options: NodeOptions
 
     func run() async throws {
-        Terminal.out(try await options.resolve().summary)
+        Terminal.out(try options.resolve().summary)
     }
 }
 

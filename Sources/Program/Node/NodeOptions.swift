@@ -1,11 +1,5 @@
 import ArgumentParser
-import Configuration
 import Foundation
-import Logging
-import Raft
-import RaftTransport
-import Replica
-import SystemPackage
 
 /// The flags of a node; what is left out comes from the environment or the file.
 struct NodeOptions: ParsableArguments {
@@ -280,132 +274,8 @@ struct NodeOptions: ParsableArguments {
     }
 
     /// Flags over environment over file; anything missing or wrong is named.
-    func resolve() async throws -> NodeConfiguration {
-        let names = Set(flags.keys)
-        try refuseUnknownEnvironment(names)
-        var values: [AbsoluteConfigKey: ConfigValue] = [:]
-        for (name, value) in flags {
-            guard let value else { continue }
-            values[[name]] = ConfigValue(.string(value), isSecret: false)
-        }
-        var providers: [any ConfigProvider] = [
-            InMemoryProvider(name: "flags", values: values),
-            EnvironmentVariablesProvider().prefixKeys(with: "estoque"),
-        ]
-        if let config {
-            try refuseUnknownKeys(in: config, names)
-            do {
-                providers.append(
-                    try await FileProvider<JSONSnapshot>(filePath: FilePath(config))
-                )
-            } catch {
-                throw ValidationError("--config \(config): \(error)")
-            }
-        }
-        return try NodeConfiguration(Settings(reader: ConfigReader(providers: providers)))
-    }
-
-    private func refuseUnknownEnvironment(_ names: Set<String>) throws {
-        let known = Set(names.map { "ESTOQUE_" + Self.environmentName($0) })
-        for name in ProcessInfo.processInfo.environment.keys.sorted()
-        where name.hasPrefix("ESTOQUE_") && !known.contains(name)
-            && ![ConnectionOptions.nodeVariable, TokenOptions.variable].contains(name)
-        {
-            throw ValidationError(
-                "the environment has \(name), which is no setting; known are "
-                    + known.sorted().joined(separator: ", ")
-            )
-        }
-    }
-
-    private func refuseUnknownKeys(in path: String, _ names: Set<String>) throws {
-        let object: Any
-        do {
-            let data = try Data(contentsOf: URL(fileURLWithPath: path))
-            object = try JSONSerialization.jsonObject(with: data)
-        } catch {
-            throw ValidationError("--config \(path): \(error.localizedDescription)")
-        }
-        guard let settings = object as? [String: Any] else {
-            throw ValidationError("--config \(path): must be one JSON object")
-        }
-        for (key, value) in settings.sorted(by: { $0.key < $1.key }) {
-            guard names.contains(key) else {
-                throw ValidationError(
-                    "--config \(path): '\(key)' is no setting; known are "
-                        + names.sorted().joined(separator: ", ")
-                )
-            }
-            guard value is String else {
-                throw ValidationError("--config \(path): '\(key)' must be a string")
-            }
-        }
-    }
-
-    /// `peerAddress` is `PEER_ADDRESS`.
-    private static func environmentName(_ name: String) -> String {
-        var result = ""
-        var previousIsLower = false
-        for character in name {
-            if character.isUppercase, previousIsLower { result.append("_") }
-            result.append(character.uppercased())
-            previousIsLower = character.isLowercase
-        }
-        return result
-    }
-}
-
-/// The settings as one reader gives them, whatever they came from.
-struct Settings {
-    let reader: ConfigReader
-
-    func text(_ name: String) -> String? {
-        reader.string(forKey: ConfigKey([name])).flatMap { $0.isEmpty ? nil : $0 }
-    }
-
-    /// A setting that is true, false or left out.
-    func flag(_ name: String) throws -> Bool {
-        switch text(name) {
-        case nil, "false": return false
-        case "true": return true
-        case let other?: throw ValidationError("'\(name)' is \(other), and must be true or false")
-        }
-    }
-
-    /// A number within bounds, if it is set.
-    func number(_ name: String, in bounds: ClosedRange<Int>, flag: String) throws -> Int? {
-        guard let text = text(name) else { return nil }
-        guard let number = Int(text), bounds.contains(number) else {
-            throw ValidationError(
-                "\(flag) is \(text), and must be \(bounds.lowerBound) to \(bounds.upperBound)"
-            )
-        }
-        return number
-    }
-
-    /// A limit within bounds that `none` switches off, or the usual one if it isn't set.
-    func limit(
-        _ name: String,
-        in bounds: ClosedRange<Int>,
-        usual: Int?,
-        flag: String
-    ) throws -> Int? {
-        guard let text = text(name) else { return usual }
-        if text == "none" { return nil }
-        guard let number = Int(text), bounds.contains(number) else {
-            throw ValidationError(
-                "\(flag) is \(text), and must be \(bounds.lowerBound) to \(bounds.upperBound), or none"
-            )
-        }
-        return number
-    }
-
-    func required(_ name: String, flag: String) throws -> String {
-        guard let value = text(name) else {
-            throw ValidationError(
-                "\(flag) is missing (or '\(name)' in the file, or its variable in the environment)"
-            )
-        }
-        return value
+    func resolve() throws -> NodeConfiguration {
+        let environment = ProcessInfo.processInfo.environment
+        return try NodeConfiguration(Settings(flags: flags, environment: environment, file: config))
     }
 }
