@@ -49,7 +49,6 @@ import Testing
                 port: 0,
                 prepareChannel: prepare,
                 eventLoopGroup: loop,
-                logger: logger,
                 onServerRunning: beforeServing
             )
         }

@@ -62,7 +62,6 @@ import Testing
                 host: "127.0.0.1",
                 port: 0,
                 eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
-                logger: logger,
                 onServerRunning: onServerRunning
             )
         }

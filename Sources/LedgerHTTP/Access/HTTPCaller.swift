@@ -1,4 +1,3 @@
-import Hummingbird
 import Ledger
 import LedgerAPI
 import NIOCore
@@ -49,17 +48,12 @@ enum HTTPCaller {
     }
 
     /// The same for a responder; `cookie` is the one that its server sets.
-    static func token(in request: Hummingbird.Request, or cookie: SessionCookie) -> TokenDigest? {
+    static func token(in request: HTTPRequest, or cookie: SessionCookie) -> TokenDigest? {
         authorization(
-            request.headers[.authorization],
+            request[header: "authorization"],
             or: cookie,
-            in: request.headers[values: .cookie].map { $0[...] }
+            in: request.head.headers["cookie"].map { $0[...] }
         ).map { TokenDigest(authorization: $0) }
-    }
-
-    /// What was said so of the caller of a request.
-    static func told(_ field: String, _ request: Hummingbird.Request) -> String? {
-        HTTPFields.Element.Name(field).flatMap { request.headers[$0] }
     }
 
     /// What is shown: a program's header, or the cookie of somebody who has signed in on a page.

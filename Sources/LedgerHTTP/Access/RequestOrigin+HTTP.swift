@@ -1,4 +1,3 @@
-import Hummingbird
 import Ledger
 import NIOCore
 import NIOHTTP1
@@ -14,10 +13,10 @@ extension RequestOrigin {
     }
 
     /// The origin of a request that a connection's handler has passed on, after ``stamp(_:)``.
-    init(_ request: Hummingbird.Request) {
+    init(_ request: HTTPRequest) {
         self.init(
-            address: HTTPCaller.told(HTTPCaller.clientField, request).flatMap { IPAddress($0) },
-            trace: RequestTrace { HTTPCaller.told($0, request) }
+            address: request[header: HTTPCaller.clientField].flatMap { IPAddress($0) },
+            trace: RequestTrace { request[header: $0] }
         )
     }
 

@@ -1,7 +1,7 @@
-import Hummingbird
 import Ledger
 import LedgerAPI
 import NIOCore
+import NIOHTTP1
 import Replica
 
 /// Signs people in on pages, and out again.
@@ -14,12 +14,12 @@ struct SessionResponder {
 
     private static let bodyBytesMax = 1_024
 
-    func respond(to request: Hummingbird.Request) async -> Reply {
+    func respond(to request: HTTPRequest) async -> Reply {
         do throws(Problem) {
-            guard request.method == .post else { throw .methodNotAllowed(.session) }
-            try SameOrigin.check(request.headers, authority: request.head.authority)
+            guard request.method == .POST else { throw .methodNotAllowed(.session) }
+            try SameOrigin.check(request)
             // What a form of another page can't send.
-            guard request.headers[.contentType]?.hasPrefix("application/json") == true else {
+            guard request[header: "content-type"]?.hasPrefix("application/json") == true else {
                 throw Problem(.unsupportedMediaType)
             }
             let text = try await Self.token(of: request)
@@ -43,7 +43,7 @@ struct SessionResponder {
     }
 
     private func reply(
-        to request: Hummingbird.Request,
+        to request: HTTPRequest,
         _ token: BearerToken?,
         _ grant: AccessGrant?
     ) -> Reply {
@@ -60,19 +60,14 @@ struct SessionResponder {
     /// Whether the browser spoke TLS to a proxy in front of this server.
     ///
     /// These headers need no trusted proxy: a client that lies only restricts its own cookie.
-    private static func cameOverTLS(_ request: Hummingbird.Request) -> Bool {
+    private static func cameOverTLS(_ request: HTTPRequest) -> Bool {
         ["origin", "x-forwarded-proto"].contains {
-            HTTPCaller.told($0, request)?.lowercased().hasPrefix("https") == true
+            request[header: $0]?.lowercased().hasPrefix("https") == true
         }
     }
 
-    private static func token(of request: Hummingbird.Request) async throws(Problem) -> String {
-        let bytes: ByteBuffer
-        do {
-            bytes = try await request.body.collect(upTo: bodyBytesMax)
-        } catch {
-            throw Problem(.bodyTooLarge, detail: "at most \(bodyBytesMax) bytes are allowed")
-        }
+    private static func token(of request: HTTPRequest) async throws(Problem) -> String {
+        let bytes = try await request.body(upTo: bodyBytesMax)
         return try BodyMembers(BodyValue.read(bytes), knows: ["token"]).text("token")
     }
 }

@@ -56,7 +56,6 @@ extension ConnectionHandler {
         }
         if target.route.isRead || target.route.isStatic || target.route.isFeed { return }
         phase = .passedOn(exchange, PassedOn())
-        hasPassedOn = true
         context?.fireChannelRead(wrapInboundOut(.head(head)))
     }
 
@@ -168,7 +167,6 @@ extension ConnectionHandler {
                 setDeadline(.distantFuture)
             }
         }
-        hasPassedOn = true
         context?.fireChannelRead(wrapInboundOut(part))
     }
 
@@ -312,7 +310,7 @@ extension ConnectionHandler {
         case .watching:
             context?.close(promise: nil)
         case .passedOn(let exchange, let passedOn):
-            // Half an answer of Hummingbird's may be out already.
+            // A part of the responder's reply may have been sent already.
             guard passedOn.status == 0 else {
                 context?.close(promise: nil)
                 return

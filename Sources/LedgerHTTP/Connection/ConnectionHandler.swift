@@ -4,7 +4,7 @@ import NIOCore
 import NIOHTTP1
 import Replica
 
-/// Stands between the parser and Hummingbird on each connection: answers the reads at once, lets
+/// Stands between the parser and the ``ResponderHandler`` on each connection: answers the reads at once, lets
 /// everything else through, and keeps every client within the limits.
 ///
 /// One exchange is under way at a time; what arrives meanwhile waits in `backlog`, and while that
@@ -16,7 +16,7 @@ import Replica
 ///  idle ──▶ collecting ──▶ idle            answered at once
 ///   │            ├───────▶ waiting ──▶ idle    answered by the node later
 ///   │            ╰──────────┴▶ compressing ──▶ idle   a long answer to one who takes it compressed
-///   ├──▶ passedOn ──▶ idle                 answered by Hummingbird
+///   ├──▶ passedOn ──▶ idle                 answered by the responder
 ///   │            ╰───────▶ watching ──▶ idle   a poll is answered; a stream lingers at its end
 ///   ╰── any ──▶ lingering                  the last answer is out, the peer is to close
 /// ```
@@ -48,7 +48,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         case waiting(Exchange, ReadRequest)
         /// The answer is there; another thread compresses its body.
         case compressing(Exchange, Reply)
-        /// Hummingbird has the request.
+        /// The responder has the request.
         case passedOn(Exchange, PassedOn)
         /// The feed's hub has the request, and writes what it likes.
         case watching(Exchange, Watcher)
@@ -56,7 +56,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         case lingering
     }
 
-    /// How far a request is that Hummingbird answers.
+    /// How far a request is that the responder answers.
     struct PassedOn {
         var requestEnded = false
         var responseEnded = false
@@ -94,14 +94,10 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     var deadline = NIODeadline.distantFuture
     var timer: Scheduled<Void>?
     var timerAt = NIODeadline.distantFuture
-    /// Something went on to Hummingbird that it has not been told to take up yet.
-    var hasPassedOn = false
     /// The head of a stream of events is out: nothing else can be answered here any more.
     var isStreaming = false
     /// When whoever follows a stream was last found to be allowed to.
     var admittedAt = NIODeadline.uptimeNanoseconds(0)
-    /// Between a `channelRead` and its `channelReadComplete`.
-    private var isReading = false
     private var isDraining = false
     private var isReadHeld = false
     private var needsFlush = false
@@ -196,13 +192,10 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     // MARK: Inbound
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        isReading = true
         arrived(.part(unwrapInboundIn(data)))
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
-        isReading = false
-        hasPassedOn = false
         flushIfNeeded()
         context.fireChannelReadComplete()
     }
@@ -252,11 +245,6 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         while !backlog.isEmpty, takesEvents { process(backlog.removeFirst()) }
         if backlog.isEmpty { backlogBytes = 0 }
         isDraining = false
-        if hasPassedOn, !isReading {
-            // Hummingbird takes parts up when a reading ends, and this is outside of any.
-            hasPassedOn = false
-            context?.fireChannelReadComplete()
-        }
         if backlog.isEmpty, isReadHeld {
             isReadHeld = false
             context?.read()
@@ -281,7 +269,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         case .collecting: setDeadline(min(deadline, .now() + limits.lingerTimeout))
         case .waiting, .compressing: break
         case .watching(_, let watcher): feed.hub(on: eventLoop).end(watcher)
-        // Hummingbird closes an idle connection, and a busy one behind its answer.
+        // The next handler closes an idle connection, and a busy one after its response.
         case .idle, .passedOn, .lingering: context?.fireUserInboundEventTriggered(event)
         }
     }

@@ -1,7 +1,7 @@
-import Hummingbird
 import Ledger
 import LedgerAPI
 import NIOCore
+import NIOHTTP1
 import Replica
 import Synchronization
 
@@ -24,9 +24,9 @@ final class HoldResponder: Sendable {
     var samples: [NodeMetrics.Sample] { carts.samples }
 
     /// The answer to a request for ``Route/holds`` or ``Route/hold``.
-    func respond(to request: Hummingbird.Request, _ target: RequestTarget) async -> Reply {
+    func respond(to request: HTTPRequest, _ target: RequestTarget) async -> Reply {
         do throws(Problem) {
-            guard request.method == .post else { throw .methodNotAllowed(target.route) }
+            guard request.method == .POST else { throw .methodNotAllowed(target.route) }
             try request.checkSendsJSON()
             guard target.query.isEmpty else { throw .invalidQuery("no parameters are known here") }
             let held = inFlight.add(1, ordering: .relaxed).newValue
@@ -35,7 +35,7 @@ final class HoldResponder: Sendable {
             return try await answer(
                 try await request.body(upTo: limits.bodyBytesMax),
                 target,
-                caller: HTTPCaller.told(HTTPCaller.nameField, request),
+                caller: request[header: HTTPCaller.nameField],
                 address: RequestOrigin(request).address
             )
         } catch {

@@ -1,4 +1,3 @@
-import Hummingbird
 import LedgerAPI
 
 /// Turns away what pages of other origins have a browser send here.
@@ -9,20 +8,16 @@ import LedgerAPI
 /// could be misused.
 enum SameOrigin {
     /// Throws unless the request comes from a page of this server, or from no page.
-    static func check(_ headers: HTTPFields, authority: String?) throws(Problem) {
-        switch field("sec-fetch-site", headers) {
+    static func check(_ request: HTTPRequest) throws(Problem) {
+        switch request[header: "sec-fetch-site"] {
         case "same-origin": return
         case "none", nil: break
         default: throw Problem(.crossOrigin)
         }
-        guard let origin = field("origin", headers) else { return }
+        guard let origin = request[header: "origin"] else { return }
         let parts = origin.lowercased().split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 3, parts[0] == "http:" || parts[0] == "https:", parts[1].isEmpty,
-            let authority, parts[2] == authority.lowercased()
+            let host = request[header: "host"], parts[2] == host.lowercased()
         else { throw Problem(.crossOrigin) }
-    }
-
-    private static func field(_ name: String, _ headers: HTTPFields) -> String? {
-        HTTPFields.Element.Name(name).flatMap { headers[$0] }
     }
 }

@@ -1,6 +1,6 @@
-import Hummingbird
 import Ledger
 package import LedgerAPI
+import NIOHTTP1
 import Replica
 
 /// Who brings in files, where a node has roles.
@@ -23,7 +23,7 @@ extension ImportCaller {
     private static let asked = "imports"
 
     /// Who asks, if they may bring in anything at all: what exactly, the ledger decides line by line.
-    init(_ request: Hummingbird.Request, _ doorkeeper: Doorkeeper) throws(Problem) {
+    init(_ request: HTTPRequest, _ doorkeeper: Doorkeeper) throws(Problem) {
         let (grant, token) = try Self.grant(request, doorkeeper)
         self.init(name: grant.name.text, isAdmin: grant.role == .admin, token: token)
     }
@@ -32,14 +32,14 @@ extension ImportCaller {
     ///
     /// Only a token will do, since an import shows it to the ledger.
     static func grant(
-        _ request: Hummingbird.Request,
+        _ request: HTTPRequest,
         _ doorkeeper: Doorkeeper
     ) throws(Problem) -> (AccessGrant, BearerToken) {
-        let (fields, origin) = (request.headers, RequestOrigin(request))
+        let origin = RequestOrigin(request)
         let token = HTTPCaller.authorization(
-            fields[.authorization],
+            request[header: "authorization"],
             or: .node,
-            in: fields[values: .cookie].map { $0[...] }
+            in: request.head.headers["cookie"].map { $0[...] }
         ).flatMap { BearerToken(authorization: $0) }
         guard let token else {
             doorkeeper.note(.unauthenticated, of: nil, Self.asked, from: origin)

@@ -1,14 +1,9 @@
-import Hummingbird
 import LedgerAPI
 import NIOCore
+import NIOHTTP1
 
 /// Answers staff who bring in files, and takes what shops write.
 final class ImportResponder: HTTPResponder {
-    /// Nothing is kept about a request.
-    struct Context: InitializableFromSource {
-        init(source: ApplicationRequestContextSource) {}
-    }
-
     private let desk: any ImportDesk
     private let writes: WriteResponder
     private let session: SessionResponder
@@ -27,24 +22,23 @@ final class ImportResponder: HTTPResponder {
         self.isLocal = isLocal
     }
 
-    func respond(to request: Request, context: Context) async throws -> Response {
-        let omitsBody = request.method == .head
+    func respond(to request: HTTPRequest) async throws -> HTTPResponse {
         do {
             return try await answer(request)
         } catch let problem as Problem {
-            return problem.reply.response(omitsBody: omitsBody, isShared: false)
+            return problem.reply.response(isShared: false)
         } catch let refusal as ImportRefusal {
-            return Problem(refusal).reply.response(omitsBody: omitsBody, isShared: false)
+            return Problem(refusal).reply.response(isShared: false)
         }
     }
 
-    private func answer(_ request: Request) async throws -> Response {
-        try LocalHost.check(request.head.authority, isLocal: isLocal)
-        let path = request.head.path ?? "/"
+    private func answer(_ request: HTTPRequest) async throws -> HTTPResponse {
+        try LocalHost.check(request[header: "host"], isLocal: isLocal)
+        let path = request.head.uri
         let target = RequestTarget(path)
         if target.route.isOfShops {
             let reply = await writes.respond(to: request, target)
-            return reply.response(omitsBody: request.method == .head, isShared: false)
+            return reply.response(isShared: false)
         }
         let bytes = Array(path.utf8)
         let mark = bytes.firstIndex(of: UInt8(ascii: "?")) ?? bytes.endIndex
@@ -55,13 +49,13 @@ final class ImportResponder: HTTPResponder {
             problem.allow = route.allow
             throw problem
         }
-        if request.method == .post {
-            try SameOrigin.check(request.headers, authority: request.head.authority)
+        if request.method == .POST {
+            try SameOrigin.check(request)
         }
         switch route {
         case .file(let name): return pages.respond(to: request, file: name)
         case .session:
-            return await session.respond(to: request).response(omitsBody: false, isShared: false)
+            return await session.respond(to: request).response(isShared: false)
         default:
             let caller = try session.doorkeeper.map { try ImportCaller(request, $0) }
             let query = try Self.query(bytes[mark...].dropFirst())
@@ -70,18 +64,17 @@ final class ImportResponder: HTTPResponder {
     }
 
     private func answer(
-        _ request: Request,
+        _ request: HTTPRequest,
         _ route: ImportRoute,
         _ query: [String: String],
         of caller: ImportCaller?
-    ) async throws -> Response {
-        let omitsBody = request.method == .head
+    ) async throws -> HTTPResponse {
         switch route {
-        case .list where request.method == .post: return try await take(request, query, by: caller)
-        case .list: return json(await desk.list(for: caller), omitsBody)
-        case .state(let id): return json(try await desk.state(of: id, for: caller), omitsBody)
-        case .check(let id): return json(try await desk.check(id, query, by: caller), omitsBody)
-        case .run(let id): return json(try await desk.run(id, by: caller), omitsBody)
+        case .list where request.method == .POST: return try await take(request, query, by: caller)
+        case .list: return json(await desk.list(for: caller))
+        case .state(let id): return json(try await desk.state(of: id, for: caller))
+        case .check(let id): return json(try await desk.check(id, query, by: caller))
+        case .run(let id): return json(try await desk.run(id, by: caller))
         case .refusedRows(let id):
             var reply = Reply(
                 status: 200,
@@ -89,32 +82,32 @@ final class ImportResponder: HTTPResponder {
                 body: try await desk.refusedRows(of: id, for: caller)
             )
             reply.fields.append(("content-disposition", "attachment; filename=\"refused.csv\""))
-            return reply.response(omitsBody: omitsBody, isShared: false)
+            return reply.response(isShared: false)
         case .session, .file, .other: throw Problem.notFound
         }
     }
 
     private func take(
-        _ request: Request,
+        _ request: HTTPRequest,
         _ query: [String: String],
         by caller: ImportCaller?
-    ) async throws -> Response {
+    ) async throws -> HTTPResponse {
         guard let name = query["name"], let kind = query["kind"] else {
             throw Problem.invalidQuery("name and kind say what the file is")
         }
         let upload = try await desk.take(name, kind: kind, by: caller)
         do {
-            for try await piece in request.body { try await upload.write(piece) }
-            return json(try await upload.finish(), false, status: 201)
+            while let chunk = try await request.nextBodyChunk() { try await upload.write(chunk) }
+            return json(try await upload.finish(), status: 201)
         } catch {
             await upload.abandon()
             throw error
         }
     }
 
-    private func json(_ text: String, _ omitsBody: Bool, status: Int = 200) -> Response {
+    private func json(_ text: String, status: Int = 200) -> HTTPResponse {
         Reply(status: status, contentType: "application/json", body: ByteBuffer(string: text))
-            .response(omitsBody: omitsBody, isShared: false)
+            .response(isShared: false)
     }
 
     private static func query(_ bytes: ArraySlice<UInt8>) throws(Problem) -> [String: String] {

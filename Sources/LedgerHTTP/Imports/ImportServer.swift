@@ -1,11 +1,10 @@
-package import Logging
 package import NIOCore
 package import Replica
 import ServiceLifecycle
 
 /// Serves the page on which staff bring in files, and takes what shops write, until it is told to stop.
 package struct ImportServer: Service {
-    private let server: SmallServer<ImportResponder>
+    private let server: HTTPListener
 
     /// Prepares a server; nothing listens before `run`.
     ///
@@ -21,10 +20,9 @@ package struct ImportServer: Service {
         limits: TillLimits = TillLimits(),
         prepareChannel: ChannelPreparation? = nil,
         eventLoopGroup: any EventLoopGroup,
-        logger: Logger,
         onServerRunning: @escaping @Sendable (SocketAddress) async -> Void = { _ in }
     ) {
-        server = SmallServer(
+        server = .small(
             ImportResponder(
                 desk: desk,
                 writes: WriteResponder(
@@ -49,8 +47,7 @@ package struct ImportServer: Service {
                 doorkeeper: doorkeeper
             ),
             eventLoopGroup: eventLoopGroup,
-            logger: logger,
-            onServerRunning: onServerRunning
+            onListening: onServerRunning
         )
     }
 

@@ -1,15 +1,10 @@
-import Hummingbird
 import LedgerAPI
 import NIOCore
+import NIOHTTP1
 import Replica
 
 /// Answers what isn't a read: pages, writes, health, metrics, and every path that doesn't exist.
 struct OperationsResponder: HTTPResponder {
-    /// Nothing is kept about a request.
-    struct Context: InitializableFromSource {
-        init(source: ApplicationRequestContextSource) {}
-    }
-
     let node: any LedgerNode
     let metrics: HTTPMetrics
     let feed: Feed
@@ -55,33 +50,32 @@ struct OperationsResponder: HTTPResponder {
         )
     }
 
-    func respond(to request: Request, context: Context) async throws -> Response {
-        let target = RequestTarget(request.head.path ?? "/")
+    func respond(to request: HTTPRequest) async throws -> HTTPResponse {
+        let target = RequestTarget(request.head.uri)
         let route = target.route
-        let omitsBody = request.method == .head
         switch (route, request.method) {
-        case (.other, _): return Problem.notFound.reply.response(omitsBody: omitsBody)
-        case (_, .options):
-            return Reply.options(route).response(omitsBody: omitsBody, isShared: !route.isWrite)
+        case (.other, _): return Problem.notFound.reply.response(isShared: true)
+        case (_, .OPTIONS):
+            return Reply.options(route).response(isShared: !route.isWrite)
         case (.holds, _), (.hold, _):
             let reply = await holds.respond(to: request, target)
-            return reply.response(omitsBody: omitsBody, isShared: false)
+            return reply.response(isShared: false)
         case (_, _) where route.isOfShops:
             let reply = await writes.respond(to: request, target)
-            return reply.response(omitsBody: omitsBody, isShared: false)
+            return reply.response(isShared: false)
         case (.session, _):
             let reply = await session.respond(to: request)
-            return reply.response(omitsBody: omitsBody, isShared: false)
-        case (.page, .get), (.page, .head), (.pageFile, .get), (.pageFile, .head):
+            return reply.response(isShared: false)
+        case (.page, .GET), (.page, .HEAD), (.pageFile, .GET), (.pageFile, .HEAD):
             return pages.respond(to: request, target)
-        case (.cluster, .get), (.cluster, .head):
-            return await clusterReply().response(omitsBody: omitsBody)
-        case (.metrics, .get), (.metrics, .head):
-            return await metricsReply().response(omitsBody: omitsBody)
-        case (_, .get), (_, .head):
-            let wantsJSON = Self.wantsJSON(request.headers[.accept])
-            return answer(route, wantsJSON: wantsJSON).response(omitsBody: omitsBody)
-        default: return Problem.methodNotAllowed(route).reply.response(omitsBody: omitsBody)
+        case (.cluster, .GET), (.cluster, .HEAD):
+            return await clusterReply().response(isShared: true)
+        case (.metrics, .GET), (.metrics, .HEAD):
+            return await metricsReply().response(isShared: true)
+        case (_, .GET), (_, .HEAD):
+            let wantsJSON = Self.wantsJSON(request[header: "accept"])
+            return answer(route, wantsJSON: wantsJSON).response(isShared: true)
+        default: return Problem.methodNotAllowed(route).reply.response(isShared: true)
         }
     }
 
@@ -171,29 +165,5 @@ struct OperationsResponder: HTTPResponder {
     /// JSON is for those who ask for it by name; a browser or a probe gets text.
     private static func wantsJSON(_ accept: String?) -> Bool {
         accept?.lowercased().contains("application/json") ?? false
-    }
-}
-
-extension Reply {
-    /// The answer in Hummingbird's form; `isShared` lets scripts of other origins read it.
-    func response(omitsBody: Bool, isShared: Bool = true) -> Response {
-        var fields = HTTPFields()
-        if let type = contentType { fields[.contentType] = type }
-        fields[.cacheControl] = "\(cacheControl)"
-        fields[.xContentTypeOptions] = "nosniff"
-        if isShared { fields[.accessControlAllowOrigin] = "*" }
-        for field in self.fields {
-            if let name = HTTPFields.Element.Name(field.name) { fields[name] = field.value }
-        }
-        if status != 204 { fields[.contentLength] = "\(body.readableBytes)" }
-        return Response(
-            status: HTTPResponse.Status(
-                code: status,
-                reasonPhrase: "\(Reply.phrase(status))"
-            ),
-            headers: fields,
-            body: omitsBody || status == 204
-                ? ResponseBody() : ResponseBody(byteBuffer: body)
-        )
     }
 }

@@ -1,5 +1,5 @@
-import Hummingbird
 import NIOCore
+import NIOHTTP1
 
 /// Answers with the storefront, the operations page, and the files that they are made of.
 ///
@@ -11,41 +11,35 @@ struct PageResponder {
     init(_ storefront: Storefront = Storefront()) { self.storefront = storefront }
 
     /// The answer to a `GET` or `HEAD` of a page or a file.
-    func respond(to request: Request, _ target: RequestTarget) -> Response {
+    func respond(to request: HTTPRequest, _ target: RequestTarget) -> HTTPResponse {
         let name = target.segments.first.map { String(decoding: $0, as: UTF8.self) } ?? ""
         guard target.route == .page || !name.hasSuffix(".html") else {
-            return Problem.notFound.reply.response(omitsBody: request.method == .head)
+            return Problem.notFound.reply.response(isShared: true)
         }
         return respond(to: request, file: name)
     }
 
     /// The answer with a file by its name.
-    func respond(to request: Request, file name: String) -> Response {
+    func respond(to request: HTTPRequest, file name: String) -> HTTPResponse {
         guard let file = storefront.files[name] ?? files.files[name] else {
-            return Problem.notFound.reply.response(omitsBody: request.method == .head)
+            return Problem.notFound.reply.response(isShared: true)
         }
-        let encodings = request.headers[values: .acceptEncoding].joined(separator: ",")
+        let encodings = request[header: "accept-encoding"] ?? ""
         let compressed = Gzip.isAccepted(encodings) ? file.compressed : nil
-        var fields = Self.securityFields
-        if name == "store.html" {
-            fields[.contentSecurityPolicy] = Self.policy(imageHosts: storefront.imageHosts)
+        var headers = Self.securityHeaders
+        let policy =
+            name == "store.html"
+            ? Self.policy(imageHosts: storefront.imageHosts) : Self.contentSecurityPolicy
+        headers.add(name: "content-security-policy", value: policy)
+        headers.add(name: "vary", value: "accept-encoding")
+        headers.add(name: "cache-control", value: "no-cache")
+        headers.add(name: "etag", value: file.tag.text(isCompressed: compressed != nil))
+        if let tags = request[header: "if-none-match"], file.tag.match(ifNoneMatch: tags) != nil {
+            return HTTPResponse(status: 304, headers: headers)
         }
-        fields[.vary] = "accept-encoding"
-        fields[.contentType] = file.contentType
-        fields[.cacheControl] = "no-cache"
-        fields[.eTag] = file.tag.text(isCompressed: compressed != nil)
-        if let field = request.headers[.ifNoneMatch], file.tag.match(ifNoneMatch: field) != nil {
-            fields[.contentType] = nil
-            return Response(status: .notModified, headers: fields)
-        }
-        let body = compressed ?? file.body
-        if compressed != nil { fields[.contentEncoding] = "gzip" }
-        fields[.contentLength] = "\(body.readableBytes)"
-        return Response(
-            status: .ok,
-            headers: fields,
-            body: request.method == .head ? ResponseBody() : ResponseBody(byteBuffer: body)
-        )
+        headers.add(name: "content-type", value: file.contentType)
+        if compressed != nil { headers.add(name: "content-encoding", value: "gzip") }
+        return HTTPResponse(status: 200, headers: headers, body: .bytes(compressed ?? file.body))
     }
 
     /// What a page may do: load from here, and nothing else.
@@ -61,18 +55,10 @@ struct PageResponder {
         ].joined(separator: "; ")
     }
 
-    private static let securityFields: HTTPFields = {
-        var fields = HTTPFields()
-        fields[.contentSecurityPolicy] = contentSecurityPolicy
-        fields[.xContentTypeOptions] = "nosniff"
-        let others = [
-            ("referrer-policy", "no-referrer"), ("cross-origin-opener-policy", "same-origin"),
-            ("cross-origin-resource-policy", "same-origin"), ("x-frame-options", "DENY"),
-            ("permissions-policy", "camera=(), geolocation=(), microphone=()"),
-        ]
-        for (name, value) in others {
-            if let name = HTTPFields.Element.Name(name) { fields[name] = value }
-        }
-        return fields
-    }()
+    private static let securityHeaders: HTTPHeaders = [
+        "x-content-type-options": "nosniff", "referrer-policy": "no-referrer",
+        "cross-origin-opener-policy": "same-origin", "cross-origin-resource-policy": "same-origin",
+        "x-frame-options": "DENY",
+        "permissions-policy": "camera=(), geolocation=(), microphone=()",
+    ]
 }

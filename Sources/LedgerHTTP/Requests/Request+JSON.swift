@@ -1,22 +1,21 @@
-import Hummingbird
 import Ledger
 import LedgerAPI
 import NIOCore
 
 /// What every write with a JSON body is asked for first.
-extension Hummingbird.Request {
-    private static let keyName = HTTPFields.Element.Name("idempotency-key")
-
+extension HTTPRequest {
     /// Throws unless JSON is sent, by a page of this server or by no page.
     func checkSendsJSON() throws(Problem) {
-        try SameOrigin.check(headers, authority: head.authority)
-        let media = headers[.contentType]?.prefix { $0 != ";" }.lowercased().filter { $0 != " " }
+        try SameOrigin.check(self)
+        let media = self[header: "content-type"]?.prefix { $0 != ";" }.lowercased().filter {
+            $0 != " "
+        }
         if media != "application/json" { throw Problem(.unsupportedMediaType) }
     }
 
     /// The name under which the request is done once, however often it is sent.
     func idempotencyKey() throws(Problem) -> Ledger.RequestID {
-        guard let name = Self.keyName, let text = headers[name] else {
+        guard let text = self[header: "idempotency-key"] else {
             throw .invalid("Idempotency-Key", "is required: a name for the request, such as a UUID")
         }
         guard let id = Ledger.RequestID(text) else {
@@ -26,11 +25,18 @@ extension Hummingbird.Request {
     }
 
     func body(upTo bytesMax: Int) async throws(Problem) -> ByteBuffer {
+        var body = ByteBuffer()
         do {
-            return try await body.collect(upTo: bytesMax)
+            while body.readableBytes <= bytesMax, let chunk = try await nextBodyChunk() {
+                body.writeImmutableBuffer(chunk)
+            }
         } catch {
+            throw Problem(.malformedRequest, detail: "the body is incomplete")
+        }
+        guard body.readableBytes <= bytesMax else {
             throw Problem(.bodyTooLarge, detail: "at most \(bytesMax) bytes are allowed")
         }
+        return body
     }
 }
 

@@ -1,8 +1,7 @@
 import NIOCore
 import NIOHTTP1
 
-/// What HTTP/1 asks of a server and Hummingbird leaves to others: `100 Continue`, one `Host`, and a connection's end
-/// however the client has asked for it.
+/// Keeps three rules of HTTP/1 for a small server: `100 Continue`, a single `Host`, and announcing a connection's end.
 final class HTTPManners: ChannelDuplexHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
@@ -14,7 +13,7 @@ final class HTTPManners: ChannelDuplexHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         guard !isRefused else { return }
-        guard case .head(var head) = unwrapInboundIn(data) else {
+        guard case .head(let head) = unwrapInboundIn(data) else {
             return context.fireChannelRead(data)
         }
         guard head.headers["host"].count <= 1 else {
@@ -25,10 +24,8 @@ final class HTTPManners: ChannelDuplexHandler {
             let word = HTTPResponseHead(version: .http1_1, status: .continue)
             context.writeAndFlush(wrapOutboundOut(.head(word)), promise: nil)
         }
-        // The one spelling that Hummingbird knows.
-        if head.endsConnection { head.headers.replaceOrAdd(name: "connection", value: "close") }
         unanswered.append(head)
-        context.fireChannelRead(wrapInboundOut(.head(head)))
+        context.fireChannelRead(data)
     }
 
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {

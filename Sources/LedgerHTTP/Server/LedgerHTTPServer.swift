@@ -1,18 +1,17 @@
 import ConnectionLimits
-import Hummingbird
 package import Logging
 package import NIOCore
+import NIOHTTP1
 package import Replica
 import ServiceLifecycle
 
 /// Serves reads, health and metrics of one node over HTTP/1.1 until it is told to stop.
 ///
-/// Hummingbird owns the listening socket, the connections and everything that isn't hot; a
-/// ``ConnectionHandler`` in front of it answers the reads on each connection's own event loop.
+/// A ``ConnectionHandler`` answers reads on each connection's own event loop. It passes all other requests
+/// on to ``OperationsResponder``.
 /// Give it to the process's one `ServiceGroup`: graceful shutdown reaches it through there.
 package struct LedgerHTTPServer: Service {
-    private let application: Application<OperationsResponder>
-    private let connections = ConnectionTasks()
+    private let listener: HTTPListener
     private let feed: Feed
     private let vitals: VitalsWatch
     /// Where the feed's source lives.
@@ -37,49 +36,65 @@ package struct LedgerHTTPServer: Service {
         let samples = { @Sendable in
             samples() + places.samples(of: "http") + buffers.samples(of: "http")
         }
-        feed = Feed(node: node, limits: limits.feed, logger: logger)
+        let feed = Feed(node: node, limits: limits.feed, logger: logger)
+        self.feed = feed
         feedLoop = eventLoopGroup.next()
         vitals = VitalsWatch(node: node, http: metrics, samples: samples)
         let service = ReadService(node: node, configuration: configuration)
         let carts = configuration.carts ?? CartService(node: node, limits: limits, logger: logger)
-        application = Application(
-            responder: OperationsResponder(
-                node: node,
-                metrics: metrics,
-                feed: feed,
-                watch: vitals,
-                limits: limits,
-                session: SessionResponder(
-                    doorkeeper: configuration.doorkeeper,
-                    cookie: .node,
-                    isSecure: configuration.prepareChannel != nil
-                ),
-                pages: PageResponder(configuration.storefront),
-                holds: HoldResponder(carts: carts, limits: limits),
-                samples: samples
+        let responder = OperationsResponder(
+            node: node,
+            metrics: metrics,
+            feed: feed,
+            watch: vitals,
+            limits: limits,
+            session: SessionResponder(
+                doorkeeper: configuration.doorkeeper,
+                cookie: .node,
+                isSecure: configuration.prepareChannel != nil
             ),
-            server: .ledger(
+            pages: PageResponder(configuration.storefront),
+            holds: HoldResponder(carts: carts, limits: limits),
+            samples: samples
+        )
+        let serveHTTP1: ChannelPreparation = { channel in
+            let reads = ConnectionHandler(
+                channel: channel,
                 service: service,
                 metrics: metrics,
                 limits: limits,
                 feed: feed,
                 places: places,
-                buffers: buffers,
-                tasks: connections,
-                prepareChannel: configuration.prepareChannel,
-                takeHTTP2: configuration.takeHTTP2
-            ),
-            configuration: ApplicationConfiguration(
-                address: .hostname(configuration.host, port: configuration.port),
-                backlog: limits.backlogMax,
-                availableConnectionsDelegate: .maximum(limits.heldConnectionsMax, logger: logger)
-            ),
-            onServerRunning: { channel in
-                if let address = channel.localAddress { await onServerRunning(address) }
-            },
-            eventLoopGroupProvider: .shared(eventLoopGroup),
-            logger: logger
-        )
+                buffers: buffers
+            )
+            try channel.serveHTTP1(
+                limits: NIOHTTPDecoderLimitConfiguration(
+                    fieldBytes: limits.headerFieldBytesMax,
+                    totalBytes: limits.headerBytesMax,
+                    fields: limits.headerFieldsMax
+                ),
+                handlers: [reads],
+                responder: ResponderHandler(responder, idleTimeout: nil)
+            )
+        }
+        listener = HTTPListener(
+            host: configuration.host,
+            port: configuration.port,
+            backlog: limits.backlogMax,
+            connectionsMax: limits.heldConnectionsMax,
+            eventLoopGroup: eventLoopGroup,
+            onListening: onServerRunning
+        ) { channel in
+            try configuration.prepareChannel?(channel)
+            guard let takeHTTP2 = configuration.takeHTTP2 else { return try serveHTTP1(channel) }
+            try channel.pipeline.syncOperations.addHandler(
+                PrefaceReader(
+                    timeout: limits.firstRequestTimeout,
+                    http1: serveHTTP1,
+                    http2: takeHTTP2
+                )
+            )
+        }
     }
 
     /// Serves until graceful shutdown or cancellation; throws when the address can't be had.
@@ -87,7 +102,7 @@ package struct LedgerHTTPServer: Service {
         feed.start(on: feedLoop)
         defer { feed.stop(on: feedLoop) }
         async let _ = vitals.run()
-        try await connections.outlast { try await application.run() }
+        try await listener.run()
     }
 }
 

@@ -2,7 +2,7 @@ import ConnectionLimits
 import NIOCore
 import NIOHTTP1
 
-/// Keeps a connection of a ``SmallServer`` within the places and the memory that all of them share.
+/// Keeps a connection of a small server within the places and the memory that all of them share.
 final class PlaceKeeper: ChannelDuplexHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundIn = HTTPServerResponsePart
@@ -24,7 +24,7 @@ final class PlaceKeeper: ChannelDuplexHandler {
         occupant = Occupant(channel)
         share = BufferShare(of: buffers, for: occupant)
         #if os(Linux)
-        // Hummingbird's timeout doesn't run amid an answer. A socket that refuses this has ended.
+        // The idle timeout doesn't run during a response. A socket that refuses this has ended.
         try? channel.syncOptions?.setOption(
             .tcpOption(Self.deafnessOption),
             value: SocketOptionValue(clamping: deafness.nanoseconds / 1_000_000)

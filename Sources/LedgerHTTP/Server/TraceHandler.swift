@@ -2,7 +2,7 @@ import NIOCore
 import NIOHTTP1
 import Replica
 
-/// Follows the requests on a connection of a ``SmallServer``.
+/// Follows the requests on a connection of a small server.
 ///
 /// It passes the client's address to the responder, returns the trace ids, and writes the access log.
 final class TraceHandler: ChannelDuplexHandler {

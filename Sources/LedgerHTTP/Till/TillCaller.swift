@@ -1,7 +1,7 @@
-import Hummingbird
 import Ledger
 import LedgerAPI
 import NIOCore
+import NIOHTTP1
 import Replica
 
 /// Who asks something of a store's agent over HTTP.
@@ -15,17 +15,16 @@ struct TillCaller: Sendable {
     private let path: String
 
     init(
-        _ request: Request,
+        _ request: HTTPRequest,
         to route: TillRoute,
-        on channel: any Channel,
         _ doorkeeper: Doorkeeper?
     ) {
         self.doorkeeper = doorkeeper
-        self.channel = channel
+        channel = request.channel
         token = HTTPCaller.token(in: request, or: .till)
         origin = RequestOrigin(request)
         need = route.need
-        path = request.uri.path
+        path = String(request.head.uri.prefix { $0 != "?" })
     }
 
     /// Throws unless they may do it now; what takes long asks again.

@@ -1,8 +1,8 @@
 import AgentCore
-import Hummingbird
 import Ledger
 import LedgerAPI
 import NIOCore
+import NIOHTTP1
 import Replica
 import Synchronization
 
@@ -78,12 +78,7 @@ extension TillResponder {
     }
 
     /// Server-sent events: the status at once, and again whenever it has changed.
-    func follow(as caller: TillCaller, omitsBody: Bool) throws(Problem) -> Response {
-        var fields = HTTPFields()
-        fields[.contentType] = "text/event-stream"
-        fields[.cacheControl] = "no-store"
-        fields[.xContentTypeOptions] = "nosniff"
-        guard !omitsBody else { return Response(status: .ok, headers: fields) }
+    func follow(as caller: TillCaller) throws(Problem) -> HTTPResponse {
         let following = followers.add(1, ordering: .relaxed).newValue
         guard following <= limits.followersMax else {
             followers.subtract(1, ordering: .relaxed)
@@ -91,10 +86,13 @@ extension TillResponder {
         }
         let place = FollowerPlace(self)
         let events = StatusEvents(desk: desk, limits: limits, caller: caller, place: place)
-        return Response(
-            status: .ok,
-            headers: fields,
-            body: ResponseBody(asyncSequence: events)
+        return HTTPResponse(
+            status: 200,
+            headers: [
+                "content-type": "text/event-stream", "cache-control": "no-store",
+                "x-content-type-options": "nosniff",
+            ],
+            body: .stream { try await events.run(send: $0) }
         )
     }
 }

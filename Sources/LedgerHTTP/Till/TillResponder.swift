@@ -1,8 +1,8 @@
 import AgentCore
-import Hummingbird
 import Ledger
 import LedgerAPI
 import NIOCore
+import NIOHTTP1
 import Replica
 import Synchronization
 
@@ -14,13 +14,6 @@ import Foundation
 
 /// Answers the tills of a store, and whoever looks at them.
 final class TillResponder: HTTPResponder {
-    /// The connection that a request came on.
-    struct Context: InitializableFromSource {
-        let channel: any Channel
-
-        init(source: ApplicationRequestContextSource) { channel = source.channel }
-    }
-
     let desk: any StoreDesk
     let limits: TillLimits
     /// It listens on this machine alone, and so is known by its names alone.
@@ -49,27 +42,22 @@ final class TillResponder: HTTPResponder {
         session = SessionResponder(doorkeeper: doorkeeper, cookie: .till, isSecure: isSecure)
     }
 
-    func respond(to request: Request, context: Context) async throws -> Response {
-        let omitsBody = request.method == .head
+    func respond(to request: HTTPRequest) async throws -> HTTPResponse {
         do {
-            return try await answer(request, context, omitsBody)
+            return try await answer(request)
         } catch let problem as Problem {
-            return problem.reply.response(omitsBody: omitsBody, isShared: false)
+            return problem.reply.response(isShared: false)
         } catch is DeskClosed {
             let problem = Problem(.notReady, detail: "the agent is stopping")
-            return problem.reply.response(omitsBody: omitsBody, isShared: false)
+            return problem.reply.response(isShared: false)
         }
     }
 
-    private func answer(
-        _ request: Request,
-        _ context: Context,
-        _ omitsBody: Bool
-    ) async throws -> Response {
-        try LocalHost.check(request.head.authority, isLocal: isLocal)
+    private func answer(_ request: HTTPRequest) async throws -> HTTPResponse {
+        try LocalHost.check(request[header: "host"], isLocal: isLocal)
         let (route, query) = Self.target(request)
         if route == .other { throw Problem.notFound }
-        let caller = TillCaller(request, to: route, on: context.channel, doorkeeper)
+        let caller = TillCaller(request, to: route, doorkeeper)
         try await caller.check()
         guard route.allow.contains(request.method.rawValue) else {
             var problem = Problem(.methodNotAllowed, detail: "allowed are \(route.allow)")
@@ -81,18 +69,18 @@ final class TillResponder: HTTPResponder {
             guard query.isEmpty else {
                 throw Problem.invalidQuery("no parameters are known here")
             }
-            return try await write(to: route, request).response(omitsBody: false, isShared: false)
+            return try await write(to: route, request).response(isShared: false)
         case .file(let name): return pages.respond(to: request, file: name)
         case .session:
-            return await session.respond(to: request).response(omitsBody: false, isShared: false)
-        case .changes: return try follow(as: caller, omitsBody: omitsBody)
+            return await session.respond(to: request).response(isShared: false)
+        case .changes: return try follow(as: caller)
         default:
-            return try await read(route, query).response(omitsBody: omitsBody, isShared: false)
+            return try await read(route, query).response(isShared: false)
         }
     }
 
-    private static func target(_ request: Request) -> (TillRoute, ArraySlice<UInt8>) {
-        let bytes = Array((request.head.path ?? "/").utf8)
+    private static func target(_ request: HTTPRequest) -> (TillRoute, ArraySlice<UInt8>) {
+        let bytes = Array(request.head.uri.utf8)
         guard let mark = bytes.firstIndex(of: UInt8(ascii: "?")) else {
             return (TillRoute(bytes[...]), [])
         }
@@ -101,7 +89,7 @@ final class TillResponder: HTTPResponder {
 
     // MARK: Writes
 
-    private func write(to route: TillRoute, _ request: Request) async throws -> Reply {
+    private func write(to route: TillRoute, _ request: HTTPRequest) async throws -> Reply {
         try request.checkSendsJSON()
         let id = try request.idempotencyKey()
         let held = writes.add(1, ordering: .relaxed).newValue

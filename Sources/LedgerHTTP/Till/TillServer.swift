@@ -1,7 +1,6 @@
 package import AgentCore
 import ConnectionLimits
 package import Ledger
-package import Logging
 package import NIOCore
 package import Replica
 import ServiceLifecycle
@@ -45,7 +44,7 @@ package struct TillServer: Service {
     package typealias Forward =
         @Sendable (Ledger.Request, _ timeout: Duration) async -> SubmitResult
 
-    private let server: SmallServer<TillResponder>
+    private let server: HTTPListener
 
     /// Prepares a server; nothing listens before `run`.
     ///
@@ -58,7 +57,6 @@ package struct TillServer: Service {
     ///   - prepareChannel: Adds what each connection needs below HTTP, such as TLS.
     ///   - forward: Asks the cluster for what only it can do.
     ///   - eventLoopGroup: Whose loops serve.
-    ///   - logger: For what goes wrong.
     ///   - onServerRunning: Called once it listens, with the address that it got.
     package init(
         desk: any StoreDesk,
@@ -69,10 +67,9 @@ package struct TillServer: Service {
         prepareChannel: ChannelPreparation? = nil,
         forward: @escaping Forward = { _, _ in .noLeader },
         eventLoopGroup: any EventLoopGroup,
-        logger: Logger,
         onServerRunning: @escaping @Sendable (SocketAddress) async -> Void = { _ in }
     ) {
-        server = SmallServer(
+        server = .small(
             TillResponder(
                 desk: desk,
                 limits: limits,
@@ -86,8 +83,7 @@ package struct TillServer: Service {
             limits: limits,
             prepareChannel: prepareChannel,
             eventLoopGroup: eventLoopGroup,
-            logger: logger,
-            onServerRunning: onServerRunning
+            onListening: onServerRunning
         )
     }
 

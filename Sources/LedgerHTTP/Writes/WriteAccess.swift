@@ -1,4 +1,3 @@
-import Hummingbird
 import Ledger
 import LedgerAPI
 import Replica
@@ -22,7 +21,7 @@ enum WriteAccess: Sendable {
     }
 
     /// Who asks; nil where everybody may do everything.
-    func grant(for request: Hummingbird.Request) throws(Problem) -> AccessGrant? {
+    func grant(for request: HTTPRequest) throws(Problem) -> AccessGrant? {
         switch self {
         case .nobody:
             throw Problem(
@@ -31,7 +30,7 @@ enum WriteAccess: Sendable {
             )
         case .everybody: return nil
         case .admitted(let doorkeeper):
-            let name = HTTPCaller.told(HTTPCaller.nameField, request).flatMap { Ledger.Actor($0) }
+            let name = request[header: HTTPCaller.nameField].flatMap { Ledger.Actor($0) }
             // What was taken from somebody a moment ago is taken.
             // The token in the node's own data directory has no grant that a name would find.
             let grant =

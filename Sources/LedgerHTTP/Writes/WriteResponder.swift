@@ -1,7 +1,7 @@
-import Hummingbird
 import Ledger
 import LedgerAPI
 import NIOCore
+import NIOHTTP1
 import Replica
 import Synchronization
 
@@ -24,9 +24,9 @@ final class WriteResponder: Sendable {
     }
 
     /// The answer to a request for a route that is ``Route/isOfShops``.
-    func respond(to request: Hummingbird.Request, _ target: RequestTarget) async -> Reply {
+    func respond(to request: HTTPRequest, _ target: RequestTarget) async -> Reply {
         do throws(Problem) {
-            guard request.method == .post else { throw .methodNotAllowed(target.route) }
+            guard request.method == .POST else { throw .methodNotAllowed(target.route) }
             let grant = try access.grant(for: request)
             try request.checkSendsJSON()
             guard target.query.isEmpty else { throw .invalidQuery("no parameters are known here") }

@@ -45,8 +45,7 @@ struct StaffService: Service {
             port: address.port,
             limits: limits,
             prepareChannel: wire?.preparation(for: .http),
-            eventLoopGroup: loops,
-            logger: logger
+            eventLoopGroup: loops
         )
     }
 

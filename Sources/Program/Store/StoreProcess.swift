@@ -90,8 +90,7 @@ struct StoreProcess {
             doorkeeper: doorkeeper,
             prepareChannel: try preparation(of: configuration.http, for: .http),
             forward: forward,
-            eventLoopGroup: loops,
-            logger: logger
+            eventLoopGroup: loops
         ) { [logger] address in
             logger.notice(
                 "store agent started",

@@ -189,7 +189,6 @@ func withTill(
         limits: limits,
         doorkeeper: doorkeeper,
         eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
-        logger: logger,
         onServerRunning: { continuation.yield($0) }
     )
     let group = ServiceGroup(configuration: .init(services: [server], logger: logger))
