@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #ifndef ESTOQUE_VERSION
-#define ESTOQUE_VERSION "unpackaged"
+#define ESTOQUE_VERSION "0.3.0"
 #endif
 
 static char **arguments;

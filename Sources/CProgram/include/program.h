@@ -1,7 +1,7 @@
 #ifndef ESTOQUE_PROGRAM_H
 #define ESTOQUE_PROGRAM_H
 
-/// The version as which the program was packaged.
+/// The release's number. In a package, the time and hash of the commit follow it.
 const char *estoque_version(void);
 
 /// What the program was started with: its name, the arguments, and a null at the end. Swift reads them from /proc,
