@@ -43,6 +43,16 @@ enum DemoPrint {
         )
     }
 
+    /// The pages to open in a browser, one on each line.
+    static func addresses(_ cluster: LocalCluster, _ stores: [DemoStore]) -> [String] {
+        guard let node = cluster.nodes.last else { return [] }
+        let scheme = cluster.clientFolder == nil ? "http" : "https"
+        return [
+            "  storefront    \(scheme)://\(node.http)/",
+            "  operations    \(scheme)://\(node.http)/ops",
+        ] + stores.map { "  till          http://\($0.http)/ (\($0.location))" }
+    }
+
     /// What was found, and whether all is well.
     static func conclude(
         _ score: Score,

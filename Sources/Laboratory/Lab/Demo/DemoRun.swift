@@ -117,7 +117,8 @@ struct DemoRun: Sendable {
             cluster: cluster,
             scoreboard: scoreboard,
             duration: duration,
-            isTerminal: Terminal.outIsTerminal
+            isTerminal: Terminal.outIsTerminal,
+            addresses: DemoPrint.addresses(cluster, stores)
         )
         let watch = ClusterWatch(cluster: cluster, scoreboard: scoreboard)
         let storeWatch = StoreWatch(stores: stores, scoreboard: scoreboard)

@@ -8,15 +8,20 @@ struct DemoScreen: Sendable {
     /// How long it will take; nil until somebody ends it.
     let duration: Duration?
     let isTerminal: Bool
+    /// The addresses to open. Without a duration, the output ends with them.
+    let addresses: [String]
 
     private static let redrawInterval = Duration.milliseconds(200)
     private static let lineInterval = Duration.seconds(2)
+    /// Without a duration, lines of progress stop when the drills are over, so that the addresses stay in view.
+    private static let quietAfter = Duration.seconds(25)
 
     /// Shows until it is cancelled, then once more.
     func run() async {
         var drawn = 0
         var rate = RateMeter()
         var lastLine = Duration.zero
+        var isQuiet = false
         while !Task.isCancelled {
             try? await Task.sleep(for: Self.redrawInterval)
             let score = scoreboard.take()
@@ -25,7 +30,13 @@ struct DemoScreen: Sendable {
                 draw(score, rate.perSecond, &drawn)
             } else {
                 for event in score.events { Terminal.out(event) }
-                if scoreboard.elapsed - lastLine >= Self.lineInterval {
+                if duration == nil, scoreboard.elapsed >= Self.quietAfter {
+                    if !isQuiet || !score.events.isEmpty {
+                        Terminal.out("\nThe shops stay open until Ctrl-C.")
+                        for address in addresses { Terminal.out(address) }
+                    }
+                    isQuiet = true
+                } else if scoreboard.elapsed - lastLine >= Self.lineInterval {
                     lastLine = scoreboard.elapsed
                     Terminal.out(line(score, rate.perSecond))
                     if let agents = agents(score) { Terminal.out(agents) }
@@ -79,6 +90,7 @@ struct DemoScreen: Sendable {
                 + "\(DemoText.number(score.reads)) answers",
         ]
         return lines + score.stores.map { "  store agent   \($0.text)" }
+            + (duration == nil ? [""] + addresses : [])
     }
 
     private func reservations(_ score: Score) -> String {
