@@ -57,7 +57,7 @@ def local_cluster(binary, directory, base):
 
 def run(command, binary, base, exports=""):
     command = re.sub(r"127\.0\.0\.1:70(\d\d)", lambda port: f"127.0.0.1:{base + int(port[1])}", command)
-    command = command.replace("$PWD/.build/release", str(pathlib.Path(binary).parent))
+    command = command.replace("$PWD/.build/debug", str(pathlib.Path(binary).parent))
     done = subprocess.run(["bash", "-c", f"{exports}\n{command}"], cwd=ROOT, timeout=60, text=True,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     return command, done
