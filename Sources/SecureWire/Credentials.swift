@@ -107,7 +107,8 @@ struct Credentials: Sendable {
         } catch {
             throw CertificateProblem(
                 "\(folder.path): \(CertificateFolder.key) isn't the key of "
-                    + "\(CertificateFolder.certificate), or neither can be used (\(error))"
+                    + "\(CertificateFolder.certificate), or neither can be used (\(error)). Copy both files from the "
+                    + "same certificate, which needs the key usage digitalSignature"
             )
         }
     }

@@ -32,7 +32,7 @@ import Testing
             "estoque.v1.BookService",
             [
                 "ListHistory", "GetStockAsOf", "SearchItems", "ListTable", "WatchChanges",
-                "Verify", "Backup", "SetRetention", "GetRetention",
+                "Verify", "Backup", "ReadVolume", "SetRetention", "GetRetention",
             ]
         ),
         (

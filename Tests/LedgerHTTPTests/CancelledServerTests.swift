@@ -10,7 +10,7 @@ import Testing
     private let loop = MultiThreadedEventLoopGroup.singleton.next()
 
     @Test(arguments: [false, true])
-    func `survives a connection that it has accepted and not begun to serve`(
+    func `closes a connection that it has accepted and not begun to serve`(
         isTill: Bool
     )
         async throws
@@ -31,9 +31,8 @@ import Testing
         try await loop.submit {}.get()
         running.cancel()
         _ = await running.result
-        try await visitor.close()
-        connection.close(promise: nil)
-        try await connection.closeFuture.get()
+        #expect(!connection.isActive)
+        try await visitor.closeFuture.get()
     }
 
     private func server(

@@ -26,7 +26,7 @@ extension ConnectionHandler {
             }
         case .malformed(let problem): refuse(problem)
         case .inputClosed where isStreaming: context?.close(promise: nil)
-        case .inputClosed: context?.fireUserInboundEventTriggered(ChannelEvent.inputClosed)
+        case .inputClosed: inputClosed()
         }
     }
 

@@ -263,6 +263,19 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         }
     }
 
+    /// The client has closed its side, but may still be reading replies.
+    func inputClosed() {
+        flushIfNeeded()
+        guard case .idle = phase, let encoder else {
+            context?.fireUserInboundEventTriggered(ChannelEvent.inputClosed)
+            return
+        }
+        // An empty write completes when everything before it has been sent.
+        encoder.writeAndFlush(NIOAny(ByteBuffer())).whenComplete { [channel = encoder.channel] _ in
+            channel.close(promise: nil)
+        }
+    }
+
     private func quiesce(_ event: Any) {
         isQuiescing = true
         switch phase {

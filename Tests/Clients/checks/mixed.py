@@ -7,10 +7,11 @@ import types
 from checks.apart import apart
 from checks.archive import back_up, new_folder, restore
 from checks.asking import ask, level, line, stocked
-from checks.backup import founded, joined, kill, run
+from checks.backup import exported, founded, joined, kill, run
 from checks.recalls import availability, hold, node_flag
 from checks.runner import check, eventually
 from checks.store_agent import StoreAgent
+from checks.upgrades import RELEASE
 
 RELEASED = os.environ.get("CLIENTS_RELEASED")
 
@@ -41,10 +42,20 @@ def both_programs_give_each_other_copies_and_step_back_until_something_new_is_us
                 assert run(program, "cluster", "verify", *at(first, old, new))["isWell"]
             assert level(old, sku, location).on_hand == 98
 
-            novelty = [cluster.binary, "item", "upsert", "chá verde", "--title", "Chá", "--price", "1", "--currency", "EUR", *at(first)]
-            assert subprocess.run(novelty, capture_output=True, timeout=60).returncode != 0
-            restart(old, cluster)
-            eventually(lambda: subprocess.run(novelty, capture_output=True, timeout=60).returncode == 0, 60, "all read it")
+            if RELEASE == "0.1.0":
+                novelty = [cluster.binary, "item", "upsert", "chá verde", "--title", "Chá", "--price", "1", "--currency", "EUR", *at(first)]
+                assert subprocess.run(novelty, capture_output=True, timeout=60).returncode != 0
+                restart(old, cluster)
+                eventually(lambda: subprocess.run(novelty, capture_output=True, timeout=60).returncode == 0, 60, "all read it")
+            else:
+                def grant_has_a_reason():
+                    run(cluster, "access", "grant", "ana", "--role", "reader", *at(first))
+                    return any(row["reason"] == "GRANT_READER" for row in exported(cluster, "journal", *at(old))[0])
+
+                assert not grant_has_a_reason()
+                restart(old, cluster)
+                cluster.wait_ready(old, 30)
+                eventually(grant_has_a_reason, 60, "the feature version has risen")
             assert level(old, sku, location).on_hand == 98
             restart(old, released)
             assert old.process.wait(timeout=30) != 0

@@ -1,21 +1,26 @@
 """What the released program has written opens whole; nodes tell which program they run.
 
-`released/COMMIT` has three nodes and the agent of `porto`, all killed, the agent with five sales untold; and the exports
+`Tests/Released/VERSION` has three nodes and the agent of `porto`, all killed, the agent with five sales untold; and the exports
 that the same program had made of them.
 """
 import csv
 import json
+import os
 import pathlib
+import re
 import subprocess
 
 from checks import agents
-from checks.backup import exported, kill, run
+from checks.archive import restore
+from checks.backup import exported, founded, kill, run
 from checks.cluster import Cluster
 from checks.http_reads import http_ask
 from checks.metrics import exposition, samples
 from checks.runner import check, eventually
 
-RELEASED = pathlib.Path(__file__).parent.parent / "released"
+RELEASES = pathlib.Path(__file__).parents[2] / "Released"
+RELEASE = os.environ.get("CLIENTS_RELEASE")
+CLUSTER_ID_OF_0_2_0 = "aced3aa9816fb9d307530c9e404fb30f"
 
 
 def holds_what(file, rows, columns=None):
@@ -26,23 +31,30 @@ def holds_what(file, rows, columns=None):
         assert all(row[name] == wanted[name] for name in columns or wanted), (file.name, row, wanted)
 
 
-@check
-def the_data_of_the_released_program_opens_whole(cluster):
-    work = cluster.nodes[0].directory / "released"
+def unpacked(cluster, name):
+    work = cluster.nodes[0].directory / name
     work.mkdir()
-    for packed in (RELEASED / "5bb1487").iterdir():
+    for packed in (RELEASES / RELEASE).iterdir():
         subprocess.run(["tar", "-xf", packed, "-C", work], check=True)
+    return work
+
+
+def the_data_that_the_release_stored_opens_whole(cluster):
+    work = unpacked(cluster, "released")
     # Of a stopped node, since holds expire as soon as it runs.
     for what in ("items", "locations", "offers", "stock", "reservations", "journal"):
         rows, _ = exported(cluster, what, "--data", work / "data/n1")
-        if what == "journal":
+        if what == "journal" and RELEASE == "0.1.0":
             # The agent was heard of once more between the exports and the kill.
             assert rows.pop()["kind"] == "SUBMIT_FACTS"
         holds_what(work / f"{what}.csv", rows)
     old = Cluster(cluster.binary, work / "data")
     nodes = ("--node", ",".join(f"127.0.0.1:{node.rpc_port}" for node in old.nodes))
     try:
-        old.start(lambda node: ("--cluster-id", json.loads((work / "status.json").read_text())["clusterID"]))
+        cluster_id = json.loads((work / "status.json").read_text())["clusterID"] if RELEASE == "0.1.0" else CLUSTER_ID_OF_0_2_0
+        old.start(lambda node: ("--cluster-id", cluster_id))
+        if RELEASE != "0.1.0":
+            assert run(old, "access", "list", *nodes)["grants"] == json.loads((work / "access.json").read_text())["grants"]
         with agents.agent(old, "porto", work / "data/agent") as till:
             eventually(lambda: agents.has_told_all(till), 60, "the agent has told its sales")
         holds_what(work / "stock-after-agent.csv", exported(old, "stock", *nodes)[0], ("sku", "location", "book"))
@@ -54,9 +66,26 @@ def the_data_of_the_released_program_opens_whole(cluster):
             one.close()
 
 
+def the_backup_and_archive_that_the_release_stored_are_restored(cluster):
+    work = unpacked(cluster, "released-backup")
+    folder = work / "data/backups"
+    with founded(cluster, folder.parent, "r1", lambda new: restore(cluster, folder, "r1", peer=new.peer)) as node:
+        at = ("--node", f"127.0.0.1:{node.rpc_port}")
+        for what in ("items", "locations", "offers", "stock", "reservations"):
+            holds_what(work / f"{what}.csv", exported(cluster, what, *at)[0])
+        assert run(cluster, "cluster", "verify", *at)["isWell"]
+
+
+if RELEASE:
+    check(the_data_that_the_release_stored_opens_whole)
+if RELEASE == "0.2.0":
+    check(the_backup_and_archive_that_the_release_stored_are_restored)
+
+
 @check
 def each_node_tells_the_versions_of_all(cluster):
     version = subprocess.run([cluster.binary, "--version"], capture_output=True, text=True).stdout.split()[1].rstrip(",")
+    assert re.fullmatch(r"\d+\.\d+\.\d+(\+.*)?", version), version
     node = cluster.followers()[0]
     for members in (lambda: run(cluster, "cluster", "status", "--node", f"127.0.0.1:{node.rpc_port}")["members"],
                     lambda: http_ask(node, "/v1/cluster").json["members"]):

@@ -89,6 +89,7 @@ final class FakeNode: LedgerNode {
                 members: state.members
             )
             status.clocks = state.clocks
+            status.hasCaughtUp = state.isReady
             return status
         }
     }

@@ -113,7 +113,7 @@ import Testing
 
     @Test func `members change by steps whose majorities meet`() throws {
         let joint = try #require(Configuration(voters: ["n1", "n4"], outgoing: members.voters))
-        let left = try #require(Configuration(voters: ["n1", "n4"]))
+        let left = try #require(Configuration(voters: ["n1", "n4"], retired: ["n2", "n3"]))
         let learner = try #require(Configuration(voters: members.voters, learners: ["n4"]))
         #expect(try follow([learner, members, joint, left]) == left)
         #expect(throws: Violation.self) { try follow([left]) }

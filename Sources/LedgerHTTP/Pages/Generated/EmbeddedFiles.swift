@@ -1555,6 +1555,8 @@ export const portuguese = {
   "Answered even when the node has all the connections that it serves.": "Respondido mesmo com o nó no limite de conexões.",
   "Whether the node can read": "Se o nó pode ler",
   "It has loaded its own state.": "Ele carregou seu estado.",
+  "Whether the node has caught up since it started": "Se o nó se atualizou desde que foi iniciado",
+  "Wait for this before you restart the next node. A later outage does not change it.": "Espere por isto antes de reiniciar o próximo nó. Uma falha posterior não altera a resposta.",
   "Whether the node can have something written": "Se o nó pode encaminhar gravações",
   "A leader is known, and this node refuses no writes.": "Há um líder conhecido, e este nó não recusa gravações.",
   "Counters and gauges for Prometheus": "Contadores e medidores para o Prometheus",
