@@ -210,6 +210,8 @@ let package = Package(
         // The laboratory, in Sources/Laboratory: nothing above knows it.
         // Disks and rows in memory.
         .target(name: "Doubles", dependencies: ["AgentCore", "Ledger", "RaftLog", "Threads"]),
+        // Loopback ports for local clusters.
+        .target(name: "FreePorts"),
         // What clients saw, and whether a correct ledger could have done it; knows no node.
         .target(name: "Histories", dependencies: ["Ledger"]),
         // Whole clusters in one thread, out of a seed: production's code over simulated edges.
@@ -225,7 +227,7 @@ let package = Package(
             name: "Lab",
             dependencies: [
                 "Program", "AgentCore", "GRPCWire", "Ledger", "LedgerAPI", "LedgerClient",
-                "LedgerStore", "SecureWire", "Simulation", "StoreAgent",
+                "FreePorts", "LedgerStore", "SecureWire", "Simulation", "StoreAgent",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "Histogram", package: "hdrhistogram-swift"),
                 .product(name: "NIOCore", package: "swift-nio"),
@@ -316,7 +318,7 @@ let package = Package(
             name: "NodeTests",
             dependencies: [
                 "Doubles", "TestSupport", "Replica", "Raft", "Ledger", "RaftLog", "LedgerStore",
-                "LedgerHTTP", "LoopRest", "RaftTransport",
+                "FreePorts", "LedgerHTTP", "LoopRest", "RaftTransport",
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
                 .product(name: "Logging", package: "swift-log"),
@@ -433,8 +435,7 @@ let package = Package(
             name: "EstoqueTests",
             dependencies: [
                 "TestSupport", "Program", "Lab", "LedgerStore", "AgentCore", "GRPCWire", "Ledger",
-                "LedgerAPI",
-                "LedgerClient",
+                "FreePorts", "LedgerAPI", "LedgerClient",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
@@ -460,7 +461,7 @@ let package = Package(
 )
 
 for target in package.targets
-where ["Doubles", "Histories", "Simulation", "Lab"].contains(target.name) {
+where ["Doubles", "FreePorts", "Histories", "Simulation", "Lab"].contains(target.name) {
     target.path = "Sources/Laboratory/\(target.name)"
 }
 
@@ -511,7 +512,7 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
     ]
 }
 
-// For all of `cluster/test`: where the tests spend their time, optimizing saves more than it takes.
+// For `cluster/build`: the tests spend their time in these targets, so optimizing them saves more than it costs.
 if Context.environment["BUILD_OPTIMIZED_CORES"] != nil {
     let busiest = [
         "Bytes", "Raft", "RaftLog", "RaftTransport", "Ledger", "LedgerStore", "Replica",

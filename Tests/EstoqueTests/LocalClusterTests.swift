@@ -1,13 +1,14 @@
 import Foundation
+import FreePorts
 import Testing
 
 @testable import Lab
 @testable import Program
 
 @Suite(.serialized) struct LocalClusterTests {
-    @Test func `free ports are different, and below those of outgoing connections`() throws {
-        let ports = try FreePorts.take(50)
-        #expect(Set(ports).count == 50)
+    @Test func `a free port is handed out only once, even while nobody has bound it`() throws {
+        let ports = try (0..<30).flatMap { _ in try FreePorts.take(20) }
+        #expect(Set(ports).count == 600)
         #expect(ports.allSatisfy { (15_000..<65_536).contains($0) })
     }
 

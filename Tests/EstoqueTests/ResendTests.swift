@@ -10,7 +10,7 @@ struct ResendTests {
     private static let line = Data(
         """
         {"position":8121,"time":"2027-01-04T10:00:00Z","kind":"sell","request":{"requestId":"r1","actor":"ana",\
-        "lines":[{"sku":"tea","location":"porto","quantity":"2"}]}}
+        "lines":[{"sku":"tea","locationId":"porto","quantity":"2"}]}}
         """.utf8
     )
 

@@ -20,15 +20,14 @@ from estoque.v1 import reads_pb2, types_pb2
 COUNTED_CALLS = pathlib.Path(__file__).parent.parent / "counted_calls.c"
 Counts = collections.namedtuple("Counts", "allocations syncs pages unsynced_pages_max unsent_bytes_max")
 
-# For each reservation, at the three nodes together, of a debug build: as `cluster/test` makes it, or a plain one.
+# For each reservation, at the three nodes together, of the program that `cluster/build` makes.
 # A tenth more fails. Whoever makes it less lowers the figure.
-IS_OPTIMIZED = "BUILD_OPTIMIZED_CORES" in os.environ
 USUAL = {
-    "alone": {"allocations": 330 if IS_OPTIMIZED else 1_540, "syncs": 3.1},
-    "in a session": {"allocations": 42 if IS_OPTIMIZED else 200},
+    "alone": {"allocations": 330, "syncs": 3.1},
+    "in a session": {"allocations": 42},
 }
 # The less that a reservation costs, the more it takes to stand out from what idle nodes do.
-SESSIONS = 60 if IS_OPTIMIZED else 10
+SESSIONS = 60
 
 
 def counts(node, process=None):

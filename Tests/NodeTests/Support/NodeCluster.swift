@@ -1,3 +1,4 @@
+import FreePorts
 import Ledger
 import Logging
 import NIOCore
@@ -27,7 +28,7 @@ actor NodeCluster {
         change: @escaping @Sendable (inout NodeSettings) -> Void = { _ in }
     ) throws {
         directory = try TemporaryDirectory()
-        let ports = try freePorts(count)
+        let ports = try FreePorts.take(count)
         members = try (0..<count).map { place in
             let id = try #require(NodeID("n\(place + 1)"))
             return (id, PeerAddress(host: "127.0.0.1", port: ports[place]))

@@ -1,3 +1,4 @@
+import FreePorts
 import LedgerClient
 
 /// Where one node of a local cluster listens, and where it keeps its files.

@@ -1,3 +1,4 @@
+import FreePorts
 import LedgerClient
 import NIOCore
 import NIOPosix
