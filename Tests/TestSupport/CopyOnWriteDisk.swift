@@ -19,7 +19,7 @@ package final class CopyOnWriteDisk: Sendable {
         try shell(
             """
             trap 'rm -f "$1.image"' EXIT
-            truncate -s 64M "$1.image" && mkfs.btrfs -q -m single "$1.image" && mkdir "$1" && mount -o loop "$1.image" "$1"
+            truncate -s 64M "$1.image" && mkfs.btrfs -q -m single "$1.image" && mkdir "$1" && mount -o loop,nodiscard "$1.image" "$1"
             """
         )
     }
@@ -43,7 +43,21 @@ package final class CopyOnWriteDisk: Sendable {
         )
     }
 
-    package func free() throws { try shell(#"rm "$1/ballast" && sync -f "$1""#) }
+    /// Deletes what `fill` wrote, and waits until the file system reports free space.
+    package func free() throws {
+        // Metadata stays short of space until a kernel thread has released the empty block groups.
+        try shell(
+            """
+            rm "$1/ballast" || exit
+            for attempt in $(seq 600); do
+                btrfs filesystem sync "$1"
+                [ "$(stat -f -c %a "$1")" = 0 ] || exit 0
+                sleep 0.1
+            done
+            exit 1
+            """
+        )
+    }
 
     private func shell(_ command: String) throws {
         let process = Process()
