@@ -56,7 +56,9 @@ struct ServiceTests {
         let count = limits.connectionsMax
         // One connection stands in for all of them.
         limits.concurrentStreamsMax = count + 1
-        try await EchoServer.run(limits: limits, clientLimits: limits, router: router) { _, client in
+        try await EchoServer.run(limits: limits, clientLimits: limits, router: router) {
+            _,
+            client in
             let path = "/grpc.health.v1.Health/Watch"
             let served = Probe<Bool>()
             let calls = try await client.eventLoop.submit {

@@ -12,19 +12,25 @@ struct HTTPRequest: Sendable {
     let head: HTTPRequestHead
     /// The connection on which it arrived.
     let channel: any Channel
-    /// Returns the next chunk of the body, or nil at its end. It throws if the client breaks off.
+    /// Returns the next chunk of the body, or nil at its end.
+    ///
+    /// It throws if the client breaks off.
     let nextBodyChunk: @Sendable () async throws -> ByteBuffer?
 
     var method: HTTPMethod { head.method }
 
-    /// The value of a header. Repeated headers are joined with commas.
+    /// The value of a header.
+    ///
+    /// Repeated headers are joined with commas.
     subscript(header name: String) -> String? {
         let values = head.headers[name]
         return values.isEmpty ? nil : values.joined(separator: ", ")
     }
 }
 
-/// A response. Its body is left out if the request's method was `HEAD`.
+/// A response.
+///
+/// Its body is left out if the request's method was `HEAD`.
 struct HTTPResponse: Sendable {
     typealias Send = @Sendable (ByteBuffer) async throws -> Void
 
@@ -40,7 +46,9 @@ struct HTTPResponse: Sendable {
 }
 
 extension Reply {
-    /// The reply as a responder returns it. `isShared` lets scripts of other origins read it.
+    /// The reply as a responder returns it.
+    ///
+    /// `isShared` lets scripts of other origins read it.
     func response(isShared: Bool) -> HTTPResponse {
         var headers = HTTPHeaders()
         if let contentType { headers.add(name: "content-type", value: contentType) }

@@ -34,7 +34,9 @@ final class ResponderHandler: ChannelDuplexHandler {
     private var isQuiescing = false
     private var isClosing = false
 
-    /// `idleTimeout` limits each wait for the client. It is nil where another handler does that.
+    /// `idleTimeout` limits each wait for the client.
+    ///
+    /// It is nil where another handler does that.
     init(_ responder: any HTTPResponder, idleTimeout: TimeAmount?) {
         self.responder = responder
         self.idleTimeout = idleTimeout
@@ -232,7 +234,9 @@ final class ResponderHandler: ChannelDuplexHandler {
 }
 
 extension Channel {
-    /// Adds the handlers of an HTTP/1.1 server. `handlers` see each request before `responder` does.
+    /// Adds the handlers of an HTTP/1.1 server.
+    ///
+    /// `handlers` see each request before `responder` does.
     func serveHTTP1(
         limits: NIOHTTPDecoderLimitConfiguration,
         handlers: [any ChannelHandler],

@@ -115,7 +115,9 @@ package struct VolumeShelf: Sendable {
         }
     }
 
-    /// Checks every byte of a volume. A damaged file is renamed, so that it counts as missing from then on.
+    /// Checks every byte of a volume.
+    ///
+    /// A damaged file is renamed, so that it counts as missing from then on.
     package func isSound(_ volume: Volume) -> Bool {
         (try? VolumeFile(volume, at: path(volume), by: reading).check()) != nil
     }

@@ -19,7 +19,9 @@ struct BackupLabel: Equatable, Sendable {
     /// It is what one node had, and no majority was asked.
     var isUnconfirmed = false
     var ledger = LedgerID.legacy
-    /// The last journal row that the node had dropped. Volumes up to there are not expected beside the backup.
+    /// The last journal row that the node had dropped.
+    ///
+    /// Volumes up to there are not expected beside the backup.
     var droppedThrough: UInt64 = 0
     /// How the node was secured, so that a restore doesn't leave the ledger open.
     var hadRoles = false

@@ -1,7 +1,9 @@
 import Raft
 import Replica
 
-/// The log that a backup or an archive file was taken from. Positions are comparable only within one origin.
+/// The log that a backup or an archive file was taken from.
+///
+/// Positions are comparable only within one origin.
 ///
 /// A restore keeps the ledger's identity and changes the cluster's id. Wiping all nodes does the opposite.
 struct LogOrigin: Hashable, CustomStringConvertible {

@@ -9,7 +9,9 @@ struct StartSettings {
     var volumes: String?
     var archive: String?
 
-    /// Where the production guide puts them. If they are elsewhere, the node refuses to start, and stays closed.
+    /// Where the production guide puts them.
+    ///
+    /// If they are elsewhere, the node refuses to start, and stays closed.
     private static let certificates = "/etc/estoque/certificates"
 
     /// The result of a restore or a recovery, which ends with the command that starts the node.

@@ -7,7 +7,9 @@ import Foundation
 struct Settings {
     private let values: [String: String]
 
-    /// `flags` has a key for every known setting. Any other name in the environment or the file is an error.
+    /// `flags` has a key for every known setting.
+    ///
+    /// Any other name in the environment or the file is an error.
     init(flags: [String: String?], environment: [String: String], file: String?) throws {
         let names = Set(flags.keys)
         let fromEnvironment = try Self.read(environment: environment, names)

@@ -23,7 +23,9 @@ public struct Configuration: Hashable, Sendable {
     public internal(set) var addresses: [MemberAddress]
     /// What entries may hold: each member understands this level and those below it, and so must whoever joins.
     public internal(set) var level: UInt8
-    /// The identity of the ledger. The log's first entry sets it, and every later configuration keeps it.
+    /// The identity of the ledger.
+    ///
+    /// The log's first entry sets it, and every later configuration keeps it.
     public internal(set) var ledger = LedgerID.legacy
 
     /// Sorts the lists and drops repeats; nil unless the invariant holds.

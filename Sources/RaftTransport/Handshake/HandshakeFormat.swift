@@ -23,7 +23,9 @@ enum HandshakeFormat {
         )
     }
 
-    /// Appends the ledger's identity if the node knows it. It is the last field of a payload.
+    /// Appends the ledger's identity if the node knows it.
+    ///
+    /// It is the last field of a payload.
     static func write(_ ledger: LedgerID?, to buffer: inout ByteBuffer) {
         guard let ledger else { return }
         buffer.writeMultipleIntegers(ledger.high, ledger.low, endianness: .big)

@@ -27,7 +27,9 @@ package final class LedgerBinding: Sendable {
         unlink(path)
     }
 
-    /// Binds the agent if it is not bound yet. An empty identity, as nodes of earlier releases report, is accepted.
+    /// Binds the agent if it is not bound yet.
+    ///
+    /// An empty identity, as nodes of earlier releases report, is accepted.
     ///
     /// - Throws: ``Mismatch`` if the agent is bound to another ledger.
     package func check(_ ledger: String) throws(Mismatch) {

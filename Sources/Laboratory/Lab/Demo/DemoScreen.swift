@@ -8,7 +8,9 @@ struct DemoScreen: Sendable {
     /// How long it will take; nil until somebody ends it.
     let duration: Duration?
     let isTerminal: Bool
-    /// The addresses to open. Without a duration, the output ends with them.
+    /// The addresses to open.
+    ///
+    /// Without a duration, the output ends with them.
     let addresses: [String]
 
     private static let redrawInterval = Duration.milliseconds(200)
