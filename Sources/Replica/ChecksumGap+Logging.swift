@@ -9,7 +9,7 @@ extension ChecksumGap {
             logger.notice("the database has no page checksums yet; computing them")
         case .dropped:
             logger.warning(
-                "dropped the page checksums, because another program wrote the database or its header is damaged; computing them again"
+                "dropped the page checksums and will compute them again, because another program wrote the database or its header has changed"
             )
         case .noSpace:
             logger.warning(

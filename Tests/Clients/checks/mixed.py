@@ -60,7 +60,7 @@ def both_programs_give_each_other_copies_and_step_back_until_something_new_is_us
             restart(old, released)
             assert old.process.wait(timeout=30) != 0
             (old.directory / "v2.pid").unlink()
-            assert "can't be read" in old.log, old.log
+            assert ("can't be read" if RELEASE == "0.1.0" else "a later version has written it") in old.log, old.log
             assert not any("is damaged;" in node.log for node in (first, old, new))
 
 
