@@ -11,7 +11,7 @@ package struct CartToken: Equatable, Sendable {
     /// 22 characters in base64url are 128 bits.
     package static let charactersMin = 22
     package static let charactersMax = 128
-    /// What a caller is told whose text is no secret.
+    /// The error message for an invalid token.
     package static let requirement =
         "must be \(charactersMin) to \(charactersMax) random characters"
     /// The gRPC metadata that carries it.

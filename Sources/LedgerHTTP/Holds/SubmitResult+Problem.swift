@@ -18,7 +18,7 @@ extension SubmitResult {
 }
 
 extension Problem {
-    /// What a write is told that needs a read which can't be had.
+    /// Returns the error for a write that depends on a read, when that read has failed.
     static func unreadable(_ failure: ReadFailure) -> Problem {
         switch failure {
         case .notReady: Problem(.notReady)

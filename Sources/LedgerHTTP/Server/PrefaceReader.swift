@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Tells HTTP/1 from gRPC on a port that they share, by the first bytes of a connection.
+/// Detects from its first bytes whether a connection on a shared port uses HTTP/1 or gRPC.
 ///
 /// It holds those bytes back until the protocol's handlers are in place, and then removes itself.
 final class PrefaceReader: ChannelInboundHandler, RemovableChannelHandler {
