@@ -58,8 +58,8 @@ import Testing
             Issue.record("nothing is known of the sixth position")
             return
         }
-        #expect(ring.news(from: 2) == nil)
-        #expect(ring.news(from: 3)?.items.map(\.number) == [3, 4, 5])
+        #expect(ring.news(from: 2).first == 3)
+        #expect(ring.news(from: 3).items.map(\.number) == [3, 4, 5])
     }
 
     @Test func `an item's last record is told from those that it makes needless`() {
@@ -68,7 +68,7 @@ import Testing
             [record("a", 1), record("b", 1), record("a", 2), record("a", 3, at: "y")],
             through: Position(3)
         )
-        let items = ring.news(from: 1)?.items ?? []
+        let items = ring.news(from: 1).items
         #expect(items.map(\.wholeIsLast) == [false, true, false, true])
         #expect(items.map(\.placedIsLast) == [false, true, true, true])
     }
@@ -77,7 +77,7 @@ import Testing
         let ring = FeedRing(recordsMax: 10)
         ring.append([record("a", 1)], through: Position(1))
         ring.clear(at: Position(50))
-        #expect(ring.news(from: 2) == nil)
+        #expect(ring.news(from: 2).first == 3)
         guard case .compacted = search(ring, ["a"], after: 49) else {
             Issue.record("nothing before is known")
             return
@@ -104,8 +104,8 @@ import Testing
         #expect(positions(search(ring, after: 2)) == [3])
         #expect(ring.standing.floor == Position(0))
         // Of those who read the ring, each is told of it once.
-        #expect(ring.news(from: 2)?.gaps.map(\.position) == [Position(2)])
-        #expect(ring.news(from: 3)?.gaps.isEmpty == true)
+        #expect(ring.news(from: 2).gaps.map(\.position) == [Position(2)])
+        #expect(ring.news(from: 3).gaps.isEmpty)
     }
 
     @Test func `the oldest of too many gaps is forgotten with all before it`() {
@@ -115,7 +115,7 @@ import Testing
             ring.append([record("a", position)], gaps: [gap], through: Position(position))
         }
         #expect(ring.standing.floor == Position(2))
-        #expect(ring.news(from: 3)?.gaps.map(\.position) == [Position(3), Position(4)])
+        #expect(ring.news(from: 3).gaps.map(\.position) == [Position(3), Position(4)])
         #expect(ring.count == 2)
         #expect(positions(search(ring, at: ["y"], after: 2)) == [])
         #expect(isCompacted(search(ring, at: ["y"], after: 1), from: 2))
@@ -133,7 +133,7 @@ import Testing
             ring.append([record("a", position)], through: Position(position))
         }
         #expect(ring.standing.floor == Position(1))
-        #expect(ring.news(from: 2)?.gaps.isEmpty == true)
+        #expect(ring.news(from: 2).gaps.isEmpty)
     }
 
     /// The search along keys, and in parts, finds what looking through all records finds.

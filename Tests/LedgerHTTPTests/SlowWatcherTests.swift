@@ -121,6 +121,23 @@ private struct HubFixture {
         }
     }
 
+    @Test func `are reset by a restart of the feed only if they joined before it`() async throws {
+        try await onLoop { eventLoop in
+            var fixture = HubFixture(FeedLimits(), on: eventLoop)
+            let (early, late) = (FakeClient(), FakeClient())
+            _ = try fixture.follow("after=0", early)
+            fixture.position = 42
+            fixture.ring.clear(at: Position(42))
+            // The hub has not been woken yet when the second watcher joins.
+            let watcher = try fixture.follow("after=42", late)
+            fixture.change("s1")
+            fixture.hub.run()
+            #expect(early.events.map(\.event) == ["reset"] && early.hasEnded)
+            #expect(late.events.map(\.id) == ["43"] && !late.hasEnded)
+            fixture.hub.remove(watcher)
+        }
+    }
+
     @Test func `get nothing twice when a write makes room at once`() async throws {
         try await onLoop { eventLoop in
             var limits = FeedLimits()
@@ -307,7 +324,7 @@ private struct HubFixture {
             fixture.hub.run()
             #expect(clients.map(\.events.count) == [0, 0, 0, 0, 1, 0, 0, 0, 0, 0])
             // All that are told of it share its bytes.
-            let news = fixture.ring.news(from: 1)?.items ?? []
+            let news = fixture.ring.news(from: 1).items
             let once = news[0].record.encoded(.whole).bytes
             let again = news[0].record.encoded(.whole).bytes
             #expect(once.storageCapacity == again.storageCapacity)

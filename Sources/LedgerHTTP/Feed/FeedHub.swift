@@ -65,13 +65,12 @@ final class FeedHub {
     /// Takes what is new in the ring to those whom it concerns.
     func run() {
         guard !isFlushing else { return }
-        guard let news = ring.news(from: next) else {
-            missEverything()
-            return
-        }
+        let news = ring.news(from: next)
+        let hasMissedRecords = next < news.first
         next = news.standing.next
         position = news.standing.position
         freshness = news.standing.freshness
+        if hasMissedRecords { resetWatchers(joinedBefore: news.first) }
         for gap in news.gaps { resetWatchers(concernedBy: gap) }
         for item in news.items { deliver(item) }
         considerAhead()
@@ -145,17 +144,15 @@ final class FeedHub {
         }
     }
 
-    /// The ring has dropped what this hub had not delivered, or begun anew.
-    private func missEverything() {
-        let standing = ring.standing
-        next = standing.next
-        position = standing.position
-        freshness = standing.freshness
+    /// Resets the watchers that have missed records, which the ring dropped before this hub delivered them.
+    ///
+    /// A watcher that joined after the loss has read the ring by itself, and has missed nothing.
+    private func resetWatchers(joinedBefore first: UInt64) {
         for slice in slices {
-            for watcher in slice where watcher.state == .live { reset(watcher, .compacted) }
+            for watcher in slice where watcher.state == .live && watcher.next < first {
+                reset(watcher, .compacted)
+            }
         }
-        considerAhead()
-        report()
     }
 
     func report() {

@@ -162,22 +162,24 @@ final class FeedRing: Sendable {
 
     /// What came from a number on.
     struct News: Sendable {
+        /// The number of the oldest record that the ring still has.
+        var first: UInt64
         var items: [Item]
         var gaps: [FeedGap]
         var standing: Standing
     }
 
-    /// The records from a number on; nil when some of them are gone.
-    func news(from number: UInt64) -> News? {
+    /// Returns the records from a number on, or from the oldest one if some of them are gone.
+    func news(from wanted: UInt64) -> News {
         content.withLock { content in
-            guard number >= content.first else { return nil }
+            let number = max(wanted, content.first)
             var items: [Item] = []
             items.reserveCapacity(Int(content.standing.next - number))
             for number in number..<content.standing.next {
                 items.append(item(number, content))
             }
             let gaps = content.gaps.filter { $0.number >= number }
-            return News(items: items, gaps: gaps, standing: content.standing)
+            return News(first: content.first, items: items, gaps: gaps, standing: content.standing)
         }
     }
 
