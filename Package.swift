@@ -1,7 +1,311 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// The rooms of the house and the floors below that each may import from (see docs/architecture.md).
+// A module may import only what is listed here. docs/architecture.md says what each module does.
+
+/// Code that knows nothing of stock or consensus.
+let support: [Target] = [
+    module("Bytes", in: "Sources/Support"),
+    module("Threads", in: "Sources/Support", imports: ["CLinux"]),
+]
+
+/// Sockets, TLS, gRPC and HTTP.
+let network: [Target] = [
+    module("GRPCCodes", in: "Sources/Network"),
+    module("NetSupport", in: "Sources/Network", imports: [.nioCore, .nioPosix]),
+    module(
+        "SecureWire",
+        in: "Sources/Network",
+        imports: [.asn1, .crypto, .nioCore, .nioEmbedded, .nioSSL, .nioTLS, .x509]
+    ),
+    module(
+        "GRPCWire",
+        in: "Sources/Network",
+        imports: ["GRPCCodes", "NetSupport", .nioCore, .nioHPACK, .nioHTTP2, .nioPosix]
+    ),
+]
+
+/// Raft, and a replica of any state machine.
+let replication: [Target] = [
+    module("Raft", in: "Sources/Replication", imports: ["Bytes"]),
+    module(
+        "RaftLog",
+        in: "Sources/Replication",
+        imports: ["Bytes", "CChecksum", "Raft", "Threads"]
+    ),
+    module(
+        "RaftTransport",
+        in: "Sources/Replication",
+        imports: ["CChecksum", "NetSupport", "Raft", .logging, .nioCore, .nioPosix]
+    ),
+]
+
+/// The rules of the stock ledger, and its database.
+let ledger: [Target] = [
+    module("Ledger", in: "Sources/Ledger", imports: ["Bytes"]),
+    module(
+        "LedgerDatabase",
+        in: "Sources/Ledger",
+        imports: ["Bytes", "CChecksum", "CLinux", "CSQLite", "CZlib", "Ledger", "Threads"]
+    ),
+]
+
+/// The gRPC messages, and the Swift client.
+let api: [Target] = [
+    module(
+        "LedgerAPI",
+        in: "Sources/API",
+        imports: ["Bytes", "GRPCCodes", "Ledger", .crypto, .protobuf],
+        exclude: ["Errors/generate", "Protos"]
+    ),
+    module(
+        "LedgerClient",
+        in: "Sources/API",
+        imports: ["GRPCWire", "Ledger", "LedgerAPI", "SecureWire", .nioCore, .nioPosix, .protobuf]
+    ),
+]
+
+/// A node of the cluster, and the services that it offers.
+let node: [Target] = [
+    module(
+        "Node",
+        in: "Sources/Node",
+        imports: [
+            "Bytes", "CChecksum", "Ledger", "LedgerDatabase", "NetSupport", "Raft", "RaftLog",
+            "RaftTransport", "Threads", .deque, .heap, .logging, .nioCore, .nioPosix,
+        ]
+    ),
+    module(
+        "LedgerHTTP",
+        in: "Sources/Node",
+        imports: [
+            "AgentCore", "CZlib", "Ledger", "LedgerAPI", "LedgerDatabase", "NetSupport", "Node",
+            "Raft", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
+        ],
+        exclude: ["Pages/Web", "Pages/generate"]
+    ),
+    module(
+        "NodeRPC",
+        in: "Sources/Node",
+        imports: [
+            "AgentCore", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase", "Node", "Raft",
+            .nioCore, .protobuf, .serviceLifecycle,
+        ]
+    ),
+]
+
+/// What runs in a store.
+let store: [Target] = [
+    module("AgentCore", in: "Sources/Store", imports: ["Bytes", "Ledger"]),
+    module(
+        "StoreAgent",
+        in: "Sources/Store",
+        imports: [
+            "AgentCore", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "RaftLog",
+            "Threads", .serviceLifecycle,
+        ]
+    ),
+]
+
+/// The `estoque` program.
+let program: [Target] = [
+    module(
+        "Program",
+        in: "Sources/Program",
+        imports: [
+            "AgentCore", "CChecksum", "CProgram", "CZlib", "GRPCWire", "Ledger", "LedgerAPI",
+            "LedgerClient", "LedgerDatabase", "LedgerHTTP", "Node", "NodeRPC", "Raft", "RaftLog",
+            "RaftTransport", "SecureWire", "StoreAgent", "Threads", .argumentParser, .logging,
+            .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
+        ]
+    ),
+    executable("estoque", in: "Sources/Program", imports: ["Program"]),
+]
+
+/// Simulation, load and the demo. No module above imports these.
+let laboratory: [Target] = [
+    module("FreePorts", in: "Sources/Laboratory"),
+    module("Histories", in: "Sources/Laboratory", imports: ["Ledger"]),
+    module(
+        "Doubles",
+        in: "Sources/Laboratory",
+        imports: ["AgentCore", "Ledger", "RaftLog", "Threads"]
+    ),
+    module(
+        "Simulation",
+        in: "Sources/Laboratory",
+        imports: [
+            "AgentCore", "Doubles", "Histories", "Ledger", "LedgerDatabase", "Node", "Raft",
+            "RaftLog",
+        ]
+    ),
+    executable(
+        "Lab",
+        in: "Sources/Laboratory",
+        imports: [
+            "AgentCore", "FreePorts", "GRPCWire", "Ledger", "LedgerAPI", "LedgerClient",
+            "LedgerDatabase", "Program", "SecureWire", "Simulation", "StoreAgent", .argumentParser,
+            .histogram, .nioCore, .nioHTTP1, .nioPosix, .system, .unixSignals,
+        ]
+    ),
+]
+
+/// Tests, and what they share.
+let testing: [Target] = [
+    module("TestSupport", in: "Tests"),
+    executable("WireEcho", in: "Tests", imports: ["GRPCWire", .nioCore, .nioPosix]),
+    module("AgentTesting", in: "Tests", imports: ["AgentCore", "Doubles", "Ledger"]),
+    tests(
+        "AgentCoreTests",
+        imports: ["AgentCore", "AgentTesting", "Doubles", "Ledger", "TestSupport"]
+    ),
+    tests(
+        "ClusterTests",
+        imports: [
+            "Histories", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node", "Raft",
+            "RaftLog", "TestSupport",
+        ]
+    ),
+    tests(
+        "EstoqueTests",
+        imports: [
+            "AgentCore", "FreePorts", "GRPCWire", "Lab", "Ledger", "LedgerAPI", "LedgerClient",
+            "LedgerDatabase", "LedgerHTTP", "Program", "Raft", "SecureWire", "TestSupport",
+            .argumentParser, .nioCore, .nioPosix, .protobuf, .system,
+        ]
+    ),
+    tests(
+        "GRPCWireTests",
+        imports: [
+            "GRPCWire", "NetSupport", "TestSupport", "Threads", .nioCore, .nioEmbedded, .nioHPACK,
+            .nioPosix,
+        ]
+    ),
+    tests("HistoriesTests", imports: ["Histories", "Ledger", "TestSupport"]),
+    tests("LedgerAPITests", imports: ["Ledger", "LedgerAPI", "TestSupport", .protobuf]),
+    tests(
+        "LedgerClientTests",
+        imports: [
+            "GRPCWire", "Ledger", "LedgerAPI", "LedgerClient", "TestSupport", .nioCore, .nioPosix,
+            .protobuf,
+        ]
+    ),
+    tests(
+        "LedgerDatabaseTests",
+        imports: ["CSQLite", "Ledger", "LedgerDatabase", "TestSupport", "Threads"]
+    ),
+    tests(
+        "LedgerHTTPTests",
+        imports: [
+            "AgentCore", "CZlib", "Doubles", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerHTTP",
+            "NetSupport", "Node", "Raft", "TestSupport", .logging, .nioCore, .nioHTTP1, .nioPosix,
+            .serviceLifecycle,
+        ]
+    ),
+    tests("LedgerTests", imports: ["Ledger", "TestSupport"]),
+    tests("NetSupportTests", imports: ["NetSupport", "TestSupport", .nioCore, .nioEmbedded]),
+    tests(
+        "NodeRPCTests",
+        imports: [
+            "AgentCore", "Doubles", "GRPCWire", "Ledger", "LedgerAPI", "LedgerClient",
+            "LedgerDatabase", "Node", "NodeRPC", "Raft", "TestSupport", .nioCore, .nioPosix,
+            .protobuf,
+        ]
+    ),
+    tests(
+        "NodeTests",
+        imports: [
+            "Doubles", "FreePorts", "Ledger", "LedgerDatabase", "LedgerHTTP", "NetSupport", "Node",
+            "Raft", "RaftLog", "RaftTransport", "TestSupport", .logging, .nioCore, .nioPosix,
+            .serviceLifecycle,
+        ]
+    ),
+    tests("RaftLogTests", imports: ["Doubles", "Raft", "RaftLog", "TestSupport", "Threads"]),
+    tests("RaftTests", imports: ["Bytes", "Raft"]),
+    tests(
+        "RaftTransportTests",
+        imports: ["Raft", "RaftTransport", "TestSupport", .logging, .nioCore, .nioPosix]
+    ),
+    tests(
+        "ReplicaTests",
+        imports: [
+            "Ledger", "LedgerDatabase", "Node", "Raft", "RaftTransport", "TestSupport", .nioCore,
+            .nioPosix,
+        ]
+    ),
+    tests(
+        "SecureWireTests",
+        imports: [
+            "GRPCWire", "Raft", "RaftTransport", "SecureWire", "TestSupport", .logging, .nioCore,
+            .nioPosix, .nioSSL,
+        ]
+    ),
+    tests(
+        "SimulationTests",
+        imports: ["AgentCore", "Ledger", "Raft", "Simulation"],
+        exclude: ["Scripts/Scenarios"]
+    ),
+    tests(
+        "StoreAgentTests",
+        imports: [
+            "AgentCore", "AgentTesting", "Doubles", "GRPCWire", "Ledger", "LedgerAPI",
+            "LedgerClient", "LedgerDatabase", "RaftLog", "StoreAgent", "TestSupport", .nioCore,
+            .nioPosix, .protobuf,
+        ]
+    ),
+]
+
+/// Load generators for `Benchmarks/run`.
+let benchmarks: [Target] = [
+    executable("StoreBench", in: "Benchmarks", imports: ["Ledger", "LedgerDatabase"]),
+    module("BenchSupport", in: "Benchmarks", imports: ["Ledger", "LedgerClient", .nioCore]),
+    executable(
+        "FactBench",
+        in: "Benchmarks",
+        imports: [
+            "BenchSupport", "Ledger", "LedgerAPI", "LedgerClient", .argumentParser, .nioCore,
+            .nioPosix,
+        ]
+    ),
+    executable(
+        "SaleBench",
+        in: "Benchmarks",
+        imports: ["BenchSupport", "Ledger", "LedgerClient", .argumentParser]
+    ),
+    executable(
+        "WatchBench",
+        in: "Benchmarks",
+        imports: ["BenchSupport", "Ledger", "LedgerClient", .argumentParser, .nioCore, .nioPosix]
+    ),
+]
+
+/// C code and system libraries.
+let cModules: [Target] = [
+    module("CChecksum", in: "Sources/Support"),
+    module("CLinux", in: "Sources/Support"),
+    // The version is in a module of its own, so that changing it recompiles one small file.
+    .target(
+        name: "CProgram",
+        path: "Sources/Support/CProgram",
+        cSettings: Context.environment["ESTOQUE_VERSION"].map {
+            [.define("ESTOQUE_VERSION", to: "\"\($0)\"")]
+        }
+    ),
+    .systemLibrary(
+        name: "CSQLite",
+        path: "Sources/Support/CSQLite",
+        providers: [.apt(["libsqlite3-dev"])]
+    ),
+    .systemLibrary(name: "CZlib", path: "Sources/Support/CZlib", providers: [.apt(["zlib1g-dev"])]),
+]
+
+/// The Swift example, which is a package of its own when a user copies it.
+let example: Target = .executableTarget(
+    name: "StockExample",
+    dependencies: ["LedgerClient"],
+    path: "cluster/examples/swift/Sources/stock"
+)
+
 let package = Package(
     name: "estoque",
     platforms: [.macOS(.v15)],
@@ -30,444 +334,14 @@ let package = Package(
         .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
     ],
     targets: [
-        // floor 0: C
-        .target(name: "CChecksum"),
-        .target(name: "CLinux"),
-        // A target of its own, so that another version compiles one small file anew.
-        .target(
-            name: "CProgram",
-            cSettings: Context.environment["ESTOQUE_VERSION"].map {
-                [.define("ESTOQUE_VERSION", to: "\"\($0)\"")]
-            }
-        ),
-        .systemLibrary(name: "CSQLite", providers: [.apt(["libsqlite3-dev"])]),
-        .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
-
-        // What the threads of the edges have in common.
-        .target(name: "Threads", dependencies: ["CLinux"]),
-
-        // The one reader of bytes, which each codec extends.
-        .target(name: "Bytes"),
-        // The status codes of gRPC, for the wire and for the API above it.
-        .target(name: "GRPCCodes"),
-        // How whoever connects finds a name's addresses.
-        .target(
-            name: "HostNames",
-            dependencies: [
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-            ]
-        ),
-        // The places and the memory that a server's connections share.
-        .target(
-            name: "ConnectionLimits",
-            dependencies: [.product(name: "NIOCore", package: "swift-nio")]
-        ),
-        // How long work on an event loop lets it look at its sockets.
-        .target(
-            name: "LoopRest",
-            dependencies: [
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-            ]
-        ),
-
-        // floor 1
-        .target(name: "Raft", dependencies: ["Bytes"]),
-        .target(name: "Ledger", dependencies: ["Bytes"]),
-        // The agent of a store: pure, like the two above.
-        .target(name: "AgentCore", dependencies: ["Bytes", "Ledger"]),
-        .target(
-            name: "GRPCWire",
-            dependencies: [
-                "ConnectionLimits", "GRPCCodes", "HostNames", "LoopRest",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "NIOHTTP2", package: "swift-nio-http2"),
-                .product(name: "NIOHPACK", package: "swift-nio-http2"),
-            ]
-        ),
-
-        // TLS, and the certificates that it takes.
-        .target(
-            name: "SecureWire",
-            dependencies: [
-                .product(name: "Crypto", package: "swift-crypto"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOEmbedded", package: "swift-nio"),
-                .product(name: "NIOSSL", package: "swift-nio-ssl"),
-                .product(name: "NIOTLS", package: "swift-nio"),
-                .product(name: "SwiftASN1", package: "swift-asn1"),
-                .product(name: "X509", package: "swift-certificates"),
-            ]
-        ),
-
-        // floor 2
-        .target(name: "RaftLog", dependencies: ["Bytes", "Raft", "CChecksum", "Threads"]),
-        .target(
-            name: "RaftTransport",
-            dependencies: [
-                "Raft", "CChecksum", "HostNames",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "Logging", package: "swift-log"),
-            ]
-        ),
-        .target(
-            name: "LedgerStore",
-            dependencies: ["Bytes", "Ledger", "CSQLite", "CChecksum", "CLinux", "CZlib", "Threads"]
-        ),
-        .target(
-            name: "LedgerAPI",
-            dependencies: [
-                "Bytes", "GRPCCodes", "Ledger",
-                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-                .product(name: "Crypto", package: "swift-crypto"),
-            ],
-            exclude: ["Protos", "Errors/generate"]
-        ),
-
-        // floor 3
-        .target(
-            name: "Replica",
-            dependencies: [
-                "Bytes", "Raft", "Ledger", "RaftLog", "RaftTransport", "LedgerStore", "CChecksum",
-                "LoopRest", "Threads",
-                .product(name: "DequeModule", package: "swift-collections"),
-                .product(name: "HeapModule", package: "swift-collections"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "Logging", package: "swift-log"),
-            ]
-        ),
-        .target(
-            name: "LedgerClient",
-            dependencies: [
-                "GRPCWire", "LedgerAPI", "Ledger", "SecureWire",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-            ]
-        ),
-
-        // The agent of a store as a service: its file, its thread, and the cluster on the other side.
-        .target(
-            name: "StoreAgent",
-            dependencies: [
-                "AgentCore", "Ledger", "LedgerAPI", "LedgerClient", "LedgerStore", "RaftLog",
-                "Threads",
-                .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-            ]
-        ),
-
-        // floor 4
-        .target(
-            name: "LedgerRPC",
-            dependencies: [
-                "AgentCore", "Replica", "Raft", "Ledger", "LedgerAPI", "LedgerStore", "GRPCWire",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-            ]
-        ),
-        .target(
-            name: "LedgerHTTP",
-            dependencies: [
-                "AgentCore", "Replica", "Ledger", "LedgerAPI", "LedgerStore", "Raft", "CZlib",
-                "ConnectionLimits", "LoopRest",
-                .product(name: "Crypto", package: "swift-crypto"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "Logging", package: "swift-log"),
-                .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-            ],
-            // The pages' sources; `generate` puts them into the program.
-            exclude: ["Pages/Web", "Pages/generate"]
-        ),
-
-        // floor 5
-        // The commands of `estoque`; a library, since the laboratory prints and reads files as they do.
-        .target(
-            name: "Program",
-            dependencies: [
-                "Raft", "Ledger", "Replica", "RaftTransport", "LedgerRPC", "LedgerHTTP",
-                "LedgerAPI", "LedgerClient", "LedgerStore", "GRPCWire", "AgentCore",
-                "StoreAgent", "SecureWire", "CProgram", "CZlib", "CChecksum", "RaftLog", "Threads",
-                "ConnectionLimits",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                .product(name: "Logging", package: "swift-log"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-                .product(name: "SystemPackage", package: "swift-system"),
-                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
-            ]
-        ),
-        .executableTarget(name: "estoque", dependencies: ["Program"]),
-
-        // The laboratory, in Sources/Laboratory: nothing above knows it.
-        // Disks and rows in memory.
-        .target(name: "Doubles", dependencies: ["AgentCore", "Ledger", "RaftLog", "Threads"]),
-        // Loopback ports for local clusters.
-        .target(name: "FreePorts"),
-        // What clients saw, and whether a correct ledger could have done it; knows no node.
-        .target(name: "Histories", dependencies: ["Ledger"]),
-        // Whole clusters in one thread, out of a seed: production's code over simulated edges.
-        .target(
-            name: "Simulation",
-            dependencies: [
-                "Doubles", "AgentCore", "Raft", "Ledger", "RaftLog", "LedgerStore", "Replica",
-                "Histories",
-            ]
-        ),
-        // `estoque-lab`: demo, bench, replay, simulate.
-        .executableTarget(
-            name: "Lab",
-            dependencies: [
-                "Program", "AgentCore", "GRPCWire", "Ledger", "LedgerAPI", "LedgerClient",
-                "FreePorts", "LedgerStore", "SecureWire", "Simulation", "StoreAgent",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                .product(name: "Histogram", package: "hdrhistogram-swift"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "SystemPackage", package: "swift-system"),
-                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
-            ]
-        ),
-
-        // tests
-        .executableTarget(
-            name: "WireEcho",
-            dependencies: [
-                "GRPCWire",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-            ],
-            path: "Tests/WireEcho"
-        ),
-        // The example for Swift, which has a package of its own where somebody copies it.
-        .executableTarget(
-            name: "StockExample",
-            dependencies: ["LedgerClient"],
-            path: "cluster/examples/swift/Sources/stock"
-        ),
-        // Benchmarks of the store alone, on ledgers of any size.
-        .executableTarget(
-            name: "StoreBench",
-            dependencies: ["Ledger", "LedgerStore"],
-            path: "Benchmarks/StoreBench"
-        ),
-        // Writes at a steady rate, for measurements.
-        .target(
-            name: "BenchSupport",
-            dependencies: [
-                "Ledger", "LedgerClient", .product(name: "NIOCore", package: "swift-nio"),
-            ],
-            path: "Benchmarks/Support"
-        ),
-        // Thousands of watchers of one node's changes.
-        .executableTarget(
-            name: "WatchBench",
-            dependencies: [
-                "BenchSupport", "Ledger", "LedgerClient",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-            ],
-            path: "Benchmarks/WatchBench"
-        ),
-        // Single sales, beside whatever else is measured.
-        .executableTarget(
-            name: "SaleBench",
-            dependencies: [
-                "BenchSupport", "Ledger", "LedgerClient",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-            ],
-            path: "Benchmarks/SaleBench"
-        ),
-        // Facts of many stores at once.
-        .executableTarget(
-            name: "FactBench",
-            dependencies: [
-                "BenchSupport", "Ledger", "LedgerAPI", "LedgerClient",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-            ],
-            path: "Benchmarks/FactBench"
-        ),
-        .testTarget(name: "RaftTests", dependencies: ["Bytes", "Raft"]),
-        .testTarget(
-            name: "SimulationTests",
-            dependencies: ["Simulation", "Raft", "Ledger"],
-            exclude: ["Scripts/Scenarios"]
-        ),
-        .testTarget(
-            name: "ReplicaTests",
-            dependencies: [
-                "TestSupport", "Replica", "Ledger", "LedgerStore", "Raft", "RaftTransport",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-            ]
-        ),
-        // Real nodes in one process: their files, and what becomes of them.
-        .testTarget(
-            name: "NodeTests",
-            dependencies: [
-                "Doubles", "TestSupport", "Replica", "Raft", "Ledger", "RaftLog", "LedgerStore",
-                "FreePorts", "LedgerHTTP", "LoopRest", "RaftTransport",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "Logging", package: "swift-log"),
-                .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-            ]
-        ),
-        // What the tests of several rooms need: chance with a seed, directories, small disks.
-        .target(name: "TestSupport", path: "Tests/TestSupport"),
-        .testTarget(name: "LedgerTests", dependencies: ["Ledger", "TestSupport"]),
-        // A ledger as agents see it, out of the rules alone.
-        .target(
-            name: "AgentTesting",
-            dependencies: ["Doubles", "AgentCore", "Ledger"],
-            path: "Tests/AgentTesting"
-        ),
-        .testTarget(
-            name: "AgentCoreTests",
-            dependencies: ["Doubles", "AgentCore", "AgentTesting", "Ledger", "TestSupport"]
-        ),
-        .testTarget(
-            name: "StoreAgentTests",
-            dependencies: [
-                "Doubles", "TestSupport", "StoreAgent", "AgentCore", "AgentTesting", "Ledger",
-                "LedgerStore",
-                "LedgerClient", "LedgerAPI", "GRPCWire",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-            ]
-        ),
-        .testTarget(name: "HistoriesTests", dependencies: ["Histories", "Ledger", "TestSupport"]),
-        .testTarget(
-            name: "ConnectionLimitsTests",
-            dependencies: [
-                "ConnectionLimits", "TestSupport",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOEmbedded", package: "swift-nio"),
-            ]
-        ),
-        .testTarget(
-            name: "GRPCWireTests",
-            dependencies: [
-                "GRPCWire", "HostNames", "LoopRest", "TestSupport", "Threads",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOEmbedded", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "NIOHPACK", package: "swift-nio-http2"),
-            ]
-        ),
-        .testTarget(
-            name: "SecureWireTests",
-            dependencies: [
-                "TestSupport", "SecureWire", "RaftTransport", "Raft", "GRPCWire",
-                .product(name: "Logging", package: "swift-log"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "NIOSSL", package: "swift-nio-ssl"),
-            ]
-        ),
-        .testTarget(
-            name: "LedgerAPITests",
-            dependencies: [
-                "TestSupport", "LedgerAPI", "Ledger",
-                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-            ]
-        ),
-        .testTarget(
-            name: "LedgerRPCTests",
-            dependencies: [
-                "Doubles", "TestSupport", "LedgerRPC", "AgentCore", "Replica", "Raft", "Ledger",
-                "LedgerAPI",
-                "LedgerClient",
-                "LedgerStore",
-                "GRPCWire",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-            ]
-        ),
-        .testTarget(
-            name: "LedgerClientTests",
-            dependencies: [
-                "TestSupport", "LedgerClient", "GRPCWire", "LedgerAPI", "Ledger",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-            ]
-        ),
-        .testTarget(
-            name: "RaftTransportTests",
-            dependencies: [
-                "TestSupport", "RaftTransport", "Raft",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "Logging", package: "swift-log"),
-            ]
-        ),
-        .testTarget(
-            name: "RaftLogTests",
-            dependencies: ["Doubles", "RaftLog", "Raft", "TestSupport", "Threads"]
-        ),
-        .testTarget(
-            name: "LedgerHTTPTests",
-            dependencies: [
-                "Doubles", "TestSupport", "LedgerHTTP", "AgentCore", "Replica", "Raft", "Ledger",
-                "LedgerAPI", "LedgerStore", "LoopRest", "CZlib",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "Logging", package: "swift-log"),
-                .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
-            ]
-        ),
-        .testTarget(
-            name: "EstoqueTests",
-            dependencies: [
-                "TestSupport", "Program", "Lab", "LedgerStore", "AgentCore", "GRPCWire", "Ledger",
-                "FreePorts", "LedgerAPI", "LedgerClient",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-            ]
-        ),
-        // Starts the executable beside it, and shares no code with the node but the ledger's rules,
-        // which judge histories there beside a model of their own.
-        .testTarget(
-            name: "ClusterTests",
-            dependencies: [
-                "TestSupport", "Histories", "LedgerClient", "LedgerAPI", "Ledger", "LedgerStore",
-                "Raft",
-                "RaftLog", "Replica",
-                .product(name: "SwiftProtobuf", package: "swift-protobuf"),
-            ]
-        ),
-        .testTarget(
-            name: "LedgerStoreTests",
-            dependencies: ["TestSupport", "LedgerStore", "Ledger", "CSQLite", "Threads"]
-        ),
-    ]
+        cModules, support, network, replication, ledger, api, node, store, program, laboratory,
+        testing, benchmarks, [example],
+    ].flatMap { $0 }
 )
-
-for target in package.targets
-where ["Doubles", "FreePorts", "Histories", "Simulation", "Lab"].contains(target.name) {
-    target.path = "Sources/Laboratory/\(target.name)"
-}
 
 // For `cluster/test --quick`: the targets that need no package.
 if Context.environment["BUILD_CORES_ONLY"] != nil {
-    let cores = ["Raft", "RaftLog", "Ledger", "LedgerStore", "AgentCore"]
+    let cores = ["Raft", "RaftLog", "Ledger", "LedgerDatabase", "AgentCore"]
     let helpers = [
         "Bytes", "Threads", "CChecksum", "CLinux", "CSQLite", "CZlib", "Doubles",
         "AgentTesting", "TestSupport",
@@ -515,7 +389,7 @@ for target in package.targets where ![.system, .plugin, .binary].contains(target
 // For `cluster/build`: the tests spend their time in these targets, so optimizing them saves more than it costs.
 if Context.environment["BUILD_OPTIMIZED_CORES"] != nil {
     let busiest = [
-        "Bytes", "Raft", "RaftLog", "RaftTransport", "Ledger", "LedgerStore", "Replica",
+        "Bytes", "Raft", "RaftLog", "RaftTransport", "Ledger", "LedgerDatabase", "Node",
         "AgentCore", "Doubles", "Histories", "Simulation",
     ]
     // A debug build's assertions stay. With threads a whole module makes the files that SwiftPM expects.
@@ -525,4 +399,50 @@ if Context.environment["BUILD_OPTIMIZED_CORES"] != nil {
     for target in package.targets where busiest.contains(target.name) {
         target.swiftSettings?.append(.unsafeFlags(flags, .when(configuration: .debug)))
     }
+}
+
+func module(
+    _ name: String,
+    in folder: String,
+    imports: [Target.Dependency] = [],
+    exclude: [String] = []
+) -> Target {
+    .target(name: name, dependencies: imports, path: "\(folder)/\(name)", exclude: exclude)
+}
+
+func executable(_ name: String, in folder: String, imports: [Target.Dependency]) -> Target {
+    .executableTarget(name: name, dependencies: imports, path: "\(folder)/\(name)")
+}
+
+func tests(_ name: String, imports: [Target.Dependency], exclude: [String] = []) -> Target {
+    .testTarget(name: name, dependencies: imports, exclude: exclude)
+}
+
+extension Target.Dependency {
+    static var argumentParser: Self {
+        .product(name: "ArgumentParser", package: "swift-argument-parser")
+    }
+    static var asn1: Self { .product(name: "SwiftASN1", package: "swift-asn1") }
+    static var crypto: Self { .product(name: "Crypto", package: "swift-crypto") }
+    static var deque: Self { .product(name: "DequeModule", package: "swift-collections") }
+    static var heap: Self { .product(name: "HeapModule", package: "swift-collections") }
+    static var histogram: Self { .product(name: "Histogram", package: "hdrhistogram-swift") }
+    static var logging: Self { .product(name: "Logging", package: "swift-log") }
+    static var nioCore: Self { .product(name: "NIOCore", package: "swift-nio") }
+    static var nioEmbedded: Self { .product(name: "NIOEmbedded", package: "swift-nio") }
+    static var nioHPACK: Self { .product(name: "NIOHPACK", package: "swift-nio-http2") }
+    static var nioHTTP1: Self { .product(name: "NIOHTTP1", package: "swift-nio") }
+    static var nioHTTP2: Self { .product(name: "NIOHTTP2", package: "swift-nio-http2") }
+    static var nioPosix: Self { .product(name: "NIOPosix", package: "swift-nio") }
+    static var nioSSL: Self { .product(name: "NIOSSL", package: "swift-nio-ssl") }
+    static var nioTLS: Self { .product(name: "NIOTLS", package: "swift-nio") }
+    static var protobuf: Self { .product(name: "SwiftProtobuf", package: "swift-protobuf") }
+    static var serviceLifecycle: Self {
+        .product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
+    }
+    static var system: Self { .product(name: "SystemPackage", package: "swift-system") }
+    static var unixSignals: Self {
+        .product(name: "UnixSignals", package: "swift-service-lifecycle")
+    }
+    static var x509: Self { .product(name: "X509", package: "swift-certificates") }
 }

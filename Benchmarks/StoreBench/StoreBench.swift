@@ -1,5 +1,5 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 
 #if canImport(Glibc)
 import Glibc

@@ -1,9 +1,9 @@
 import Foundation
 import Ledger
-import LedgerStore
+import LedgerDatabase
+import Node
 import Raft
 import RaftLog
-import Replica
 import Testing
 
 extension ClusterTests {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Ledger
 import LedgerAPI
-import LedgerStore
+import LedgerDatabase
 import TestSupport
 import Testing
 

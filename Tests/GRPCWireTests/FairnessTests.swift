@@ -1,8 +1,8 @@
 import Dispatch
 import GRPCWire
-import LoopRest
 import NIOCore
 import NIOPosix
+import NetSupport
 import Testing
 
 /// What shares a loop takes turns, however much one of them has to say.

@@ -1,6 +1,6 @@
-import HostNames
 import NIOCore
 import NIOPosix
+import NetSupport
 import TestSupport
 import Testing
 import Threads

@@ -1,7 +1,7 @@
-import LoopRest
 import NIOCore
 import NIOEmbedded
 import NIOPosix
+import NetSupport
 import Testing
 
 @testable import GRPCWire

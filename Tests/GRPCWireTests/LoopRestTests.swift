@@ -1,7 +1,7 @@
 import Glibc
-import LoopRest
 import NIOCore
 import NIOPosix
+import NetSupport
 import Testing
 
 @Suite(.timeLimit(.minutes(5))) struct LoopRestTests {

@@ -15,7 +15,7 @@ import Testing
     }
 
     @Test func `lists all its rows`() throws {
-        let rows = try text("Sources/LedgerAPI/Errors/ReasonTable.swift").matches(
+        let rows = try text("Sources/API/LedgerAPI/Errors/ReasonTable.swift").matches(
             of: /\("([A-Z_]+)",/
         )
         #expect(Set(rows.map { String($0.1) }) == Set(Reason.all.map(\.rawValue)))
@@ -26,7 +26,7 @@ import Testing
         for reason in Reason.all {
             let parts = ["`\(reason)`", "\(reason.status)", reason.title]
             let isThere = lines.contains { line in parts.allSatisfy { line.contains($0) } }
-            #expect(isThere, "\(reason): run Sources/LedgerAPI/Errors/generate")
+            #expect(isThere, "\(reason): run Sources/API/LedgerAPI/Errors/generate")
         }
     }
 }

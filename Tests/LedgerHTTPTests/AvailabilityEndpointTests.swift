@@ -1,7 +1,7 @@
 import Foundation
 import Ledger
 import NIOCore
-import Replica
+import Node
 import Testing
 
 @Suite struct `the availability endpoint` {

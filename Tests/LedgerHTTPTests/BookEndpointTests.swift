@@ -1,6 +1,6 @@
 import Ledger
-import LedgerStore
-import Replica
+import LedgerDatabase
+import Node
 import Testing
 
 @testable import LedgerHTTP

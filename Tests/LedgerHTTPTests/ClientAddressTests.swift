@@ -1,10 +1,10 @@
-import LedgerStore
+import LedgerDatabase
 import NIOHTTP1
 import TestSupport
 import Testing
 
 @testable import LedgerHTTP
-@testable import Replica
+@testable import Node
 
 /// Whom a request comes from, through whatever proxies.
 @Suite struct ClientAddressTests {

@@ -1,8 +1,8 @@
 import Foundation
 import Ledger
 import NIOCore
+import Node
 import Raft
-import Replica
 import TestSupport
 import Testing
 

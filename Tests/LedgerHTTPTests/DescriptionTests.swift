@@ -1,8 +1,8 @@
 import Ledger
 import LedgerAPI
-import LedgerStore
+import LedgerDatabase
 import NIOCore
-import Replica
+import Node
 import Testing
 
 @testable import LedgerHTTP

@@ -1,5 +1,5 @@
 import Ledger
-import Replica
+import Node
 import Testing
 
 @testable import LedgerHTTP

@@ -1,7 +1,7 @@
 import Ledger
 import LedgerHTTP
 import NIOCore
-import Replica
+import Node
 import TestSupport
 import Testing
 

@@ -2,7 +2,7 @@ import Foundation
 import Ledger
 import LedgerHTTP
 import NIOCore
-import Replica
+import Node
 import TestSupport
 import Testing
 

@@ -1,6 +1,6 @@
 import Ledger
 import NIOCore
-import Replica
+import Node
 import TestSupport
 import Testing
 

@@ -1,9 +1,9 @@
 import Ledger
 import Logging
-import LoopRest
 import NIOCore
 import NIOPosix
-import Replica
+import NetSupport
+import Node
 import TestSupport
 import Testing
 

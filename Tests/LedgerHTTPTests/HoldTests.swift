@@ -1,7 +1,7 @@
 import Ledger
 import LedgerAPI
 import NIOCore
-import Replica
+import Node
 import Testing
 
 @testable import LedgerHTTP

@@ -6,7 +6,7 @@ import NIOPosix
 import Testing
 
 @testable import LedgerHTTP
-@testable import Replica
+@testable import Node
 
 /// The page on which staff bring in files, of a node with roles and of one without.
 @Suite struct ImportPageTests {

@@ -1,6 +1,6 @@
 import Ledger
 import NIOCore
-import Replica
+import Node
 import Testing
 
 @testable import LedgerHTTP

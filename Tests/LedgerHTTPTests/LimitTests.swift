@@ -1,7 +1,7 @@
+import LedgerDatabase
 import LedgerHTTP
-import LedgerStore
 import NIOCore
-import Replica
+import Node
 import TestSupport
 import Testing
 

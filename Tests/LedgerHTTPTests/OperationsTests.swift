@@ -1,5 +1,5 @@
 import Ledger
-import Replica
+import Node
 import Testing
 
 @Suite struct `operations` {

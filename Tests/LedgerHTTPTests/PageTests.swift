@@ -1,6 +1,6 @@
 import Foundation
 import NIOCore
-import Replica
+import Node
 import Testing
 
 @testable import LedgerHTTP
@@ -8,7 +8,7 @@ import Testing
 /// The pages are in the program, as they are in the source, and may do nothing but load from here.
 @Suite struct PageTests {
     private static let web = URL(filePath: #filePath).deletingLastPathComponent()
-        .appending(path: "../../Sources/LedgerHTTP/Pages/Web")
+        .appending(path: "../../Sources/Node/LedgerHTTP/Pages/Web")
 
     @Test func `the program holds every file as it is in the source`() throws {
         let names = try FileManager.default.contentsOfDirectory(atPath: Self.web.path).sorted()

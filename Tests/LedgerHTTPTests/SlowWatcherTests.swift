@@ -1,8 +1,8 @@
 import Ledger
-import LoopRest
 import NIOCore
 import NIOPosix
-import Replica
+import NetSupport
+import Node
 import TestSupport
 import Testing
 

@@ -1,7 +1,7 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
-import Replica
+import Node
 import Testing
 
 @testable import LedgerHTTP

@@ -1,8 +1,8 @@
 import Ledger
 import LedgerAPI
 import NIOCore
+import Node
 import Raft
-import Replica
 import Testing
 
 @testable import LedgerHTTP

@@ -3,7 +3,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// The account of what visitors hold, by itself.
 @Suite struct VisitorHoldsTests {

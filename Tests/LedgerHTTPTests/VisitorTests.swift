@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 @testable import LedgerHTTP
-@testable import Replica
+@testable import Node
 
 /// Visitors take holds over HTTP, as many as they may.
 @Suite struct VisitorTests {

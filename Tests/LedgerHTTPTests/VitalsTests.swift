@@ -1,7 +1,7 @@
 import Ledger
 import NIOCore
+import Node
 import Raft
-import Replica
 import Testing
 
 @testable import LedgerHTTP

@@ -1,11 +1,11 @@
 import Ledger
-import LoopRest
 import NIOCore
+import NetSupport
 import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct AnswerSliceTests {
     @Test func `the first of many answers can leave before the last is made, and each comes once`()

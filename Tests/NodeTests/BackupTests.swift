@@ -1,5 +1,5 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import Logging
 import NIOCore
 import Raft
@@ -9,7 +9,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Backups out of real nodes, and new clusters that go on with an old one's ledger.
 @Suite(.serialized) struct BackupTests {

@@ -1,5 +1,5 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
 import Raft
 import RaftLog
@@ -7,7 +7,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// The books of real nodes: changes, history and levels of the past, wherever they are read.
 @Suite(.serialized) struct BooksTests {

@@ -1,12 +1,12 @@
 import Dispatch
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
 import Raft
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Who waits for the threads that read the database, and what an answer says that took long.
 @Suite(.serialized) struct BusyReaderTests {
@@ -87,7 +87,7 @@ import Testing
     func `so is the wait for a search in old rows`(consistency: Consistency) async throws {
         try await withNode { node in
             let gate = await occupy(node.store.books)
-            let result: Result<Stamped<Sale?>, Replica.ReadFailure> = await withCheckedContinuation
+            let result: Result<Stamped<Sale?>, Node.ReadFailure> = await withCheckedContinuation
             {
                 continuation in
                 node.findRetired(

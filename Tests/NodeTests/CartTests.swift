@@ -2,7 +2,7 @@ import Foundation
 import Ledger
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Carts that ask a real node for holds over HTTP.
 @Suite(.serialized) struct CartTests {

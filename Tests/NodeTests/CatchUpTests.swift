@@ -1,6 +1,6 @@
 import Foundation
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import Logging
 import NIOCore
 import Raft
@@ -8,7 +8,7 @@ import RaftLog
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Nodes that were away, or are new, when the others no longer have the log that they lack.
 @Suite(.serialized) struct CatchUpTests {

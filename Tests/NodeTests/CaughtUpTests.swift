@@ -4,7 +4,7 @@ import Raft
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// The probe that a rolling update waits for.
 @Suite(.serialized) struct CaughtUpTests {

@@ -2,7 +2,7 @@ import Raft
 import RaftLog
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// How much of the log goes.
 @Suite struct `Compaction of the log` {

@@ -7,7 +7,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Nobody waits for a digest that will never come.
 struct DigestTests {

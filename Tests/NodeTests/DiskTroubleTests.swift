@@ -1,7 +1,7 @@
 import Dispatch
 import Doubles
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
 import NIOPosix
 import Raft
@@ -10,7 +10,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Rule 18 with real nodes: disks that stall, and disks that are full.
 @Suite(.serialized) struct DiskTroubleTests {

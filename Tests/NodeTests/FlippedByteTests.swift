@@ -1,7 +1,7 @@
 import Doubles
 import Foundation
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import Logging
 import Raft
 import RaftLog
@@ -9,7 +9,7 @@ import RaftTransport
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Rule 19 for a whole data directory: whatever byte is flipped, a node starts with everything that
 /// was durable, or says what is wrong and what to do.

@@ -1,14 +1,14 @@
 import Foundation
 import Ledger
+import LedgerDatabase
 import LedgerHTTP
-import LedgerStore
 import NIOCore
 import Raft
 import RaftLog
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Clients that follow a node's changes over HTTP while the node's state is replaced by another's.
 @Suite(.serialized) struct FollowerTests {

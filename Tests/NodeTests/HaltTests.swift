@@ -1,9 +1,9 @@
-import LedgerStore
+import LedgerDatabase
 import Raft
 import RaftLog
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct `What has to happen after a halt` {
     @Test(arguments: [

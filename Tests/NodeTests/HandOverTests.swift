@@ -1,13 +1,13 @@
 import Doubles
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
 import Raft
 import RaftLog
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// A leader whose database takes nothing leaves the lead to others, and writes go on.
 @Suite(.serialized) struct HandOverTests {

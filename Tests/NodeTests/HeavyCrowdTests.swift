@@ -5,7 +5,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Many callers at once, each with more work than it looks.
 @Suite(.timeLimit(.minutes(5))) struct HeavyCrowdTests {

@@ -1,11 +1,11 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
 import Raft
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Agents with nothing to tell are heard of on every node, and write nothing.
 @Suite(.serialized) struct IdleStoreTests {

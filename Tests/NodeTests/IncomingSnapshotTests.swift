@@ -1,11 +1,11 @@
 import Doubles
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import Raft
 import RaftLog
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// A state that is being brought here, on a disk that fails, fills up and loses power.
 @Suite struct `An incoming state` {

@@ -4,7 +4,7 @@ import Raft
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Items of real nodes as readers see them: out of memory, and fetched when they aren't there.
 @Suite(.serialized) struct ItemReadTests {

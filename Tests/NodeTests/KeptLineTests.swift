@@ -1,9 +1,9 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import Synchronization
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// When nodes begin to write movements for the lines that a changed cart keeps.
 struct KeptLineTests {

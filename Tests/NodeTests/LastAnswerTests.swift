@@ -5,7 +5,7 @@ import RaftTransport
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// A leader has committed a follower's write, and gets to apply it only when its successor leads.
 @Suite struct LastAnswerTests {

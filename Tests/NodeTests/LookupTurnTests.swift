@@ -4,7 +4,7 @@ import Raft
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Readers who come in thousands wait for each other, and nobody else waits for them.
 @Suite(.timeLimit(.minutes(5))) struct LookupTurnTests {
@@ -76,7 +76,7 @@ import Testing
             let node = try await cluster.node(id)
             try await eventually("it knows its age") { node.status.staleness != nil }
             for other: NodeID in ["n1", "n2", "n3"] where other != id { await cluster.stop(other) }
-            let failure: Replica.ReadFailure? = await withCheckedContinuation { continuation in
+            let failure: Node.ReadFailure? = await withCheckedContinuation { continuation in
                 node.onLoop { loop in
                     let bound = (node.status.staleness ?? .zero) + .milliseconds(300)
                     let level = Consistency.bounded(maxStaleness: bound)

@@ -6,7 +6,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// The connection that brings a leader's answers breaks, while the one to it and its office last.
 @Suite struct LostAnswerTests {

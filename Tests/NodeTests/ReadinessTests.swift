@@ -4,7 +4,7 @@ import Raft
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// An empty node shows nobody an empty catalogue.
 @Suite(.serialized) struct ReadinessTests {

@@ -4,7 +4,7 @@ import Raft
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Real nodes recall allotments from an agent that the test plays.
 @Suite(.serialized) struct RecallTests {

@@ -1,14 +1,14 @@
 import Doubles
 import Foundation
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import Logging
 import Raft
 import RaftLog
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// The exchange of database and log for a fetched state, with the power cut at every call.
 @Suite struct `An exchange of the state` {

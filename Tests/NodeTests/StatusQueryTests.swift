@@ -5,7 +5,7 @@ import RaftTransport
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Nodes that ask each other how they are.
 @Suite(.serialized) struct StatusQueryTests {

@@ -4,7 +4,7 @@ import Raft
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Nodes that start on empty directories with their old settings.
 @Suite(.serialized) struct WipedNodeTests {

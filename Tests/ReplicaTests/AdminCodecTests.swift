@@ -3,7 +3,7 @@ import NIOCore
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// What admins ask and are told travels between nodes.
 @Suite struct AdminCodecTests {

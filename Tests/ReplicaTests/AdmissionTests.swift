@@ -2,7 +2,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 struct AdmissionTests {
     private typealias Node = AdmittingNode

@@ -2,7 +2,7 @@ import Ledger
 import NIOCore
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// An admission before a log that answers when it is told to; an entry has a kibibyte, and begins with its name.
 final class AdmittingNode {

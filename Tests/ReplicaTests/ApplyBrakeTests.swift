@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct ApplyBrakeTests {
     private let limits = NodeLimits()

@@ -1,5 +1,5 @@
+import Node
 import Raft
-import Replica
 import TestSupport
 import Testing
 

@@ -2,7 +2,7 @@ import Ledger
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct `the readers' view` {
     private func item(_ sku: String, title: String = "A thing", price: Int64 = 100) -> Item {

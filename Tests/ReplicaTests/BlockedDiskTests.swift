@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// A node whose ledger can't be written leaves the lead to others, and says so where there are none.
 struct BlockedDiskTests {

@@ -2,7 +2,7 @@ import Ledger
 import NIOCore
 import Testing
 
-@testable import Replica
+@testable import Node
 
 struct BulkLaneTests {
     private typealias Node = AdmittingNode

@@ -1,11 +1,11 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
 import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// What followers are told, who is looked at for it, and what it costs.
 struct ChangeBookTests {

@@ -1,11 +1,11 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
 import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Those who wait for changes, from many threads, at a desk with a reader's thread.
 struct ChangeDeskTests {

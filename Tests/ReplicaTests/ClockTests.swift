@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 private let second: Int64 = 1_000_000
 private let days: Int64 = 3 * 86_400 * second

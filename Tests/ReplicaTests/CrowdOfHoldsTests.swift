@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// The leader's ticks end a crowd of holds, between requests that never cease.
 @Suite struct `A crowd of holds` {

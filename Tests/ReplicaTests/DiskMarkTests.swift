@@ -3,7 +3,7 @@ import Raft
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 struct DiskMarkTests {
     @Test func `rule 27: a log that ends before what had settled in it has forgotten`() {

@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// What earlier programs can't read is written once no member runs one.
 @Suite struct `Levels of entries` {

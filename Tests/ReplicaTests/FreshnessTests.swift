@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct `The freshness certificate is true` {
     let second: UInt64 = 1_000_000_000

@@ -2,7 +2,7 @@ import NIOCore
 import NIOPosix
 import Testing
 
-@testable import Replica
+@testable import Node
 
 struct GatheringTests {
     @Test

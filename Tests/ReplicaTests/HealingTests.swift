@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct `A replica whose state is damaged` {
     private func stocked() throws -> (TestCluster, leader: NodeID) {

@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// A node whose line has become poor doesn't go on leading, nor does it disturb others.
 struct LateLeaderTests {

@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Clients needn't notice that leadership is handed over on purpose.
 @Suite struct `Requests while leadership moves` {

@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct `A node that starts again` {
     @Test func `takes no answer for its own that an earlier life had asked for`() throws {

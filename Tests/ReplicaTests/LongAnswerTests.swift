@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Answers that a follower looks up for itself, since they are too long for the way from the leader.
 struct LongAnswerTests {

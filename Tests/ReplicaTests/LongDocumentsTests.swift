@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@testable import Replica
+@testable import Node
 
 struct LongDocumentsTests {
     private static func id(_ number: Int) -> SaleID { SaleID(unchecked: "sale-\(number)") }

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Whoever asks a follower waits for a lost leader's successor, and no longer.
 struct LostLeaderTests {

@@ -3,7 +3,7 @@ import Raft
 import RaftTransport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Whom a node dials and lets in while the members change.
 @Suite struct PeerDirectoryTests {

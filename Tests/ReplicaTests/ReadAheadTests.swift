@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Short commands are decoded before their turn; none may be applied in the place of another.
 struct ReadAheadTests {

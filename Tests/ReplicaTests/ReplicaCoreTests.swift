@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct `A replica answers requests` {
     func stocked(_ count: Int = 3) throws -> TestCluster {

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// What a node accepts from a caller for its replies and its log.
 @Suite struct RequestTraceTests {

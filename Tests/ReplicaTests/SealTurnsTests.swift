@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 struct SealTurnsTests {
     private let members: [NodeID] = ["n1", "n2", "n3", "n4"]

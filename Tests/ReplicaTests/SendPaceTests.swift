@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 struct SendPaceTests {
     /// n1 leads, and has been writing once a millisecond.

@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// What the digital channel is shown of stores with agents.
 @Suite struct ShelfAvailabilityTests {

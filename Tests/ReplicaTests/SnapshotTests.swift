@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct `A replica brings a state from another` {
     /// n3 lacks what the others have compacted.

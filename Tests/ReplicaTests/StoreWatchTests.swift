@@ -1,7 +1,7 @@
-import LedgerStore
+import LedgerDatabase
 import Testing
 
-@testable import Replica
+@testable import Node
 
 struct StoreWatchTests {
     private func at(_ milliseconds: UInt64) -> NodeInstant {

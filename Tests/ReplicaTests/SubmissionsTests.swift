@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Replica
+@testable import Node
 
 @Suite struct SubmissionsTests {
     private func submission(_ index: Int) -> Submission {

@@ -2,7 +2,7 @@ package import Ledger
 import Raft
 import RaftTransport
 
-@testable import Replica
+@testable import Node
 
 extension InMemoryLedgerState: ReplicaState {
     package typealias Transaction = Position

@@ -2,7 +2,7 @@ import Ledger
 import Raft
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Messages that take their lines much longer than an election timeout.
 struct ThinLineTests {

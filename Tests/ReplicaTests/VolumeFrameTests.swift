@@ -1,8 +1,8 @@
-import LedgerStore
+import LedgerDatabase
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 struct VolumeFrameTests {
     @Test

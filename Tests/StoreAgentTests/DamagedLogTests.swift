@@ -1,6 +1,6 @@
 import AgentCore
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import StoreAgent
 import TestSupport
 import Testing

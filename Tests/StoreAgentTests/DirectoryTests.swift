@@ -2,7 +2,7 @@ import AgentCore
 import Glibc
 import Ledger
 import LedgerClient
-import LedgerStore
+import LedgerDatabase
 import StoreAgent
 import TestSupport
 import Testing

@@ -1,7 +1,7 @@
 import AgentCore
 import Foundation
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import RaftLog
 import Synchronization
 import TestSupport

@@ -1,7 +1,7 @@
 import AgentCore
 import Doubles
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import StoreAgent
 import TestSupport
 import Testing

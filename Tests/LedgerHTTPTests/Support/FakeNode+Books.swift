@@ -1,7 +1,7 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
-import Replica
+import Node
 
 /// What the fake node's books hold, and what they were asked.
 struct FakeBooks: Sendable {

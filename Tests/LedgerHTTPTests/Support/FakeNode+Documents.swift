@@ -1,6 +1,6 @@
 import Ledger
-import LedgerStore
-import Replica
+import LedgerDatabase
+import Node
 
 @testable import LedgerHTTP
 

@@ -1,7 +1,7 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import NIOCore
-import Replica
+import Node
 
 extension FakeNode {
     /// A fact of which everything is said.

@@ -1,6 +1,6 @@
-import LedgerStore
+import LedgerDatabase
 import NIOCore
-import Replica
+import Node
 
 extension FakeNode {
     /// This node has no volumes.

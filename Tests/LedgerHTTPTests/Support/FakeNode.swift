@@ -1,7 +1,7 @@
 import Ledger
 import NIOCore
 import NIOPosix
-import Replica
+import Node
 import Synchronization
 
 import struct Raft.NodeID

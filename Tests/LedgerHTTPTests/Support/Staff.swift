@@ -2,7 +2,7 @@ import Ledger
 import LedgerAPI
 import Logging
 
-@testable import Replica
+@testable import Node
 
 /// Somebody of each role, known by a token; the shop is at `s1`.
 struct Staff {

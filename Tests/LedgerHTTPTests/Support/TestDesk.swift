@@ -5,7 +5,7 @@ import LedgerHTTP
 import Logging
 import NIOCore
 import NIOPosix
-import Replica
+import Node
 import ServiceLifecycle
 import Synchronization
 

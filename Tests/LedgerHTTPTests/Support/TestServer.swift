@@ -2,7 +2,7 @@ import LedgerHTTP
 import Logging
 import NIOCore
 import NIOPosix
-import Replica
+import Node
 import ServiceLifecycle
 
 #if canImport(Glibc)

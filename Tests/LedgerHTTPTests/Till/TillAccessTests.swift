@@ -2,7 +2,7 @@ import AgentCore
 import Ledger
 import LedgerAPI
 import Logging
-import Replica
+import Node
 import Testing
 
 @testable import LedgerHTTP

@@ -1,5 +1,5 @@
 import Ledger
-import Replica
+import Node
 
 @testable import LedgerHTTP
 

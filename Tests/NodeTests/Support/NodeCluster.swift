@@ -9,7 +9,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Real nodes in this process: event loops, sockets on loopback, files in a directory of their own.
 actor NodeCluster {

@@ -1,11 +1,11 @@
 import Ledger
 import NIOCore
-import Replica
+import Node
 
 extension ReplicaNode {
     func tryToRead(
         _ skus: [SKU]
-    ) async -> Result<Stamped<[ItemView?]>, Replica.ReadFailure> {
+    ) async -> Result<Stamped<[ItemView?]>, Node.ReadFailure> {
         await withCheckedContinuation { continuation in
             items(skus, consistency: .stale, deadline: .now() + .seconds(30)) {
                 continuation.resume(returning: $0)

@@ -1,4 +1,4 @@
-@testable import Replica
+@testable import Node
 
 extension ReplicaNode {
     /// Runs something on its loop, and waits for that.

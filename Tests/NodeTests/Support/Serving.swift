@@ -5,7 +5,7 @@ import NIOPosix
 import ServiceLifecycle
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Runs an HTTP server of a node while `body` runs.
 func serving<Value: Sendable>(

@@ -1,11 +1,11 @@
 import Ledger
-import LedgerStore
+import LedgerDatabase
 import Raft
 import RaftLog
 import RaftTransport
 import Testing
 
-@testable import Replica
+@testable import Node
 
 /// Databases and logs that a node could have, made without one.
 enum Stores {

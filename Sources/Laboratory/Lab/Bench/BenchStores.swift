@@ -2,7 +2,7 @@ import AgentCore
 import Foundation
 import Ledger
 import LedgerClient
-import LedgerStore
+import LedgerDatabase
 import Program
 import StoreAgent
 

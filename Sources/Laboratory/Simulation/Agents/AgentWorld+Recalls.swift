@@ -1,6 +1,6 @@
 import AgentCore
 import Ledger
-import Replica
+import Node
 
 /// A request that waits for stores to return allotments.
 struct RecallingRequest {

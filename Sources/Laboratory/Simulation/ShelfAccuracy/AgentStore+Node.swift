@@ -1,7 +1,7 @@
 import AgentCore
 import Doubles
 import Ledger
-import Replica
+import Node
 
 /// What a node does around the rules: lookups, recalls, heartbeats, and marking a silent store as offline.
 extension AgentStore {

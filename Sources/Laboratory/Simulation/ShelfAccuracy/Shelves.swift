@@ -1,5 +1,5 @@
 import Ledger
-import Replica
+import Node
 
 /// How online stock compared with the shelves, and what that cost.
 package struct ShelfAccuracy: Equatable, Sendable {

@@ -1,5 +1,5 @@
 import Ledger
-import Replica
+import Node
 
 /// The usual alternative to Estoque: a till with its own database, and a web shop that syncs with it periodically.
 ///

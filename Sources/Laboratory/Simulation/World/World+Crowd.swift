@@ -1,6 +1,6 @@
 import Ledger
+import Node
 import Raft
-import Replica
 
 /// Holds that are all to run out at one moment.
 struct Crowd: Sendable {

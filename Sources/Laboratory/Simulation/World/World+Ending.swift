@@ -1,9 +1,9 @@
 import Doubles
 import Histories
 import Ledger
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// The way from the last fault to the end: everything is answered, and all nodes agree.
 extension World {

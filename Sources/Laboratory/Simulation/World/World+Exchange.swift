@@ -1,9 +1,9 @@
 import Doubles
 import Ledger
-import LedgerStore
+import LedgerDatabase
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// The exchange of a node's state for one that was brought to it, with production's code, and what a
 /// start makes of one that a crash interrupted.

@@ -1,7 +1,7 @@
 import Doubles
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// What breaks.
 extension World {

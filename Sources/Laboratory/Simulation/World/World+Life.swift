@@ -1,9 +1,9 @@
 import Doubles
 import Ledger
-import LedgerStore
+import LedgerDatabase
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// How a node's process ends without its will.
 enum CrashKind: Sendable {

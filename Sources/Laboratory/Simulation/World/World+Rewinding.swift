@@ -1,8 +1,8 @@
 import Doubles
 import Ledger
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// A machine's disk at one moment, and what was known of it then.
 struct DiskCopy {

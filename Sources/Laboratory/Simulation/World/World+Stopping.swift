@@ -1,8 +1,8 @@
 import Doubles
 import Ledger
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// The end of a process as its owner wishes it.
 extension World {

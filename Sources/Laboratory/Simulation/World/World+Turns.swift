@@ -1,6 +1,6 @@
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// A node's loop: inputs are taken in at once, and worked on together in a turn.
 extension World {

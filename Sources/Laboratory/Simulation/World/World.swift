@@ -1,7 +1,7 @@
 import Ledger
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// A whole cluster with its network, disks, clocks and clients in one thread, out of one seed.
 ///

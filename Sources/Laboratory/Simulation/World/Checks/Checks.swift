@@ -1,8 +1,8 @@
 import Histories
 import Ledger
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// Everything that must hold after every step, and what is known from the steps before.
 ///

@@ -1,5 +1,5 @@
 import Ledger
-import Replica
+import Node
 
 /// A node's two clocks: one that only ever goes on, at a rate of its own, and the wall's.
 struct SimulatedClock: Sendable {

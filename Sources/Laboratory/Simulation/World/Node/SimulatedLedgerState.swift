@@ -1,5 +1,5 @@
 import Ledger
-import Replica
+import Node
 
 /// The digest of a ledger exactly after the entry at a position.
 struct DigestMark: Equatable, Sendable {

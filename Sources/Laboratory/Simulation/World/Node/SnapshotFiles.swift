@@ -1,9 +1,9 @@
 import Doubles
 import Ledger
-import LedgerStore
+import LedgerDatabase
+import Node
 import Raft
 import RaftLog
-import Replica
 import Synchronization
 
 /// A simulated state machine's file: where it stands, and bytes that follow from its digest, so that

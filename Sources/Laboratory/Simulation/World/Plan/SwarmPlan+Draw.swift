@@ -1,6 +1,6 @@
+import Node
 import Raft
 import RaftLog
-import Replica
 
 extension SwarmPlan {
     /// Draws a world.

@@ -1,6 +1,6 @@
+import Node
 import Raft
 import RaftLog
-import Replica
 
 /// What one seed's world is like: which faults it has, how strong, and every size and timer.
 ///

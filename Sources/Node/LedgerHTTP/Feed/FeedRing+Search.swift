@@ -1,0 +1,109 @@
+import Ledger
+import NIOCore
+import Node
+import Synchronization
+
+/// What a watcher has missed.
+extension FeedRing {
+    /// What a filter lets through behind a cursor, in order.
+    enum Search: Sendable {
+        case found([FeedEvent], Standing)
+        /// The first of more, ending with the last one of a position.
+        case part([FeedEvent])
+        /// Something behind the cursor is gone.
+        case compacted(Standing)
+        /// The node has not got there.
+        case ahead(Standing)
+    }
+
+    /// Finds `countMax` events at most, and the rest of the last one's position.
+    func search(
+        _ filter: FeedFilter,
+        after cursor: Position,
+        _ mode: FeedMode,
+        countMax: Int
+    ) -> Search {
+        content.withLock { content in
+            let standing = Self.standing(for: filter, content)
+            guard cursor >= standing.floor else { return .compacted(standing) }
+            guard cursor <= standing.position else { return .ahead(standing) }
+            let known = (0..<content.slots.count).beginning { offset in
+                content.slots[offset: offset].record.position > cursor
+            }
+            let all = content.first + UInt64(known)..<standing.next
+            // More lie so close together that looking at all records finds the first of them sooner.
+            let most = max(countMax, all.count / 16)
+            let keys = filter.keys
+            let indexed =
+                keys.map { numbers(of: $0, from: all.lowerBound, mode, most, content) }
+                ?? numbers(at: filter.places, from: all.lowerBound, most, content)
+            let wanted = indexed == nil ? keys.map(Set.init) : nil
+
+            func search(_ candidates: some Sequence<UInt64>) -> Search {
+                var found: [FeedEvent] = []
+                for number in candidates {
+                    let slot = content[number]
+                    guard let face = filter.face(of: slot.record),
+                        mode == .log || (face == .whole ? slot.wholeIsLast : slot.placedIsLast)
+                    else { continue }
+                    if let wanted, slot.record.key(face).map(wanted.contains) != true { continue }
+                    if found.count >= countMax, found.last?.record.position != slot.record.position
+                    {
+                        return .part(found)
+                    }
+                    found.append(FeedEvent(record: slot.record, face: face))
+                }
+                return .found(found, standing)
+            }
+            return indexed.map { search($0.sorted()) } ?? search(all)
+        }
+    }
+
+    /// Walks back along the records of each key; nil when they are more than `countMax`.
+    private func numbers(
+        of keys: [FeedKey],
+        from first: UInt64,
+        _ mode: FeedMode,
+        _ countMax: Int,
+        _ content: Content
+    ) -> [UInt64]? {
+        var numbers: [UInt64] = []
+        for key in keys {
+            var number = content.last[key] ?? 0
+            while number >= first {
+                guard numbers.count < countMax else { return nil }
+                numbers.append(number)
+                if mode == .latest { break }
+                let slot = content[number]
+                number = slot.record.key(.whole) == key ? slot.beforeWhole : slot.beforePlaced
+            }
+        }
+        return numbers
+    }
+
+    /// The same for the records of locations; none stands for all.
+    private func numbers(
+        at places: [LocationID],
+        from first: UInt64,
+        _ countMax: Int,
+        _ content: Content
+    ) -> [UInt64]? {
+        guard !places.isEmpty else { return nil }
+        var numbers: [UInt64] = []
+        for place in places {
+            var number = first - 1
+            while let next = content.places.next(after: number, of: place) {
+                guard numbers.count < countMax else { return nil }
+                numbers.append(next)
+                number = next
+            }
+        }
+        return numbers
+    }
+}
+
+/// A record as a watcher is told of it.
+struct FeedEvent: Sendable {
+    var record: FeedRecord
+    var face: FeedRecord.Face
+}

@@ -1,0 +1,36 @@
+package import NetSupport
+package import Node
+
+extension BufferBudget {
+    /// As the metrics of a server: `http` or `rpc`.
+    package func samples(of server: String) -> [NodeMetrics.Sample] {
+        [
+            NodeMetrics.Sample(
+                "estoque_\(server)_buffer_bytes",
+                .gauge,
+                Double(bytes),
+                help: "Answers that clients haven't taken, and requests that they haven't finished."
+            ),
+            NodeMetrics.Sample(
+                "estoque_\(server)_connections_cut_off_total",
+                .counter,
+                Double(cutOff),
+                help: "Connections closed because those took more than --buffer-memory."
+            ),
+        ]
+    }
+}
+
+extension Places {
+    /// As the metrics of a server: `http` or `rpc`.
+    package func samples(of server: String) -> [NodeMetrics.Sample] {
+        [
+            NodeMetrics.Sample(
+                "estoque_\(server)_connections_replaced_total",
+                .counter,
+                Double(replaced),
+                help: "Idle connections closed because a new one found no place."
+            )
+        ]
+    }
+}

@@ -1,0 +1,36 @@
+import NIOCore
+import Node
+import Synchronization
+
+/// Reads a node's vitals also while nobody looks: who is called to a fault comes after it has begun.
+final class VitalsWatch: Sendable {
+    private let kept = Mutex(Vitals(startedAt: .now()))
+    private let read: @Sendable () -> Vitals.Reading
+
+    init(
+        node: any LedgerNode,
+        http: HTTPMetrics,
+        samples: @escaping @Sendable () -> [NodeMetrics.Sample]
+    ) {
+        read = {
+            let metrics = NodeMetrics(samples: samples(), histograms: node.metrics.histograms)
+            return Vitals.Reading(
+                at: .now(),
+                status: node.status,
+                metrics: metrics,
+                http: http.ownDurations
+            )
+        }
+    }
+
+    var vitals: Vitals { kept.withLock { $0 } }
+
+    /// Until it is cancelled.
+    func run() async {
+        while !Task.isCancelled {
+            let reading = read()
+            kept.withLock { $0.take(reading) }
+            try? await Task.sleep(for: .seconds(1))
+        }
+    }
+}

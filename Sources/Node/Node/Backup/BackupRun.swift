@@ -1,0 +1,112 @@
+package import Ledger
+import LedgerDatabase
+import Raft
+import RaftLog
+import Threads
+
+/// What a backup is of.
+package struct BackupDescription: Sendable {
+    /// Everything up to it is in there.
+    package var position: Position
+    /// Of the ledger, as nodes tell it of that position.
+    package var digest: LedgerDigest
+    package var byteCount: UInt64
+    /// CRC-32C of all bytes.
+    package var checksum: UInt32
+}
+
+/// What a node tells whoever takes a backup out of it.
+package enum BackupEvent: Sendable {
+    case begun(BackupDescription)
+    /// The next bytes of the database.
+    case piece([UInt8], isLast: Bool)
+    /// There is no backup, or no more of it; the last event.
+    case failed(BookFailure)
+}
+
+/// A backup on its way out of a node: a copy of the database, read piece by piece on a thread of its own.
+///
+/// Each piece is read when it is asked for, and no sooner than the rate allows. The copy may lose its name meanwhile.
+package final class BackupRun: Sendable {
+    private struct State {
+        var wanted = 0
+        var isCancelled = false
+    }
+
+    private let state = Monitor(State())
+    private let tell: @Sendable (BackupEvent) -> Void
+
+    init(_ tell: @escaping @Sendable (BackupEvent) -> Void) { self.tell = tell }
+
+    /// Whoever takes the backup is ready for one more piece.
+    package func next() { state.update { $0.wanted += 1 } }
+
+    /// Nobody takes it any more.
+    package func cancel() { state.update { $0.isCancelled = true } }
+
+    func fail(_ reason: BookFailure) { tell(.failed(reason)) }
+
+    /// The copy is there.
+    func start(
+        _ copy: StoreFile,
+        _ description: SnapshotDescription,
+        _ fileSystem: any FileSystem,
+        _ limits: SnapshotLimits
+    ) {
+        PlatformThread(name: "store-backup", priority: .background) { [self] in
+            do {
+                let file = try fileSystem.open(copy.path, create: false)
+                let digest = try copy.openWholeReader().digest { [self] in
+                    state.current.isCancelled
+                }
+                tell(
+                    .begun(
+                        BackupDescription(
+                            position: Position(description.last.index.rawValue),
+                            digest: digest,
+                            byteCount: description.byteCount,
+                            checksum: UInt32(truncatingIfNeeded: description.checksum)
+                        )
+                    )
+                )
+                try read(file, description, limits)
+            } catch let error as StoreError where error.code == .cancelled {
+                fail(.cancelled)
+            } catch {
+                fail(.store("\(error)"))
+            }
+        }
+    }
+
+    private func read(
+        _ file: any LogFile,
+        _ description: SnapshotDescription,
+        _ limits: SnapshotLimits
+    ) throws {
+        let start = ContinuousClock.now
+        var offset: UInt64 = 0
+        while offset < description.byteCount {
+            let seconds = Double(offset) / Double(limits.bytesPerSecond)
+            _ = state.wait(timeout: start + .seconds(seconds) - .now) { $0.isCancelled ? () : nil }
+            let isCancelled = state.wait { state -> Bool? in
+                guard !state.isCancelled, state.wanted > 0 else {
+                    return state.isCancelled ? true : nil
+                }
+                state.wanted -= 1
+                return false
+            }
+            guard !isCancelled else { throw StoreError(.cancelled, "the backup was cancelled") }
+            let chunk = SnapshotChunk.read(
+                file,
+                of: description,
+                from: offset,
+                bytesMax: limits.pieceBytes
+            )
+            guard let chunk else {
+                throw StoreError(.io, "\(file.path) can't be read at byte \(offset)")
+            }
+            offset = chunk.end
+            tell(.piece(chunk.bytes, isLast: offset == description.byteCount))
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package import LedgerDatabase
+package import NIOCore
+package import Raft
+
+extension ReplicaNode {
+    package func backup(
+        _ consistency: Consistency,
+        deadline: NIODeadline,
+        tell: @escaping @Sendable (BackupEvent) -> Void
+    ) -> BackupRun {
+        let run = BackupRun(tell)
+        onLoop { loop in loop.backUp(run, consistency, deadline: deadline) }
+        return run
+    }
+
+    package func readVolume(
+        _ volume: Volume,
+        at offset: Int,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<[UInt8]?, BookFailure>) -> Void
+    ) {
+        onReader(
+            deadline,
+            then: { [shelf = store.shelf] _ in
+                let chunk = shelf.piece(of: volume, at: offset, count: VolumeFrame.pieceBytes)
+                completion(.success(chunk))
+            },
+            orFail: { completion(.failure($0)) }
+        )
+    }
+
+    /// The next committed entries behind those that an archive has, which the log may let go.
+    ///
+    /// They begin later where the log no longer has the next one.
+    package func entriesToArchive(after archived: LogIndex) async throws -> [Entry] {
+        try await withCheckedThrowingContinuation { continuation in
+            onLoop { loop in
+                loop.archivedThrough = archived
+                let first = max(archived.next, loop.log.firstIndex)
+                // Beyond what is durable the files may still have what a leader has cut off.
+                let last = min(loop.core.raftStatus.commitIndex, loop.core.raftStatus.durableIndex)
+                guard !loop.isStopped, loop.exchange == nil, first <= last else {
+                    return continuation.resume(returning: [])
+                }
+                loop.log.read(
+                    from: first,
+                    through: last,
+                    bytesMax: 8 << 20,
+                    then: { continuation.resume(returning: $0) },
+                    orFail: { continuation.resume(throwing: $0) }
+                )
+            }
+        }
+    }
+}

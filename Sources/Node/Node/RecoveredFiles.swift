@@ -1,0 +1,226 @@
+import Foundation
+import Ledger
+import LedgerDatabase
+import Logging
+import Raft
+import RaftLog
+import RaftTransport
+
+/// What a data directory holds, after whatever a crash interrupted was completed or undone.
+///
+/// See ``DataDirectory`` for the files. The log is the truth and the database its shadow: each has a
+/// position, and they must join.
+struct RecoveredFiles: Sendable {
+    let directory: DataDirectory
+    let clusterID: ClusterID
+    let incarnation: UInt64
+    let restored: RestoredState
+    /// Where the database stands.
+    let header: StoreHeader
+    let storeFile: StoreFile
+    /// Damage to the database is no reason to stay down: there are nodes that may have a sound one.
+    let mayHeal: Bool
+    /// Why the database can't be opened.
+    var damage: StoreError?
+
+    /// Takes note of damage that may heal, and throws all else.
+    mutating func bear(_ error: StoreError) throws(NodeStartError) {
+        guard mayHeal, error.isDamage else { throw .store(storeFile.damage ?? error) }
+        damage = error
+    }
+
+    /// Brings a directory to order and checks it; makes it if there is none.
+    static func recover(
+        _ settings: NodeSettings,
+        fileSystem: any FileSystem = PosixFileSystem(),
+        bearsDamage: Bool = false,
+        logger: Logger
+    ) throws(NodeStartError) -> sending (LogStore, RecoveredFiles) {
+        let clusterID =
+            settings.clusterID
+            ?? ClusterID(founding: settings.clusterName, members: settings.members)
+        let directory = DataDirectory(path: settings.dataDirectory)
+        var shelf = settings.shelf
+        shelf.owner = "\(settings.id)"
+        let storeFile = StoreFile(
+            path: directory.database,
+            cluster: clusterID.description,
+            limits: settings.limits.store,
+            pageGuard: PageGuard(),
+            shelf: shelf
+        )
+        do {
+            try make(directory, fileSystem)
+            guard try !fileSystem.exists(directory.recovery) else {
+                throw NodeStartError.restore(
+                    "a recovery was cut off; the same `estoque node recover` finishes it"
+                )
+            }
+            guard try !fileSystem.exists(directory.restoring) else {
+                throw NodeStartError.dataDirectory(
+                    path: directory.path,
+                    reason: DataDirectory.unfinishedRestore
+                )
+            }
+            if let note = try HaltNote(in: directory.path) { throw NodeStartError.halted(note) }
+            var log = try openLog(settings, clusterID)
+            note(log.recovered.report, logger)
+            let completion = try StateExchange.complete(directory, fileSystem, log) {
+                (_) throws(StoreError) in try storeFile.verifyImmutable()
+            }
+            note(completion, logger)
+            if case .completed = completion {
+                try log.close()
+                log = try openLog(settings, clusterID)
+            }
+            try NodeSnapshots.prepareCopies(directory, fileSystem)
+            let mayHeal = try bearsDamage && fileSystem.exists(directory.peers)
+            var header = StoreHeader()
+            var damage: StoreError?
+            do throws(StoreError) {
+                header = try open(storeFile, logger)
+            } catch {
+                guard mayHeal, error.isDamage else { throw storeFile.damage ?? error }
+                damage = error
+                header.ledger.position = Position(log.base.index.rawValue)
+                header.term = log.base.term.rawValue
+            }
+            shelf.assign(to: damage == nil ? LedgerID(of: header) : nil)
+            let found = RecoveredFiles(
+                directory: directory,
+                clusterID: clusterID,
+                incarnation: log.identity.incarnation,
+                restored: try RestoredState(
+                    log: log,
+                    applied: LogIndex(header.ledger.position.rawValue),
+                    membership: header.membership,
+                    // Who the members were at the log's beginning only the database knew.
+                    founding: damage != nil && log.base.index > 0
+                        ? .empty : try foundation(settings)
+                ),
+                header: header,
+                storeFile: storeFile,
+                mayHeal: mayHeal,
+                damage: damage
+            )
+            return (log, found)
+        } catch let error as NodeStartError {
+            throw error
+        } catch let error as StoreError {
+            throw .store(error)
+        } catch let error as LogError {
+            throw .log(error.description)
+        } catch {
+            throw .dataDirectory(path: directory.path, reason: "\(error)")
+        }
+    }
+
+    private static func open(_ file: StoreFile, _ logger: Logger) throws(StoreError) -> StoreHeader
+    {
+        if let position = try file.dropDamagedLog() {
+            logger.warning(
+                "the database's write-ahead log is damaged; went back to its last checkpoint",
+                metadata: ["store.position": "\(position)"]
+            )
+        }
+        try file.beginChecking { $0.log(to: logger) }
+        return try file.prepare()
+    }
+
+    /// Makes the directory where there is none, and its entry durable, like those above that come with it.
+    private static func make(
+        _ directory: DataDirectory,
+        _ fileSystem: any FileSystem
+    ) throws {
+        var parents: [URL] = []
+        var url = URL(filePath: directory.path).absoluteURL
+        while !FileManager.default.fileExists(atPath: url.path) {
+            url.deleteLastPathComponent()
+            parents.append(url)
+        }
+        do {
+            try FileManager.default.createDirectory(
+                atPath: directory.path,
+                withIntermediateDirectories: true
+            )
+        } catch {
+            throw NodeStartError.dataDirectory(
+                path: directory.path,
+                reason: error.localizedDescription
+            )
+        }
+        for parent in parents { try fileSystem.syncDirectory(parent.path) }
+    }
+
+    private static func openLog(
+        _ settings: NodeSettings,
+        _ clusterID: ClusterID
+    ) throws -> sending LogStore {
+        do throws(LogError) {
+            return try LogStore.open(
+                fileSystem: settings.logFileSystem,
+                directory: DataDirectory(path: settings.dataDirectory).log,
+                cluster: clusterID.log,
+                node: settings.id,
+                newIncarnation: .random(in: .min ... .max),
+                limits: settings.limits.log
+            )
+        } catch {
+            guard case .wrongCluster(_, let found, _) = error else { throw error }
+            throw NodeStartError.otherCluster(
+                path: settings.dataDirectory,
+                found: ClusterID(found).description,
+                described: clusterID.description
+            )
+        }
+    }
+
+    /// Who the members are before the log says so: those that the cluster begins with, or nobody
+    /// as long as the node waits to be added.
+    private static func foundation(
+        _ settings: NodeSettings
+    ) throws(NodeStartError) -> Configuration {
+        guard !settings.isJoining else { return .empty }
+        let addresses = settings.members.compactMap {
+            MemberAddress(id: $0.id, text: $0.address.description)
+        }
+        guard addresses.count == settings.members.count else {
+            throw .badMembers("an address is too long, or not printable")
+        }
+        guard
+            let first = Configuration(
+                voters: settings.members.map(\.id),
+                addresses: addresses
+            )
+        else { throw .badMembers("they are no configuration") }
+        return first
+    }
+
+    private static func note(_ report: RecoveryReport, _ logger: Logger) {
+        if let torn = report.tornTail {
+            logger.notice(
+                "cut off an interrupted write at the log's end",
+                metadata: [
+                    "log.file": "\(torn.file)", "log.offset": "\(torn.offset)",
+                    "log.bytes": "\(torn.byteCount)",
+                ]
+            )
+        }
+    }
+
+    private static func note(_ completion: StateExchange.Completion, _ logger: Logger) {
+        switch completion {
+        case .nothing: break
+        case .completed(let position):
+            logger.notice(
+                "completed an interrupted install of a snapshot",
+                metadata: ["snapshot.index": "\(position.index)"]
+            )
+        case .undone(let position):
+            logger.warning(
+                "a snapshot that was to be installed is damaged; went back to the state before",
+                metadata: ["snapshot.index": "\(position.index)"]
+            )
+        }
+    }
+}

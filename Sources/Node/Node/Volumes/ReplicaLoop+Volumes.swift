@@ -1,0 +1,113 @@
+import Ledger
+import LedgerDatabase
+import Logging
+import NIOCore
+import Raft
+import RaftTransport
+
+/// What the loop knows of the keeper of volumes.
+struct VolumeWatch {
+    var standing = RetentionReport()
+    var failure: StoreError?
+    /// The keeper asks for one piece at a time.
+    var asked:
+        (question: VolumeFrame, peer: NodeID, answer: @Sendable (VolumeKeeper.Piece) -> Void)?
+
+    var samples: [NodeMetrics.Sample] {
+        [
+            (
+                "estoque_retention_seconds", Double(standing.retention.days) * 86_400,
+                "How long what is over stays in the database; 0: for good."
+            ),
+            (
+                "estoque_journal_rows_in_database", Double(standing.rowsLive),
+                "Rows of the journal that haven't moved into volumes."
+            ),
+            ("estoque_volumes", Double(standing.volumes), "Volumes that this node has."),
+            (
+                "estoque_volumes_missing", Double(standing.missing.count),
+                "Volumes that it should have and hasn't."
+            ),
+            (
+                "estoque_volumes_failing", failure == nil ? 0 : 1,
+                "1 while volumes can't be read, written, fetched or dropped."
+            ),
+        ]
+        .map { NodeMetrics.Sample($0, .gauge, $1, help: $2) }
+    }
+}
+
+/// Volumes between nodes: a copy of the state has none, so a new node serves at once and fetches them afterwards.
+extension ReplicaLoop {
+    func volumesStand(_ standing: RetentionReport?, _ failure: StoreError?) {
+        if let failure, failure != volumes.failure {
+            logger.error("volumes can't be kept", metadata: ["store.error": "\(failure)"])
+        }
+        volumes.failure = failure
+        guard let standing else { return }
+        if let newest = standing.missing.first, volumes.standing.missing.isEmpty {
+            logger.warning(
+                "volumes are missing, and fetched from other nodes",
+                metadata: ["count": "\(standing.missing.count)", "newest": "\(newest.name)"]
+            )
+        }
+        volumes.standing = standing
+    }
+
+    /// The leader is asked last: it has the most to do.
+    func askForPiece(
+        of volume: Volume,
+        at offset: Int,
+        node: Int,
+        _ answer: @escaping @Sendable (VolumeKeeper.Piece) -> Void
+    ) {
+        let raft = core.raftStatus
+        let others = raft.configuration.configuration.members.filter { $0 != raft.id }.sorted()
+        let peers = others.filter { $0 != raft.leader } + others.filter { $0 == raft.leader }
+        guard !isStopped, node < peers.count else { return answer(.nobody) }
+        let question = VolumeFrame(kind: .question, volume: volume, offset: offset)
+        guard send(question, to: peers[node]) else { return answer(.lacking) }
+        volumes.asked = (question, peers[node], answer)
+    }
+
+    func receiveVolumeFrame(_ payload: RawSpan, from peer: NodeID) {
+        guard let frame = VolumeFrame(decoding: payload) else {
+            counters.malformedFrames += 1
+            return
+        }
+        guard frame.kind != .question else { return answer(frame, of: peer) }
+        guard let asked = volumes.asked, asked.peer == peer, asked.question.volume == frame.volume,
+            asked.question.offset == frame.offset
+        else { return }
+        volumes.asked = nil
+        asked.answer(frame.kind == .piece ? .bytes(frame.piece) : .lacking)
+    }
+
+    /// Who gets no answer, since the readers have their hands full, asks another.
+    private func answer(_ question: VolumeFrame, of peer: NodeID) {
+        let bound = NIOLoopBound(self, eventLoop: eventLoop)
+        _ = store.books.run { [shelf = store.shelf, eventLoop] _ in
+            let piece = shelf.piece(
+                of: question.volume,
+                at: question.offset,
+                count: VolumeFrame.pieceBytes
+            )
+            let answer = VolumeFrame(
+                kind: piece == nil ? .lacking : .piece,
+                volume: question.volume,
+                offset: question.offset,
+                piece: piece ?? []
+            )
+            eventLoop.execute { _ = bound.value.send(answer, to: peer) }
+        }
+    }
+
+    private func send(_ frame: VolumeFrame, to peer: NodeID) -> Bool {
+        guard !isStopped, network.version(of: peer) ?? 0 >= FrameKinds.volumesSince else {
+            return false
+        }
+        defer { network.flush() }
+        return network.sendEncoded(kind: FrameKinds.volumes, to: peer, frame.encode)
+            == .queued
+    }
+}

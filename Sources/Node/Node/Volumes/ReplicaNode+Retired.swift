@@ -1,0 +1,136 @@
+import Ledger
+import LedgerDatabase
+import NIOCore
+
+/// What has retired, for returns and for those who ask for it by its name.
+extension ReplicaNode {
+    /// Goes on, on the loop, with the requests and the copies that their returns need.
+    ///
+    /// Requests that need none keep their place among all others; only a search in old rows takes time.
+    func addCopies(
+        to requests: [Request],
+        deadline: NIODeadline,
+        _ then: @escaping @Sendable (ReplicaLoop, Result<[Request], ReadFailure>) -> Void
+    ) {
+        onLoop { [self] loop in
+            var requests = requests
+            let found = loop.stamped { () throws(StoreError) in
+                try loop.addCopiesAtHand(to: &requests)
+            }
+            guard case .success(let read) = found else { return then(loop, .failure(.notReady)) }
+            guard !read.value.isEmpty else { return then(loop, .success(requests)) }
+            onReader(
+                deadline,
+                then: { [self, requests, horizon = loop.horizon] reader in
+                    let result = Self.search(read.value, for: requests, horizon, reader)
+                    onLoop { then($0, result) }
+                },
+                orFail: { [self] failure in onLoop { then($0, .failure(failure.ofRead)) } }
+            )
+        }
+    }
+
+    private static func search(
+        _ wanted: [(request: Int, name: Document.Name)],
+        for requests: [Request],
+        _ horizon: LogTime,
+        _ reader: StoreReader
+    ) -> Result<[Request], ReadFailure> {
+        var requests = requests
+        for (index, name) in wanted {
+            do {
+                if let copy = try reader.retired(name, by: horizon) { requests[index].add(copy) }
+            } catch {
+                // A fact is booked without its sale, as a correction, rather than hold up its store's others.
+                if case .submitFacts = requests[index].command { continue }
+                return .failure(BookFailure(.store(error)).ofRead)
+            }
+        }
+        return .success(requests)
+    }
+
+    /// Goes on with a lookup that has found nothing in the state.
+    func findRetired<Row>(
+        _ name: Document.Name,
+        by horizon: LogTime,
+        _ stamp: ReadStamp,
+        _ consistency: Consistency,
+        deadline: NIODeadline,
+        _ completion: @escaping @Sendable (Result<Stamped<Row?>, ReadFailure>) -> Void
+    ) {
+        let begun = NIODeadline.now()
+        onReader(
+            deadline,
+            then: { [eventLoop] reader in
+                let result = Result { () throws(StoreError) in try reader.retired(name, by: horizon)
+                }
+                .map { $0?.document.value as? Row }
+                .mapError { BookFailure(.store($0)).ofRead }
+                eventLoop.execute {
+                    let stamp = stamp.aged(since: begun)
+                    completion(consistency.check(result.map { Stamped(value: $0, stamp: stamp) }))
+                }
+            },
+            orFail: { [eventLoop] failure in
+                eventLoop.execute { completion(.failure(failure.ofRead)) }
+            }
+        )
+    }
+}
+
+extension ReplicaLoop {
+    /// Gives what has to be searched for.
+    fileprivate func addCopiesAtHand(
+        to requests: inout [Request]
+    ) throws(StoreError) -> [(request: Int, name: Document.Name)] {
+        var wanted: [(request: Int, name: Document.Name)] = []
+        for index in requests.indices {
+            var seen: Set<Document.Name> = []
+            for name in requests[index].command.returnedTo where seen.insert(name).inserted {
+                switch try core.state.copyNeed(of: name, now: ledgerTime) {
+                case .none: break
+                case .this(let copy): requests[index].add(copy)
+                case .search: wanted.append((index, name))
+                }
+            }
+        }
+        return wanted
+    }
+
+    /// Of the state; a disk that fails here fails at the next read that matters, too.
+    var horizon: LogTime { ((try? core.state.retention()) ?? Retention()).horizon }
+}
+
+extension Request {
+    /// Lines of all its copies: with the longest request they must fit into a frame between nodes.
+    private static let copiedLinesMax = 20_000
+
+    fileprivate mutating func add(_ copy: DocumentCopy) {
+        let lines = copies.reduce(copy.document.lineCount) { $0 + $1.document.lineCount }
+        if lines <= Self.copiedLinesMax { copies.append(copy) }
+    }
+}
+
+extension Document {
+    fileprivate var lineCount: Int {
+        switch self {
+        case .reservation(let reservation): reservation.lines.count
+        case .sale(let sale): sale.lines.count
+        case .transfer(let transfer): transfer.lines.count
+        }
+    }
+
+    fileprivate var value: any Sendable {
+        switch self {
+        case .reservation(let reservation): reservation
+        case .sale(let sale): sale
+        case .transfer(let transfer): transfer
+        }
+    }
+}
+
+extension BookFailure {
+    fileprivate var ofRead: ReadFailure {
+        if case .read(let failure) = self { failure } else { .notReady }
+    }
+}

@@ -1,0 +1,42 @@
+import Bytes
+import LedgerDatabase
+
+/// A question for a piece of a volume, or the answer: a byte for which, the volume, the offset, and the piece.
+struct VolumeFrame: Equatable, Sendable {
+    enum Kind: UInt8 {
+        case question = 1
+        /// Without bytes at the file's end.
+        case piece = 2
+        case lacking = 3
+    }
+
+    static let pieceBytes = 256 << 10
+
+    var kind: Kind
+    var volume: Volume
+    var offset: Int
+    var piece: [UInt8] = []
+
+    func encode(into bytes: inout [UInt8]) {
+        bytes.append(kind.rawValue)
+        let rows = volume.rows
+        for number in [rows.lowerBound, rows.upperBound, UInt64(volume.checksum), UInt64(offset)] {
+            bytes.appendNumber(number)
+        }
+        bytes += piece
+    }
+}
+
+extension VolumeFrame {
+    init?(decoding bytes: RawSpan) {
+        var reader = ByteReader(bytes)
+        guard let kind = reader.byte().flatMap(Kind.init), let first = reader.number(),
+            let last = reader.number(), first <= last,
+            let checksum = reader.number().flatMap(UInt32.init(exactly:)),
+            let offset = reader.number().flatMap(Int.init(exactly:)),
+            reader.remaining <= (kind == .piece ? Self.pieceBytes : 0)
+        else { return nil }
+        let volume = Volume(rows: first...last, checksum: checksum)
+        self.init(kind: kind, volume: volume, offset: offset, piece: reader.rest())
+    }
+}

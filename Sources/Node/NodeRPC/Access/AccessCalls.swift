@@ -1,0 +1,45 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import Node
+
+/// Who may do what, over gRPC.
+extension LedgerServices {
+    func registerAccess(in router: inout GRPCRouter) {
+        guard let access else { return }
+        router.method(ServicePath.listAccess, ProtoListAccessRequest.self) { _, call in
+            var response = ProtoListAccessResponse()
+            response.position = node.status.applied.rawValue
+            response.grants = access.all.map(ProtoAccessGrant.init)
+            call.respond(response.wireBytes)
+        }
+        register(
+            "ListStoreAccess",
+            ProtoListStoreAccessRequest.self,
+            in: &router,
+            path: "/estoque.v1.AccessService/"
+        ) { (request, call) throws(InvalidRequest) in
+            let place: LocationID = try identifier(request.locationID, "location_id")
+            if let problem = objection(to: call, at: place) {
+                call.fail(GRPCStatus(problem))
+                return
+            }
+            // The state that says that there is such a location lacks no revocation either.
+            node.find(
+                .location(place),
+                consistency: .linearizable,
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read) -> Result<ProtoListStoreAccessResponse, Problem> in
+                    guard read.value != nil else {
+                        return .failure(Problem(.locationNotFound(place)))
+                    }
+                    var response = ProtoListStoreAccessResponse()
+                    response.grants = access.all.filter { $0.reaches(place) }
+                        .map(ProtoStoreAccessGrant.init)
+                    return .success(response)
+                }
+            )
+        }
+    }
+}

@@ -1,0 +1,89 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import NIOCore
+import Node
+
+/// Trace ids, the access log and the audit trail of gRPC calls.
+///
+/// Whatever takes a call must run on that call's loop.
+extension LedgerServices {
+    func origin(of call: GRPCServerCall) -> RequestOrigin {
+        RequestOrigin(
+            address: call.peerAddress.flatMap { IPAddress($0) }.map {
+                trustedProxies.client(behind: $0, forwardedFor: call.headerList("x-forwarded-for"))
+            },
+            trace: RequestTrace(call.header)
+        )
+    }
+
+    /// Returns a call's trace ids in its reply, and writes its line of the access log when it ends.
+    func trace(_ call: GRPCServerCall) {
+        for (name, value) in RequestTrace(call.header).headers {
+            call.responseMetadata.add(value, for: name)
+        }
+        guard let requestLog, requestLog.isAccessLogOn else { return }
+        let (path, start) = (call.path, NIODeadline.now())
+        let (caller, origin) = (callerName(of: call), origin(of: call))
+        call.whenEnded { status in
+            requestLog.finished(
+                "gRPC",
+                path,
+                status: "\(status.code)",
+                since: start,
+                by: caller,
+                from: origin
+            )
+        }
+    }
+
+    /// Returns a function that writes lines of the audit trail in the name of a call's sender, from any thread.
+    func auditor(of call: GRPCServerCall) -> @Sendable (String, [String: String]) -> Void {
+        let (caller, origin) = (callerName(of: call), origin(of: call))
+        return { [requestLog] in requestLog?.audit($0, $1, by: caller, from: origin) }
+    }
+
+    /// Records the start and the end of a call that takes data out of the node, such as a backup.
+    ///
+    /// The start has a line of its own, since the data may be gone even if the call never ends well.
+    func auditTransfer(_ what: String, in call: GRPCServerCall) {
+        let audit = auditor(of: call)
+        audit("\(what) started", [:])
+        call.whenEnded { audit("\(what) ended", ["outcome": "\($0.code)"]) }
+    }
+
+    /// Wraps a completion so that it records the grants and revocations among `incoming`.
+    func auditingGrants(
+        in incoming: [IncomingRequest],
+        by grant: AccessGrant?,
+        from origin: RequestOrigin,
+        _ completion: @escaping @Sendable (Int, CommandResult) -> Void
+    ) -> @Sendable (Int, CommandResult) -> Void {
+        // Batches and Sessions can't carry this command, so it always comes alone.
+        guard let requestLog, let first = incoming.first, !first.validateOnly,
+            case .setAccess(let change) = first.request.command
+        else { return completion }
+        return { index, result in
+            defer { completion(index, result) }
+            var facts = ["access.name": change.name.text, "actor": first.request.actor.text]
+            switch result {
+            case .answered(let answer) where answer.outcome == .done && !answer.replayed:
+                facts["position"] = "\(answer.position.rawValue)"
+            case .failed(let problem) where problem.reason == .outcomeUnknown:
+                facts["outcome"] = "unknown"
+            default: return
+            }
+            facts["access.role"] = change.role.map { "\($0)" }
+            if !change.locations.isEmpty {
+                facts["access.locations"] = change.locations.map(\.text).joined(separator: ",")
+            }
+            if change.token != nil { facts["access.token"] = "new" }
+            let action = change.role == nil ? "access revoked" : "access granted"
+            requestLog.audit(action, facts, by: grant?.name, from: origin)
+        }
+    }
+
+    private func callerName(of call: GRPCServerCall) -> Ledger.Actor? {
+        doorkeeper?.grant(on: call.channel, token: call.token)?.name
+    }
+}

@@ -1,0 +1,236 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import NIOCore
+import Node
+import SwiftProtobuf
+
+/// Reads over gRPC, at the level that the caller asks for.
+extension LedgerServices {
+    private static let path = "/estoque.v1.StockService/"
+
+    func registerReads(in router: inout GRPCRouter) {
+        register("GetItem", ProtoGetItemRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            let sku: SKU = try identifier(request.sku, "sku")
+            readItem(sku, try Consistency(request.consistency), for: call)
+        }
+        register("BatchGetItems", ProtoBatchGetItemsRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            try readItems(request, for: call)
+        }
+        register("GetStockLevel", ProtoGetStockLevelRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            let sku: SKU = try identifier(request.sku, "sku")
+            let location: LocationID = try identifier(request.locationID, "location_id")
+            let consistency = try Consistency(request.consistency)
+            readLevel(sku, at: location, consistency, for: call)
+        }
+        register("GetAvailability", ProtoGetAvailabilityRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            try readAvailability(request, for: call)
+        }
+        register("GetLocation", ProtoGetLocationRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            let id: LocationID = try identifier(request.locationID, "location_id")
+            node.find(
+                .location(id),
+                consistency: try Consistency(request.consistency),
+                deadline: deadline(of: call),
+                completion: reply(to: call) { (read) -> Result<ProtoGetLocationResponse, Problem> in
+                    guard let location = read.value else {
+                        return .failure(Problem(.locationNotFound(id)))
+                    }
+                    var response = ProtoGetLocationResponse()
+                    response.location = ProtoLocation(location)
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return .success(response)
+                }
+            )
+        }
+        register("GetReservation", ProtoGetReservationRequest.self, in: &router) {
+            (request, call) throws(InvalidRequest) in
+            let id: ReservationID = try identifier(request.reservationID, "reservation_id")
+            node.find(
+                .anyReservation(id),
+                consistency: try Consistency(request.consistency),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read) -> Result<ProtoGetReservationResponse, Problem> in
+                    guard let reservation = read.value else {
+                        return .failure(Problem(.reservationNotFound(id)))
+                    }
+                    var response = ProtoGetReservationResponse()
+                    response.reservation = ProtoReservation(reservation)
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return .success(response)
+                }
+            )
+        }
+    }
+
+    func register<Message: SwiftProtobuf.Message & Sendable>(
+        _ method: String,
+        _ type: Message.Type,
+        in router: inout GRPCRouter,
+        path: String = path,
+        _ handle: @escaping @Sendable (Message, GRPCServerCall) throws(InvalidRequest) -> Void
+    ) {
+        router.method(path + method, type) { message, call in
+            do throws(InvalidRequest) {
+                try handle(message, call)
+            } catch {
+                call.fail(GRPCStatus(Problem(error)))
+            }
+        }
+    }
+
+    /// What completes a read: its value as a message, or the reason why there is none.
+    func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
+        to call: GRPCServerCall,
+        _ respond: @escaping @Sendable (Value) -> Result<Response, Problem>
+    ) -> @Sendable (Result<Value, ReadFailure>) -> Void {
+        let handle = call.handle
+        return { read in
+            let response = read.mapError(problem).flatMap(respond)
+            handle.run { call in
+                switch response {
+                case .success(let message): call.respond(message.wireBytes)
+                case .failure(let problem): call.fail(GRPCStatus(problem))
+                }
+            }
+        }
+    }
+
+    private func readItem(_ sku: SKU, _ consistency: Node.Consistency, for call: GRPCServerCall)
+    {
+        node.items(
+            [sku],
+            consistency: consistency,
+            deadline: deadline(of: call),
+            completion: reply(to: call) { (read) -> Result<ProtoGetItemResponse, Problem> in
+                guard let item = read.value.first.flatMap({ $0 }) else {
+                    return .failure(Problem(.itemNotFound(sku)))
+                }
+                var response = ProtoGetItemResponse()
+                response.item = ProtoItem(item.item)
+                response.levels = item.levels.map {
+                    ProtoStockLevel(sku: sku, location: $0.place.location, level: $0.level)
+                }
+                response.stamp = ProtoReadStamp(read.stamp)
+                return .success(response)
+            }
+        )
+    }
+
+    private func readItems(
+        _ request: ProtoBatchGetItemsRequest,
+        for call: GRPCServerCall
+    ) throws(InvalidRequest) {
+        node.find(
+            .items(try skus(request.skus)),
+            consistency: try Consistency(request.consistency),
+            deadline: deadline(of: call),
+            completion: reply(to: call) {
+                (read: Stamped<[Item]?>) -> Result<ProtoBatchGetItemsResponse, Problem> in
+                var response = ProtoBatchGetItemsResponse()
+                response.items = (read.value ?? []).map(ProtoItem.init)
+                response.stamp = ProtoReadStamp(read.stamp)
+                return .success(response)
+            }
+        )
+    }
+
+    private func readLevel(
+        _ sku: SKU,
+        at location: LocationID,
+        _ consistency: Node.Consistency,
+        for call: GRPCServerCall
+    ) {
+        node.find(
+            .level(sku, at: location),
+            consistency: consistency,
+            deadline: deadline(of: call),
+            completion: reply(to: call) { (read) -> Result<ProtoGetStockLevelResponse, Problem> in
+                switch read.value {
+                case nil: return .failure(Problem(.itemNotFound(sku)))
+                case .noLocation: return .failure(Problem(.locationNotFound(location)))
+                case .level(let level):
+                    var response = ProtoGetStockLevelResponse()
+                    response.level = ProtoStockLevel(sku: sku, location: location, level: level)
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return .success(response)
+                }
+            }
+        )
+    }
+
+    private func readAvailability(
+        _ request: ProtoGetAvailabilityRequest,
+        for call: GRPCServerCall
+    ) throws(InvalidRequest) {
+        let skus = try skus(request.skus)
+        let location: LocationID? =
+            request.locationID.isEmpty
+            ? nil : try identifier(request.locationID, "location_id")
+        node.items(
+            skus,
+            consistency: try Consistency(request.consistency),
+            deadline: deadline(of: call),
+            completion: reply(to: call) {
+                (read) -> Result<ProtoGetAvailabilityResponse, Problem> in
+                var response = ProtoGetAvailabilityResponse()
+                response.availabilities = zip(skus, read.value).map { sku, view in
+                    ProtoAvailability(sku, view, at: location, watermark: read.stamp.watermark)
+                }
+                response.stamp = ProtoReadStamp(read.stamp)
+                return .success(response)
+            }
+        )
+    }
+
+    private func skus(_ texts: [String]) throws(InvalidRequest) -> [SKU] {
+        guard 1...APILimits.skusPerReadMax ~= texts.count else {
+            throw InvalidRequest(field: "skus", "must be 1 to \(APILimits.skusPerReadMax) SKUs")
+        }
+        var skus: [SKU] = []
+        for (index, text) in texts.enumerated() {
+            skus.append(try identifier(text, "skus[\(index)]"))
+        }
+        return skus
+    }
+
+    func identifier<ID: ClientIdentifier>(
+        _ text: String,
+        _ field: String
+    ) throws(InvalidRequest) -> ID {
+        guard let id = ID(text) else {
+            throw InvalidRequest(field: field, ID.rule.words)
+        }
+        return id
+    }
+}
+
+extension Consistency {
+    /// Left out, it is `stale`.
+    init(_ proto: ProtoConsistency) throws(InvalidRequest) {
+        switch proto.level {
+        case .unspecified, .stale:
+            self = .stale
+        case .bounded:
+            guard proto.maxStalenessMs <= UInt64(Int64.max / 1_000_000) else {
+                throw InvalidRequest(
+                    field: "consistency.max_staleness_ms",
+                    "is longer than any age"
+                )
+            }
+            self = .bounded(maxStaleness: .milliseconds(Int64(proto.maxStalenessMs)))
+        case .session:
+            self = .session(minPosition: Position(proto.minPosition))
+        case .linearizable:
+            self = .linearizable
+        case .UNRECOGNIZED(let number):
+            throw InvalidRequest(field: "consistency.level", "\(number) is no level")
+        }
+    }
+}

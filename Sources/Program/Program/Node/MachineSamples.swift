@@ -1,0 +1,54 @@
+import Glibc
+import Node
+import SystemPackage
+
+/// What a node takes of its machine; what can't be read is left out.
+enum MachineSamples {
+    static func read(disk directory: String) -> [NodeMetrics.Sample] {
+        memory + disk(of: directory)
+    }
+
+    private static var memory: [NodeMetrics.Sample] {
+        guard
+            let file = try? FileDescriptor.open(
+                "/proc/self/statm",
+                .readOnly,
+                options: .closeOnExec
+            )
+        else { return [] }
+        defer { try? file.close() }
+        var bytes = [UInt8](repeating: 0, count: 128)
+        _ = try? bytes.withUnsafeMutableBytes { try file.read(into: $0) }
+        let resident = String(decoding: bytes, as: UTF8.self).split(separator: " ").dropFirst()
+            .first
+        guard let pages = resident.flatMap({ Double($0) }) else { return [] }
+        return [
+            .init(
+                "estoque_memory_bytes",
+                .gauge,
+                pages * Double(getpagesize()),
+                help: "Resident memory of the process."
+            )
+        ]
+    }
+
+    private static func disk(of directory: String) -> [NodeMetrics.Sample] {
+        var status = statvfs()
+        guard statvfs(directory, &status) == 0 else { return [] }
+        let block = Double(status.f_frsize)
+        return [
+            .init(
+                "estoque_disk_free_bytes",
+                .gauge,
+                Double(status.f_bavail) * block,
+                help: "Room left for the data directory."
+            ),
+            .init(
+                "estoque_disk_size_bytes",
+                .gauge,
+                Double(status.f_blocks) * block,
+                help: "Size of the data directory's file system."
+            ),
+        ]
+    }
+}

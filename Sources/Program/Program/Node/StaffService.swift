@@ -1,0 +1,62 @@
+import LedgerHTTP
+import Logging
+import NIOCore
+import Node
+import RaftTransport
+import SecureWire
+import ServiceLifecycle
+
+/// The page on which staff bring in files, as a part of the node's process.
+struct StaffService: Service {
+    private let shelf: ImportShelf
+    private let server: ImportServer
+
+    init(
+        at address: PeerAddress,
+        limits: TillLimits,
+        security wire: SecureWire?,
+        directory: String,
+        node ledgerNode: any LedgerNode,
+        ledger: PeerAddress,
+        doorkeeper: Doorkeeper?,
+        trustedProxies: TrustedProxies = TrustedProxies(),
+        requestLog: RequestLog? = nil,
+        on loops: any EventLoopGroup,
+        logger: Logger
+    ) {
+        // An address for everybody is none to ask at.
+        let node = PeerAddress(
+            host: ledger.isWildcard ? "127.0.0.1" : ledger.host,
+            port: ledger.port
+        )
+        shelf = ImportShelf(
+            directory: "\(directory)/imports",
+            node: "\(node)",
+            certificates: wire?.folder.path,
+            hasRoles: doorkeeper != nil
+        )
+        server = ImportServer(
+            desk: shelf,
+            node: ledgerNode,
+            doorkeeper: doorkeeper,
+            trustedProxies: trustedProxies,
+            requestLog: requestLog,
+            host: address.host,
+            port: address.port,
+            limits: limits,
+            prepareChannel: wire?.preparation(for: .http),
+            eventLoopGroup: loops
+        )
+    }
+
+    func run() async throws {
+        await shelf.open()
+        do {
+            try await server.run()
+        } catch {
+            await shelf.close()
+            throw error
+        }
+        await shelf.close()
+    }
+}

@@ -1,0 +1,110 @@
+import AgentCore
+import Glibc
+package import Ledger
+package import LedgerClient
+import LedgerDatabase
+import RaftLog
+
+/// Gives a store a new database, which takes it over with the next epoch.
+///
+/// The old database is kept in a subdirectory, and never deleted: should it be readable after all, its facts can be
+/// salvaged. An interrupted run can be repeated. The new database is made first and keeps its instance name, so the
+/// ledger starts only one new epoch.
+package struct Reprovisioning: Sendable {
+    package struct Report: Equatable, Sendable {
+        /// The store as the ledger has it now.
+        package var agent: StoreAgent
+        /// The directory in which the old database is now; nil: there was none.
+        package var aside: String?
+    }
+
+    private let directory: AgentDirectory
+    private let location: LocationID
+
+    /// Of the directory of a store.
+    package init(_ directory: AgentDirectory, of location: LocationID) {
+        self.directory = directory
+        self.location = location
+    }
+
+    /// Refuses while the old database is in use, makes the new one, and has the ledger know it.
+    ///
+    /// - Parameter client: Speaks for whoever does it.
+    /// - Returns: What came of it.
+    /// - Throws: What is wrong with the disk, or why the ledger said no.
+    package func run(_ client: EstoqueClient) async throws -> Report {
+        try await run { instance in
+            let takeover = RegisterStore(location: location, instance: instance, takeover: true)
+            return try await client.registerStore(takeover).value
+        }
+    }
+
+    /// Runs with a function that registers an instance of the store in the ledger.
+    func run(takeOver: (Reference) async throws -> StoreAgent) async throws -> Report {
+        let held = try directory.lock()
+        defer { held.release() }
+        let swap = DatabaseSwap(in: directory)
+        if try translated(swap.hasBegun) {
+            try translated { () throws(FileSystemError) in try swap.finish() }
+            // The ledger has this instance already, so it only returns the store's record.
+            let instance = try held.open(location).head().instance
+            return Report(
+                agent: try await takeOver(instance),
+                aside: try translated(swap.lastOldDirectory)
+            )
+        }
+        let agent = try await takeOver(try prepareDatabase(for: swap))
+        do throws(FileSystemError) {
+            try swap.begin()
+            return Report(agent: agent, aside: try swap.finish())
+        } catch {
+            throw StoreError(
+                .io,
+                "\(error). The ledger has started epoch \(agent.epoch) for the new database; "
+                    + "fix the cause, and run the same command again"
+            )
+        }
+    }
+
+    /// Makes the new database, and checks everything that can be checked before the takeover.
+    ///
+    /// - Returns: The instance name of the new database.
+    private func prepareDatabase(for swap: DatabaseSwap) throws(StoreError) -> Reference {
+        let next = try swap.next.lock()
+        defer { next.release() }
+        try translated(swap.checkPermissions)
+        let sibling = AgentDirectory(directory.path + ".next")
+        let inherited = try unusedInstance(in: sibling)
+        let instance = try next.open(location, instance: inherited).head().instance
+        if inherited != nil { try remove(sibling) }
+        return instance
+    }
+
+    /// Returns the instance name of the empty database that an interrupted run of release 0.2.0 or earlier left.
+    ///
+    /// Those releases prepared it beside the agent's directory, and the ledger may have that name already.
+    /// A database on which an agent has run since may hold sales, and is left alone.
+    private func unusedInstance(in sibling: AgentDirectory) throws(StoreError) -> Reference? {
+        guard access(sibling.path, W_OK) == 0, access(sibling.database, W_OK) == 0 else {
+            return nil
+        }
+        let held = try sibling.takeExisting()
+        defer { held.release() }
+        let head = try held.open(location).head()
+        return head.epoch == 0 && head.sequence == 0 ? head.instance : nil
+    }
+
+    /// Removes the empty database durably, so that no later run gives its name to another database.
+    private func remove(_ sibling: AgentDirectory) throws(StoreError) {
+        let files = PosixFileSystem()
+        try translated { () throws(FileSystemError) in
+            for path in [sibling.database, sibling.database + "-facts", sibling.path + "/lock"]
+            where try files.exists(path) {
+                try files.remove(path)
+            }
+            try files.syncDirectory(sibling.path)
+        }
+        // The parent may be read-only, and an empty directory does no harm.
+        rmdir(sibling.path)
+    }
+}

@@ -1,0 +1,75 @@
+import Foundation
+import Glibc
+import Ledger
+import TestSupport
+import Testing
+import Threads
+
+@testable import LedgerDatabase
+
+/// The database on a full btrfs, where overwriting a file or changing a mapped page needs space.
+@Suite(.enabled(if: CopyOnWriteDisk.isAvailable, "mounting btrfs takes root and btrfs-progs"))
+struct CopyOnWriteTests {
+    /// After a checkpoint SQLite changes its mapped index in order to write, and before one in order to read.
+    @Test(arguments: [false, true])
+    func `reads go on, and writes report a full disk until there is space`(
+        isCheckpointed: Bool
+    ) throws {
+        let disk = try CopyOnWriteDisk()
+        let file = StoreFile(
+            path: disk.path + "/ledger.db",
+            cluster: "test",
+            pageGuard: PageGuard()
+        )
+        try file.reopenChecksums()
+        var twin = try Twin(file)
+        var history = RandomHistory(seed: 35)
+        let checkpoint = try Checkpoint(file)
+        for entry in history.opening() { try twin.apply(entry) }
+        try twin.settle()
+        let connection = try file.openForWriting()
+        try connection.execute("CREATE TABLE test (value)")
+        if isCheckpointed { try #require(try checkpoint.copy(holding: .writer).isComplete) }
+        try disk.fill()
+
+        #expect(try file.openReader().digest() == twin.memory.digest())
+        let insertion = "INSERT INTO test VALUES (1)"
+        #expect(
+            #expect(throws: StoreError.self) { try connection.execute(insertion) }?.code == .full
+        )
+        if !isCheckpointed {
+            #expect(
+                #expect(throws: StoreError.self) { try checkpoint.copy(holding: .writer) }?.code
+                    == .full
+            )
+        }
+
+        try disk.free()
+        try connection.execute(insertion)
+        #expect(try checkpoint.copy(holding: .writer).isComplete)
+        #expect(try connection.integer("SELECT count(*) FROM test") == 1)
+        #expect(file.damage == nil)
+    }
+
+    @Test func `a write to a mapped file waits for space instead of ending the process`() throws {
+        let disk = try CopyOnWriteDisk()
+        let path = disk.path + "/mapped"
+        try Data(count: 64 << 10).write(to: URL(filePath: path))
+        let descriptor = open(path, O_RDWR | O_CLOEXEC)
+        defer { close(descriptor) }
+        let address = Int(
+            bitPattern: mmap(nil, 4_096, PROT_READ | PROT_WRITE, MAP_SHARED, descriptor, 0)
+        )
+        try disk.fill()
+        SQLiteLibrary.configure()
+
+        let writer = PlatformThread(name: "mapped-write") {
+            UnsafeMutablePointer<UInt8>(bitPattern: address)?.pointee = 7
+        }
+        #expect(!writer.join(within: .milliseconds(300)))
+        try disk.free()
+        try #require(writer.join(within: .seconds(20)))
+        #expect(try Data(contentsOf: URL(filePath: path)).first == 7)
+        munmap(UnsafeMutableRawPointer(bitPattern: address), 4_096)
+    }
+}

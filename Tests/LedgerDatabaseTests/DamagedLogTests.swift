@@ -1,0 +1,125 @@
+import Foundation
+import Ledger
+import TestSupport
+import Testing
+
+@testable import LedgerDatabase
+
+/// A write-ahead log that a process left, with a flipped bit: what SQLite drops then may have been copied.
+struct DamagedLogTests {
+    /// What a process leaves that is killed, and what the store was at each position that it may show.
+    private struct Remains {
+        let directory: TemporaryDirectory
+        let file: StoreFile
+        let log: Data
+        let digests: [Position: LedgerDigest]
+        /// The entries behind it may be needed again.
+        let checkpoint: Position
+        let last: Position
+
+        /// With `isCut`, a reader kept the last checkpoint from copying all that it wanted.
+        init(isCut: Bool) throws {
+            directory = try TemporaryDirectory()
+            var limits = StoreLimits()
+            limits.pageBytes = 512
+            let living = directory.store(limits: limits)
+            file = StoreFile(path: directory.path("remains"), cluster: "test", limits: limits)
+            var twin = try Twin(living)
+            var history = RandomHistory(seed: 71)
+            var digests: [Position: LedgerDigest] = [:]
+            for entry in history.opening() { try twin.apply(entry) }
+            func commit(_ count: Int) throws {
+                for _ in 0..<count {
+                    for _ in 0..<5 { try twin.apply(history.next()) }
+                    try twin.settle()
+                    digests[twin.memory.header.position] = twin.memory.digest()
+                }
+            }
+            let checkpoint = try Checkpoint(living)
+            try commit(4)
+            #expect(try checkpoint.copy(holding: .writer).isComplete)
+            try commit(4)
+            let reader = try living.openReader()
+            if isCut { _ = try reader.pin() }
+            try commit(4)
+            #expect(try checkpoint.copy(holding: .writer).isComplete != isCut)
+            self.checkpoint = twin.memory.header.position
+            try commit(4)
+            last = twin.memory.header.position
+            self.digests = digests
+            let names = zip(
+                [living.path, living.logPath, living.notePath],
+                [file.path, file.logPath, file.notePath]
+            )
+            for (old, new) in names { try FileManager.default.copyItem(atPath: old, toPath: new) }
+            if isCut { try reader.unpin() }
+            log = try Data(contentsOf: URL(filePath: file.logPath))
+        }
+
+        /// What a start finds with these bytes as the log; nil when it refuses.
+        func start(_ log: Data) throws -> LedgerDigest? {
+            let attempt = try TemporaryDirectory()
+            let file = StoreFile(path: attempt.path("store"), cluster: "test", limits: file.limits)
+            try FileManager.default.copyItem(atPath: self.file.path, toPath: file.path)
+            try FileManager.default.copyItem(atPath: self.file.notePath, toPath: file.notePath)
+            try log.write(to: URL(filePath: file.logPath))
+            do throws(StoreError) {
+                _ = try file.dropDamagedLog()
+            } catch {
+                #expect(error.code == .corrupt)
+                return nil
+            }
+            return try file.openReader().digest()
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `with any flipped bit a start shows a state that there was, or refuses`(isCut: Bool) throws
+    {
+        let remains = try Remains(isCut: isCut)
+        #expect(try remains.start(remains.log)?.position == remains.last)
+        var random = SplitMix(seed: 5)
+        var refusals = 0
+        var positions: Set<Position> = []
+        // The header, the first frames, and anywhere.
+        let places =
+            (0..<32).map { $0 } + (0..<20).map { _ in Int.random(in: 32..<1_200, using: &random) }
+            + (0..<60).map { _ in Int.random(in: remains.log.indices, using: &random) }
+        for place in places {
+            var log = remains.log
+            log[place] ^= 1 << UInt8.random(in: 0..<8, using: &random)
+            guard let found = try remains.start(log) else {
+                refusals += 1
+                continue
+            }
+            positions.insert(found.position)
+            #expect(found == remains.digests[found.position], "byte \(place)")
+            #expect(found.position >= remains.checkpoint, "byte \(place)")
+        }
+        // Without the log the file is whole only if nothing had kept the checkpoint from copying.
+        #expect(isCut ? refusals > 40 : refusals == 0)
+        #expect(positions.count > 1)
+    }
+
+    @Test func `a log that began anew since is none of the note's`() throws {
+        let directory = try TemporaryDirectory()
+        let file = directory.store()
+        var twin = try Twin(file)
+        var history = RandomHistory(seed: 72)
+        for entry in history.opening() { try twin.apply(entry) }
+        try twin.settle()
+        #expect(try Checkpoint(file).copy(holding: .writer).isComplete)
+        try twin.apply(history.next())
+        try twin.settle()
+        let copy = StoreFile(path: directory.path("copy"), cluster: "test")
+        try FileManager.default.copyItem(atPath: file.path, toPath: copy.path)
+        try FileManager.default.copyItem(atPath: file.notePath, toPath: copy.notePath)
+        // The first transaction of the new log was cut off by a loss of power.
+        try Data(contentsOf: URL(filePath: file.logPath)).prefix(2_000)
+            .write(to: URL(filePath: copy.logPath))
+        #expect(try copy.dropDamagedLog() == nil)
+        #expect(
+            try copy.prepare().ledger.position.rawValue + 1 == twin.memory.header.position.rawValue
+        )
+    }
+}

@@ -1,0 +1,29 @@
+import TestSupport
+import Testing
+
+@testable import LedgerDatabase
+
+struct IndexSortTests {
+    /// Terms differ in all bits, in none, in the lowest, and in some at both ends.
+    @Test(arguments: [0, 1, 24, 25, 5_000], [UInt64.max, 0, 0x1F, 0x8000_03FF_0000_0007])
+    func `traces come in the order that comparisons give`(count: Int, mask: UInt64) {
+        var generator = SplitMix(seed: 6)
+        var traces = (0..<count).map { _ in
+            TraceEntry(
+                term: TraceTerm(rawValue: generator.next() & mask),
+                sequence: generator.next() % 100
+            )
+        }
+        let expected = traces.sorted { ($0.term, $0.sequence) < ($1.term, $1.sequence) }
+        IndexSort.sort(&traces)
+        #expect(traces == expected)
+    }
+
+    @Test func `a long sort pauses within each of its passes`() {
+        var generator = SplitMix(seed: 6)
+        var entries = (0..<50_000).map { IdentityEntry(hash: generator.next(), sequence: $0) }
+        var pauses = 0
+        IndexSort.sort(&entries) { pauses += 1 }
+        #expect(60...100 ~= pauses)
+    }
+}

@@ -1,0 +1,397 @@
+import Foundation
+import TestSupport
+import Testing
+import Threads
+
+@testable import Ledger
+@testable import LedgerDatabase
+
+/// A small shop whose ledger keeps some days, over years.
+struct VolumeTests {
+    private struct Shop {
+        static let tea = SKU(unchecked: "tea")
+        static let place = LocationID(unchecked: "shop")
+
+        let directory: TemporaryDirectory
+        var twin: Twin
+        let reader: StoreReader
+        var day: UInt32 = 0
+        private var requests = 0
+
+        /// With `patience` its shelf is a directory that somebody has named.
+        init(keeping days: UInt32 = 8, volumeDays: UInt32? = nil, patience: Duration? = nil) throws
+        {
+            var limits = StoreLimits()
+            limits.traceSegmentRows = 256
+            limits.identitiesPendingMin = 256
+            limits.levelSweepChanges = 64...64
+            limits.volumeRoundMilliseconds = 5
+            directory = try TemporaryDirectory()
+            var shelf = VolumeShelf(beside: directory.path("ledger.db"))
+            if let patience {
+                (limits.shelfReadPatience, limits.shelfWritePatience) = (patience, patience)
+                try shelf.prepare()
+                shelf = VolumeShelf(directory: shelf.directory)
+            }
+            shelf.days = volumeDays
+            twin = try Twin(
+                StoreFile(
+                    path: directory.path("ledger.db"),
+                    cluster: "test",
+                    limits: limits,
+                    shelf: shelf
+                )
+            )
+            reader = try twin.file.openReader()
+            try send(
+                .upsertItem(UpsertItem(sku: Self.tea, title: "Tea", price: 1, currency: "EUR"))
+            )
+            try send(.upsertLocation(UpsertLocation(id: Self.place, name: "Shop")))
+            try send(.receive(Receive(lines: Self.lines(1_000_000))))
+            try send(.setRetention(SetRetention(days: days)))
+        }
+
+        static func lines(_ quantity: Quantity) -> [StockLine] {
+            [StockLine(sku: tea, location: place, quantity: quantity)]
+        }
+
+        static func time(_ day: UInt32) -> LogTime {
+            LogTime(microseconds: 1_700_000_000_000_000).advanced(by: .days(day))
+        }
+
+        static func back(_ sale: String) -> Command {
+            let line = ReturnLine(sku: tea, soldAt: place, quantity: 1)
+            return .returnGoods(ReturnGoods(origin: .sale(SaleID(unchecked: sale)), lines: [line]))
+        }
+
+        mutating func prepare(_ command: Command) throws -> LedgerEntry {
+            requests += 1
+            let request = Request(
+                id: RequestID(unchecked: "r\(requests)"),
+                actor: Actor(unchecked: "till"),
+                command: command
+            )
+            return try twin.withCopies(.request(request, stamp: Self.time(day)), reader)
+        }
+
+        @discardableResult
+        mutating func apply(_ entry: LedgerEntry) throws -> Refusal.Reason? {
+            try twin.apply(entry)
+            guard case .refused(let refusal)? = twin.log.last?.applied.answer?.outcome else {
+                return nil
+            }
+            return refusal.reason
+        }
+
+        @discardableResult
+        mutating func send(_ command: Command) throws -> Refusal.Reason? {
+            try apply(try prepare(command))
+        }
+
+        @discardableResult
+        mutating func sell(_ name: String, _ quantity: Quantity) throws -> Refusal.Reason? {
+            try send(.sell(Sell(lines: Self.lines(quantity), sale: SaleID(unchecked: name))))
+        }
+
+        /// Something is sold on each of them.
+        mutating func pass(days: Int, keeping: Bool = true) throws {
+            for _ in 0..<days {
+                day += 1
+                try sell("day-\(day)", 1)
+            }
+            try twin.settle()
+            while keeping, try twin.keep(reader) {}
+        }
+
+        var volumes: [String] {
+            let directory = twin.file.shelf.directory
+            let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+            return names.filter { $0.hasSuffix(".volume") }.sorted().map { "\(directory)/\($0)" }
+        }
+    }
+
+    @Test
+    func `over ten years the database stays level, and totals, returns and the past stay right`()
+        throws
+    {
+        var shop = try Shop(keeping: 60)
+        var random = SplitMix(seed: 10)
+        var onHand: Quantity = 1_000_000
+        var left: [(sale: String, units: Quantity)] = []
+        var closings: [(day: UInt32, onHand: Quantity)] = []
+        var pages: [Int64] = []
+        // It opens every tenth day.
+        for opening in 1...365 {
+            shop.day += 10
+            for number in 0..<24 {
+                left.append(("\(shop.day)-\(number)", random.pick([1, 2])))
+                #expect(try shop.sell(left[left.count - 1].sale, left[left.count - 1].units) == nil)
+                onHand -= left[left.count - 1].units
+            }
+            // Early sales come back again and again, until nothing is left of them.
+            for index in [
+                Int.random(in: left.indices, using: &random),
+                Int.random(in: 0..<24, using: &random),
+            ] {
+                let refusal = try shop.send(Shop.back(left[index].sale))
+                #expect(refusal == (left[index].units > 0 ? nil : .exceedsSoldQuantity))
+                guard refusal == nil else { continue }
+                left[index].units -= 1
+                onHand += 1
+            }
+            try shop.pass(days: 0)
+            closings.append((shop.day, onHand))
+            guard opening.isMultiple(of: 73) else { continue }
+            pages.append(try shop.reader.rows.connection.integer("PRAGMA page_count"))
+            let report = try shop.reader.verify()
+            #expect(
+                report.violations.map(\.description) == []
+                    && report.digest == shop.twin.memory.digest()
+            )
+            for closing in closings.suffix(7) + [random.pick(closings)] {
+                let moment = AsOf.time(Shop.time(closing.day + 1))
+                let then = try shop.reader.levels(Shop.tea, at: Shop.place, asOf: moment).levels
+                    .levels
+                #expect(then.map(\.level.onHand) == [closing.onHand])
+            }
+        }
+        let report = try shop.reader.retentionReport().report
+        print(
+            "pages of the database after 2, 4, 6, 8 and 10 years: \(pages); \(report.rowsLive) of \(shop.twin.memory.journal.count) rows are in it"
+        )
+        // What grows is the list of volumes, by some thirty bytes each.
+        #expect(pages[4] * 100 <= pages[0] * 115)
+        #expect(report.rowsLive < 7 * 30)
+        let moved = try shop.reader.wholeHistory(
+            HistoryQuery(.level(Shop.tea, Shop.place), pageSize: 4_000)
+        )
+        #expect(moved.flatMap(\.movements).reduce(0) { $0 + $1.onHand } == onHand)
+    }
+
+    @Test func `invariant 7: returns that bring the same copy give back no more than was sold`()
+        throws
+    {
+        var shop = try Shop()
+        try shop.sell("old", 2)
+        try shop.pass(days: 10)
+        let returns = try (0..<4).map { _ in try shop.prepare(Shop.back("old")) }
+        #expect(
+            try returns.prefix(3).map { try shop.apply($0) } == [nil, nil, .exceedsSoldQuantity]
+        )
+        // One that was on its way while the sale retired again has a copy from before the others.
+        try shop.pass(days: 10)
+        #expect(try shop.apply(returns[3]) == .saleNotFound)
+        #expect(try shop.send(Shop.back("old")) == .exceedsSoldQuantity)
+    }
+
+    @Test(arguments: [1, 400] as [UInt32])
+    func `a sale that retires while its return is on its way is still found`(rest: UInt32) throws {
+        var shop = try Shop()
+        try shop.sell("old", 1)
+        try shop.pass(days: 8)
+        shop.day += rest
+        let back = try shop.prepare(Shop.back("old"))
+        try shop.sell("new", 1)
+        #expect(shop.twin.memory.sale(SaleID(unchecked: "old")) == nil)
+        #expect(try shop.apply(back) == nil)
+    }
+
+    @Test func `the horizon moves at midnight and never back, and a retired name is free`() throws {
+        var shop = try Shop(keeping: 30)
+        try shop.sell("old", 1)
+        try shop.pass(days: 20)
+        #expect(try shop.send(.setRetention(SetRetention(days: 7))) == .malformed)
+        try shop.send(.setRetention(SetRetention(days: 8)))
+        #expect(try shop.sell("old", 1) == .saleExists)
+        try shop.pass(days: 1)
+        for days in [90, 0] as [UInt32] {
+            try shop.send(.setRetention(SetRetention(days: days)))
+            try shop.pass(days: 2)
+            #expect(try shop.reader.rows.retention().horizon == Shop.time(13).midnight)
+        }
+        #expect(try shop.sell("old", 1) == nil)
+        try shop.pass(days: 0)
+        #expect(try shop.reader.verify().violations.map(\.description) == [])
+    }
+
+    @Test func `nothing is looked for behind a volume that is missing`() throws {
+        var shop = try Shop()
+        try shop.sell("old", 1)
+        try shop.pass(days: 2)
+        try shop.send(Shop.back("old"))
+        try shop.pass(days: 12)
+        #expect(try shop.reader.sold("old")?.lines.map(\.returned) == [1])
+        try FileManager.default.removeItem(atPath: shop.volumes[2])
+        #expect(throws: StoreError.self) { try shop.reader.sold("old") }
+        #expect(try shop.reader.retentionReport().report.missing.count == 1)
+        #expect(try shop.reader.sold("day-4") != nil)
+    }
+
+    @Test func `whichever byte of a volume is flipped or cut off, it is put aside`() throws {
+        var shop = try Shop()
+        try shop.pass(days: 10)
+        let volume = try #require(try shop.reader.rows.volumes?.all().first?.volume)
+        let url = URL(filePath: shop.volumes[0])
+        let sound = try Data(contentsOf: url)
+        try VolumeFile(volume, at: url.path, by: ShelfWay()).check()
+        for offset in sound.indices {
+            var flipped = sound
+            flipped[offset] ^= 1 << (offset % 8)
+            for spoilt in [flipped, sound.prefix(offset)] {
+                try spoilt.write(to: url)
+                #expect(throws: StoreError.self) {
+                    try VolumeFile(volume, at: url.path, by: ShelfWay()).check()
+                }
+                #expect(!FileManager.default.fileExists(atPath: url.path))
+            }
+        }
+        // Nor does another volume pass under its name.
+        try Data(contentsOf: URL(filePath: shop.volumes[0])).write(to: url)
+        #expect(throws: StoreError.self) {
+            try VolumeFile(volume, at: url.path, by: ShelfWay()).check()
+        }
+    }
+
+    @Test(arguments: [
+        ("UPDATE opening_level SET on_hand = on_hand + 1", "begins with"),
+        ("UPDATE opening_edit SET count = 2", "2 edits"),
+        (
+            "DELETE FROM journal WHERE sequence = (SELECT sequence + 1 FROM journal_cut)",
+            "are missing"
+        ),
+    ])
+    func `verify holds the journal against what the cut has left`(
+        damage: String,
+        words: String
+    ) throws {
+        var shop = try Shop()
+        try shop.pass(days: 12)
+        try shop.twin.file.openForWriting().execute(damage)
+        #expect(try shop.reader.verify().violations.contains { $0.detail.contains(words) })
+    }
+
+    @Test func `changes from before the cut are refused, and those behind it are told`() throws {
+        var shop = try Shop()
+        try shop.pass(days: 12)
+        let cut = try shop.reader.rows.cut()
+        #expect(try shop.reader.sequence(at: cut.position) == cut.sequence)
+        #expect(try shop.reader.changes(after: cut.sequence, limit: 99).count == 9)
+        let error = #expect(throws: StoreError.self) { try shop.reader.sequence(at: Position(1)) }
+        #expect(error?.code == .notKept)
+    }
+
+    @Test(arguments: [0, 3] as [UInt32], [nil, Duration.seconds(60)])
+    func `the keeper seals, cuts, and drops what is older than it is told`(
+        days: UInt32,
+        patience: Duration?
+    ) async throws {
+        var shop = try Shop(volumeDays: days, patience: patience)
+        try shop.pass(days: 14)
+        try shop.pass(days: 6, keeping: false)
+        try await Self.keeping(shop.twin.file) { _, _, _, answer in
+            answer(.nobody)
+        } until: {
+            try shop.reader.retentionReport().report.rowsLive == 9 && shop.volumes.count == days
+        }
+        #expect(try shop.reader.wholeHistory(HistoryQuery(.all)).count == 9 + Int(days))
+        #expect(
+            try shop.reader.wholeHistory(HistoryQuery(.item(Shop.tea), from: Shop.time(2))).count
+                == 9 + Int(days)
+        )
+        #expect(
+            try shop.reader.sold("day-2") == nil
+                && shop.reader.retentionReport().report.missing.isEmpty
+        )
+        #expect(throws: QuestionError.store(.dropped)) {
+            try shop.reader.levels(Shop.tea, at: nil, asOf: .time(Shop.time(3)))
+        }
+        let kept = try shop.reader.levels(Shop.tea, at: nil, asOf: .time(Shop.time(12).midnight))
+        #expect(kept.levels.levels.map(\.level.onHand) == [1_000_000 - 11])
+    }
+
+    @Test func `the keeper fetches what is missing from a node that has it sound`() async throws {
+        var (shop, other) = (try Shop(), try Shop())
+        try shop.pass(days: 14)
+        try other.pass(days: 14)
+        try FileManager.default.removeItem(atPath: shop.twin.file.shelf.directory)
+        try await Self.keeping(shop.twin.file) {
+            [shelf = other.twin.file.shelf] volume, node, offset, answer in
+            guard node < 3 else { return answer(.nobody) }
+            guard node > 0, let piece = shelf.piece(of: volume, at: offset, count: 300) else {
+                return answer(.lacking)
+            }
+            answer(.bytes(node == 1 ? piece.reversed() : piece))
+        } until: {
+            shop.volumes.count == other.volumes.count
+        }
+        #expect(
+            try shop.reader.wholeHistory(HistoryQuery(.all, order: .oldestFirst))
+                == shop.twin.memory.journal
+        )
+    }
+
+    @Test func `no row leaves the database while its volume can't be written`() throws {
+        var shop = try Shop()
+        try Data().write(to: URL(filePath: shop.twin.file.shelf.directory))
+        #expect(throws: StoreError.self) { try shop.pass(days: 12) }
+        #expect(try shop.reader.retentionReport().report.rowsCut == 0)
+        try FileManager.default.removeItem(atPath: shop.twin.file.shelf.directory)
+        try shop.pass(days: 0)
+        #expect(try shop.reader.retentionReport().report.rowsLive == 9)
+    }
+
+    /// Whoever opens a pipe waits for its other end, as for a share whose server is gone.
+    @Test(arguments: [\.note, \.draft] as [any KeyPath<VolumeShelf, String> & Sendable])
+    func
+        `a shelf that doesn't answer holds no reader, and the keeper tells of it and goes on afterwards`(
+            file: any KeyPath<VolumeShelf, String> & Sendable
+        ) async throws
+    {
+        var shop = try Shop(patience: .seconds(1))
+        try shop.pass(days: 12, keeping: false)
+        let nobody: VolumeKeeper.Source = { _, _, _, answer in answer(.nobody) }
+        let isKept = { try shop.reader.rows.cut().sequence + 9 == shop.twin.memory.journal.count }
+        try await Self.keeping(shop.twin.file, source: nobody, until: isKept)
+        try shop.pass(days: 1, keeping: false)
+
+        let pipe = shop.twin.file.shelf[keyPath: file]
+        try await eventually("the last draft is gone") {
+            (try? shop.twin.file.shelf.writing.call { true }) == true
+        }
+        try #require(mkfifo(pipe, 0o600) == 0)
+        let failure = Monitor<StoreError?>(nil)
+        try await Self.keeping(shop.twin.file, source: nobody) {
+            failure.current == .silentShelf
+        } report: { _, found in
+            failure.update { $0 = found }
+        }
+        #expect(try !isKept())
+        let recent = try shop.reader.history(HistoryQuery(.item(Shop.tea), pageSize: 3))
+        #expect(recent.page.entries.map(\.row) == shop.twin.memory.journal.suffix(3).reversed())
+        if file == \.note {
+            #expect(throws: StoreError.silentShelf) { try shop.reader.retentionReport() }
+            #expect(throws: StoreError.silentShelf) { try shop.reader.sold("day-1") }
+        }
+
+        let otherEnd = open(pipe, O_RDWR)
+        defer { close(otherEnd) }
+        unlink(pipe)
+        try await Self.keeping(shop.twin.file, source: nobody, until: isKept)
+        try await eventually("an old sale is found") { (try? shop.reader.sold("day-1")) != nil }
+    }
+
+    private static func keeping(
+        _ file: StoreFile,
+        source: @escaping VolumeKeeper.Source,
+        until isDone: () throws -> Bool,
+        report: @escaping VolumeKeeper.Report = { _, _ in }
+    ) async throws {
+        let writer = try StoreWriter(file, progress: StoreProgress(try file.prepare())) { _ in }
+        let keeper = VolumeKeeper(file, writer: writer, source: source, report: report)
+        defer {
+            keeper.stop()
+            writer.stop()
+        }
+        try await eventually("the keeper has done its work") { try isDone() }
+    }
+}

@@ -1,0 +1,15 @@
+import LedgerDatabase
+import NIOCore
+import Node
+
+extension LedgerBackedNode {
+    /// This node has no volumes.
+    func readVolume(
+        _ volume: Volume,
+        at offset: Int,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<[UInt8]?, BookFailure>) -> Void
+    ) {
+        completion(.success(nil))
+    }
+}
