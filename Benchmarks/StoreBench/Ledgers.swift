@@ -11,9 +11,9 @@ import Darwin
 
 /// A ledger in SQLite that is filled and used by one thread, transaction by transaction.
 struct BenchedLedger {
-    let file: StoreFile
+    let file: DatabaseFile
     var state: SQLiteLedgerState
-    let writer: GenerationWriter
+    let writer: TransactionWriter
     private var changes = LedgerChanges()
     private var unsealed = 0
     private var numbers = SystemRandomNumberGenerator()
@@ -28,7 +28,7 @@ struct BenchedLedger {
     static let entriesPerTurn = 256
 
     init(_ path: String) throws {
-        file = StoreFile(path: path, cluster: "bench")
+        file = DatabaseFile(path: path, cluster: "bench")
         state = try file.openState()
         writer = try file.openWriter()
     }
@@ -65,7 +65,9 @@ struct BenchedLedger {
     /// Copies the write-ahead log into the file.
     mutating func checkpoint() throws {
         let start = ProcessorTime.now
-        let checkpointer = try Checkpointer(file, progress: StoreProgress(StoreHeader())) { _ in }
+        let checkpointer = try Checkpointer(file, progress: DatabaseProgress(DatabaseHeader())) {
+            _ in
+        }
         checkpointer.stop()
         checkpointed += ProcessorTime.now - start
     }

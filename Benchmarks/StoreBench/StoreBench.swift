@@ -82,14 +82,14 @@ struct StoreBench {
     }
 
     private static func open(_ path: String) throws {
-        let file = StoreFile(path: path, cluster: "bench")
+        let file = DatabaseFile(path: path, cluster: "bench")
         let state = try timed("open the state") { try file.openState() }
         _ = try timed("open the writer") { try file.openWriter() }
         print("journal rows: \(state.header.journalSequence)")
     }
 
     private static func history(_ path: String) throws {
-        let reader = try StoreFile(path: path, cluster: "bench").openReader()
+        let reader = try DatabaseFile(path: path, cluster: "bench").openReader()
         let subjects: [HistoryQuery.Subject] = [
             .all, .item(BenchedLedger.sku(17)), .location(BenchedLedger.place(3)),
             .level(BenchedLedger.sku(711), BenchedLedger.place(1)),
@@ -112,7 +112,7 @@ struct StoreBench {
     }
 
     private static func verify(_ path: String) throws {
-        let reader = try StoreFile(path: path, cluster: "bench").openReader()
+        let reader = try DatabaseFile(path: path, cluster: "bench").openReader()
         let report = try timed("verify") { try reader.verify() }
         print(
             "\(report.journalRows) rows, \(report.levels) levels, \(report.reservations) "

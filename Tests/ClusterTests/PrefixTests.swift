@@ -49,7 +49,7 @@ extension ClusterTests {
                 node: identity.node,
                 newIncarnation: 0
             )
-            let file = StoreFile(path: directory.database, cluster: "\(identity.cluster)")
+            let file = DatabaseFile(path: directory.database, cluster: "\(identity.cluster)")
             // Brings to order what the kill interrupted, as the node's own start does.
             let header = try file.prepare()
             let position = header.ledger.position

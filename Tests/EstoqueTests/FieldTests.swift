@@ -110,7 +110,7 @@ import Testing
 
     @Test func `comes back from the database`() throws {
         let directory = try TemporaryDirectory()
-        let file = StoreFile(path: directory.path("ledger.sqlite"), cluster: "test")
+        let file = DatabaseFile(path: directory.path("ledger.sqlite"), cluster: "test")
         var (state, changes) = (try file.openState(), LedgerChanges())
         for (number, entry) in zip(UInt64(1)..., entries) {
             _ = try LedgerRules.apply(entry, at: Position(number), to: &state, changes: &changes)

@@ -9,7 +9,7 @@ import Testing
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
     func `wherever the rows are`(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.itemsMax = 2
         var twin = try Twin(directory.store(limits: limits))
         var random = SplitMix(seed: seed)

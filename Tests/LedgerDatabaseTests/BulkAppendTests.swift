@@ -12,7 +12,7 @@ struct BulkAppendTests {
         append = try BulkAppend(connection, to: "t", columns: "meant")
     }
 
-    private func run(_ count: Int, from key: UInt64) throws(StoreError) {
+    private func run(_ count: Int, from key: UInt64) throws(DatabaseError) {
         try append.run(key..<key + UInt64(count)) { index, statement, first in
             statement.bind(first, key + UInt64(index))
         }
@@ -27,7 +27,7 @@ struct BulkAppendTests {
 
     @Test func `a row beyond the end is damage, and not a reason for other keys`() throws {
         try run(1, from: 500)
-        let error = #expect(throws: StoreError.self) { try run(2, from: 7) }
+        let error = #expect(throws: DatabaseError.self) { try run(2, from: 7) }
         #expect(error?.code == .corrupt)
     }
 }

@@ -227,11 +227,11 @@ struct CatalogueIndexTests {
     }
 
     @Test func `findings are kept within a bound`() {
-        var kept = KeptFindings()
+        var kept = SearchResultCache()
         let finding = Finding(keys: Array(0..<1_000), facets: [])
         let questions = (0..<2_000).map { ItemSearch().question(after: $0) }
         for question in questions { kept.keep(finding, for: question) }
         let count = questions.count { kept[$0] != nil }
-        #expect((1...KeptFindings.bytesMax / 8_000).contains(count))
+        #expect((1...SearchResultCache.bytesMax / 8_000).contains(count))
     }
 }

@@ -12,7 +12,7 @@ struct ChainPlacementTests {
 
         var twin: Twin
 
-        init(_ directory: TemporaryDirectory, _ limits: StoreLimits = StoreLimits()) throws {
+        init(_ directory: TemporaryDirectory, _ limits: DatabaseLimits = DatabaseLimits()) throws {
             twin = try Twin(directory.store(limits: limits))
             for sku in Self.skus { try twin.run(.upsertItem(UpsertItem(sku: sku, title: "Thing"))) }
             for shop in 0..<Self.shops { try open(shop) }
@@ -71,7 +71,7 @@ struct ChainPlacementTests {
 
     @Test func `a shop that has sold out is read once, and again after a delivery`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         (limits.levelsMax, limits.levelSweepChanges) = (4, 1...1)
         var chain = try Chain(directory, limits)
         try chain.twin.run(Chain.receipt(Chain.skus[0], at: 0..<Chain.shops))
@@ -90,7 +90,7 @@ struct ChainPlacementTests {
     @Test(arguments: 1...6 as ClosedRange<UInt64>)
     func `what is known of empty shelves changes no answer`(seed: UInt64) throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         (limits.levelsMax, limits.itemsMax) = (4, 2 + Int(seed % 2))
         var chain = try Chain(directory, limits)
         var chance = SplitMix(seed: seed)
@@ -131,7 +131,7 @@ struct ChainPlacementTests {
     }
 
     @Test func `a location beyond the bits is never taken for empty`() {
-        var known = EmptyShelves()
+        var known = StockOuts()
         for key: UInt32 in [63, 64, 4_095, 4_096] { known.insert(LocationKey(key)) }
         for key: UInt32 in [64, 5_000] { known.remove(LocationKey(key)) }
         #expect((0..<6_000).filter { known.contains(LocationKey($0)) } == [63, 4_095])

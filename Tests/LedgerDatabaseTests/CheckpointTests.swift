@@ -12,12 +12,12 @@ import Threads
     /// one's checkpoint, or this one would know that there is nothing to do.
     private struct Pages {
         static let count = 60
-        let file: StoreFile
+        let file: DatabaseFile
         let checkpoint: Checkpoint
         let connection: Connection
 
         init(_ directory: TemporaryDirectory) throws {
-            var limits = StoreLimits()
+            var limits = DatabaseLimits()
             // A commit that finds the writer held gives up: here it can't wait for another thread.
             limits.busyMilliseconds = 0
             file = directory.store(limits: limits)
@@ -37,10 +37,10 @@ import Threads
 
         /// Writes one page in a transaction of its own.
         static func write(
-            _ file: StoreFile,
+            _ file: DatabaseFile,
             _ number: Int,
             _ text: String = "before"
-        ) throws(StoreError) {
+        ) throws(DatabaseError) {
             let bytes = "CAST('\(text)' || zeroblob(\(file.limits.pageBytes)) AS BLOB)"
             try file.openForWriting()
                 .execute("UPDATE page SET bytes = \(bytes) WHERE number = \(number)")
@@ -105,7 +105,9 @@ import Threads
                 return SQLITE_IOERR | 3 << 8
             }
         } during: {
-            #expect(throws: StoreError.self) { try connection.execute("PRAGMA user_version = 9") }
+            #expect(throws: DatabaseError.self) {
+                try connection.execute("PRAGMA user_version = 9")
+            }
         }
         #expect(error?.code == .full)
     }

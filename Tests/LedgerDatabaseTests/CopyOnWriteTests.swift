@@ -16,10 +16,10 @@ struct CopyOnWriteTests {
         isCheckpointed: Bool
     ) throws {
         let disk = try CopyOnWriteDisk()
-        let file = StoreFile(
+        let file = DatabaseFile(
             path: disk.path + "/ledger.db",
             cluster: "test",
-            pageGuard: PageGuard()
+            checksumVFS: ChecksumVFS()
         )
         try file.reopenChecksums()
         var twin = try Twin(file)
@@ -35,11 +35,11 @@ struct CopyOnWriteTests {
         #expect(try file.openReader().digest() == twin.memory.digest())
         let insertion = "INSERT INTO test VALUES (1)"
         #expect(
-            #expect(throws: StoreError.self) { try connection.execute(insertion) }?.code == .full
+            #expect(throws: DatabaseError.self) { try connection.execute(insertion) }?.code == .full
         )
         if !isCheckpointed {
             #expect(
-                #expect(throws: StoreError.self) { try checkpoint.copy(holding: .writer) }?.code
+                #expect(throws: DatabaseError.self) { try checkpoint.copy(holding: .writer) }?.code
                     == .full
             )
         }

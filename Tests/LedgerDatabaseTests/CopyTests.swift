@@ -10,16 +10,16 @@ import Threads
 struct CopyTests {
     private static let limitMilliseconds = 20_000
 
-    private static var limits: StoreLimits {
-        var limits = StoreLimits()
+    private static var limits: DatabaseLimits {
+        var limits = DatabaseLimits()
         limits.pageBytes = 512
-        limits.copyStepPages = 2
-        limits.copyReserveBytes = 0
+        limits.snapshotCopyStepPages = 2
+        limits.snapshotCopyReserveBytes = 0
         return limits
     }
 
     /// A twin with some history, settled.
-    private func twin(_ file: StoreFile, _ history: inout RandomHistory) throws -> Twin {
+    private func twin(_ file: DatabaseFile, _ history: inout RandomHistory) throws -> Twin {
         var twin = try Twin(file)
         for entry in history.opening() { try twin.apply(entry) }
         for _ in 0..<200 { try twin.apply(history.next()) }
@@ -28,12 +28,12 @@ struct CopyTests {
     }
 
     private func start(
-        _ file: StoreFile,
+        _ file: DatabaseFile,
         to path: String,
-        progress: StoreProgress
-    ) -> (copy: StoreCopy, result: Monitor<Result<StoreHeader, StoreError>?>) {
-        let result = Monitor<Result<StoreHeader, StoreError>?>(nil)
-        let copy = StoreCopy(of: file, to: path, progress: progress) { end in
+        progress: DatabaseProgress
+    ) -> (copy: SnapshotBuilder, result: Monitor<Result<DatabaseHeader, DatabaseError>?>) {
+        let result = Monitor<Result<DatabaseHeader, DatabaseError>?>(nil)
+        let copy = SnapshotBuilder(of: file, to: path, progress: progress) { end in
             result.update { $0 = end }
         }
         return (copy, result)
@@ -55,7 +55,7 @@ struct CopyTests {
         let checkpoint = try Checkpoint(file)
         var steps = 0
         do {
-            let session = try CopySession(file, to: path)
+            let session = try SnapshotCopier(file, to: path)
             #expect(session.header.ledger == begun.header)
             while try !session.step() {
                 steps += 1
@@ -66,7 +66,7 @@ struct CopyTests {
         }
         #expect(steps > 20)
         #expect(twin.memory.header.position.rawValue > begun.header.position.rawValue + 100)
-        let copy = StoreFile(path: path, cluster: "test", limits: Self.limits)
+        let copy = DatabaseFile(path: path, cluster: "test", limits: Self.limits)
         let header = try copy.verifyImmutable()
         #expect(header.ledger == begun.header)
         #expect(header.term == 3)
@@ -90,7 +90,7 @@ struct CopyTests {
         var twin = try twin(file, &history)
         let checkpoint = try Checkpoint(file)
         do {
-            let session = try CopySession(file, to: directory.path("copy"))
+            let session = try SnapshotCopier(file, to: directory.path("copy"))
             for _ in 0..<5 { try twin.apply(history.next()) }
             try twin.settle()
             #expect(try !checkpoint.copy(holding: .writer).isComplete)
@@ -107,11 +107,11 @@ struct CopyTests {
         let path = directory.path("copy")
         try Data("of an earlier try, and longer than nothing".utf8)
             .write(to: URL(filePath: path))
-        let (copy, result) = start(file, to: path, progress: StoreProgress(try file.prepare()))
+        let (copy, result) = start(file, to: path, progress: DatabaseProgress(try file.prepare()))
         let end = result.wait(timeout: .milliseconds(Self.limitMilliseconds)) { $0 }
         copy.cancel()
         #expect(try end?.get().ledger == twin.memory.header)
-        let copied = StoreFile(path: path, cluster: "test", limits: Self.limits)
+        let copied = DatabaseFile(path: path, cluster: "test", limits: Self.limits)
         #expect(try copied.openReader().digest() == twin.memory.digest())
     }
 
@@ -119,14 +119,14 @@ struct CopyTests {
         let directory = try TemporaryDirectory()
         var limits = Self.limits
         // A second for 512 bytes: it certainly is not done when it is cancelled.
-        limits.copyBytesPerSecond = 512
+        limits.snapshotCopyBytesPerSecond = 512
         let file = directory.store(limits: limits)
         var history = RandomHistory(seed: 24)
         _ = try twin(file, &history)
         let path = directory.path("copy")
-        let (copy, result) = start(file, to: path, progress: StoreProgress(try file.prepare()))
+        let (copy, result) = start(file, to: path, progress: DatabaseProgress(try file.prepare()))
         copy.cancel()
-        let error = #expect(throws: StoreError.self) { try result.current?.get() }
+        let error = #expect(throws: DatabaseError.self) { try result.current?.get() }
         #expect(error?.code == .cancelled)
         #expect(try names(in: directory).allSatisfy { !$0.hasPrefix("copy") })
     }
@@ -136,24 +136,24 @@ struct CopyTests {
         let file = directory.store(limits: Self.limits)
         var history = RandomHistory(seed: 25)
         _ = try twin(file, &history)
-        let progress = StoreProgress(try file.prepare())
+        let progress = DatabaseProgress(try file.prepare())
         progress.monitor.update { $0.walPages = Self.limits.walPagesMax / 4 * 3 }
         let (copy, result) = start(file, to: directory.path("copy"), progress: progress)
         copy.cancel()
-        let error = #expect(throws: StoreError.self) { try result.current?.get() }
+        let error = #expect(throws: DatabaseError.self) { try result.current?.get() }
         #expect(error?.code == .cancelled)
     }
 
     @Test func `a copy that would not leave room on the disk is not begun`() throws {
         let directory = try TemporaryDirectory()
         var limits = Self.limits
-        limits.copyReserveBytes = .max / 2
+        limits.snapshotCopyReserveBytes = .max / 2
         let file = directory.store(limits: limits)
         try file.prepare()
         let path = directory.path("copy")
-        let (copy, result) = start(file, to: path, progress: StoreProgress(try file.prepare()))
+        let (copy, result) = start(file, to: path, progress: DatabaseProgress(try file.prepare()))
         copy.cancel()
-        let error = #expect(throws: StoreError.self) { try result.current?.get() }
+        let error = #expect(throws: DatabaseError.self) { try result.current?.get() }
         #expect(error?.code == .full)
         #expect(try names(in: directory).allSatisfy { !$0.hasPrefix("copy") })
     }
@@ -165,24 +165,24 @@ struct CopyTests {
         _ = try twin(file, &history)
         let path = directory.path("copy of 100% #1?")
         do {
-            let session = try CopySession(file, to: path)
+            let session = try SnapshotCopier(file, to: path)
             while try !session.step() {}
         }
         #expect(throws: Never.self) {
-            try StoreFile(path: path, cluster: "test").verifyImmutable()
+            try DatabaseFile(path: path, cluster: "test").verifyImmutable()
         }
-        let foreign = #expect(throws: StoreError.self) {
-            try StoreFile(path: path, cluster: "other").verifyImmutable()
+        let foreign = #expect(throws: DatabaseError.self) {
+            try DatabaseFile(path: path, cluster: "other").verifyImmutable()
         }
         #expect(foreign?.code == .foreignCluster)
         let bytes = try Data(contentsOf: URL(filePath: path))
         try bytes.prefix(bytes.count / 2).write(to: URL(filePath: path))
-        let half = #expect(throws: StoreError.self) {
-            try StoreFile(path: path, cluster: "test").verifyImmutable()
+        let half = #expect(throws: DatabaseError.self) {
+            try DatabaseFile(path: path, cluster: "test").verifyImmutable()
         }
         #expect(half?.code == .corrupt)
-        #expect(throws: StoreError.self) {
-            try StoreFile(path: directory.path("nothing"), cluster: "test").verifyImmutable()
+        #expect(throws: DatabaseError.self) {
+            try DatabaseFile(path: directory.path("nothing"), cluster: "test").verifyImmutable()
         }
     }
 
@@ -199,7 +199,7 @@ struct CopyTests {
         var history = RandomHistory(seed: 27)
         _ = try twin(file, &history)
         var rows = 0
-        let error = #expect(throws: StoreError.self) {
+        let error = #expect(throws: DatabaseError.self) {
             try file.openReader().digest {
                 rows += 1
                 return rows > 10

@@ -10,7 +10,7 @@ struct DamagedLogTests {
     /// What a process leaves that is killed, and what the store was at each position that it may show.
     private struct Remains {
         let directory: TemporaryDirectory
-        let file: StoreFile
+        let file: DatabaseFile
         let log: Data
         let digests: [Position: LedgerDigest]
         /// The entries behind it may be needed again.
@@ -20,10 +20,10 @@ struct DamagedLogTests {
         /// With `isCut`, a reader kept the last checkpoint from copying all that it wanted.
         init(isCut: Bool) throws {
             directory = try TemporaryDirectory()
-            var limits = StoreLimits()
+            var limits = DatabaseLimits()
             limits.pageBytes = 512
             let living = directory.store(limits: limits)
-            file = StoreFile(path: directory.path("remains"), cluster: "test", limits: limits)
+            file = DatabaseFile(path: directory.path("remains"), cluster: "test", limits: limits)
             var twin = try Twin(living)
             var history = RandomHistory(seed: 71)
             var digests: [Position: LedgerDigest] = [:]
@@ -59,11 +59,15 @@ struct DamagedLogTests {
         /// What a start finds with these bytes as the log; nil when it refuses.
         func start(_ log: Data) throws -> LedgerDigest? {
             let attempt = try TemporaryDirectory()
-            let file = StoreFile(path: attempt.path("store"), cluster: "test", limits: file.limits)
+            let file = DatabaseFile(
+                path: attempt.path("store"),
+                cluster: "test",
+                limits: file.limits
+            )
             try FileManager.default.copyItem(atPath: self.file.path, toPath: file.path)
             try FileManager.default.copyItem(atPath: self.file.notePath, toPath: file.notePath)
             try log.write(to: URL(filePath: file.logPath))
-            do throws(StoreError) {
+            do throws(DatabaseError) {
                 _ = try file.dropDamagedLog()
             } catch {
                 #expect(error.code == .corrupt)
@@ -111,7 +115,7 @@ struct DamagedLogTests {
         #expect(try Checkpoint(file).copy(holding: .writer).isComplete)
         try twin.apply(history.next())
         try twin.settle()
-        let copy = StoreFile(path: directory.path("copy"), cluster: "test")
+        let copy = DatabaseFile(path: directory.path("copy"), cluster: "test")
         try FileManager.default.copyItem(atPath: file.path, toPath: copy.path)
         try FileManager.default.copyItem(atPath: file.notePath, toPath: copy.notePath)
         // The first transaction of the new log was cut off by a loss of power.

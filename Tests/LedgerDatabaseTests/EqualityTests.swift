@@ -6,8 +6,8 @@ import Testing
 /// SQLite and memory are the same ledger, whatever is evicted, sealed, written, or lost and replayed.
 struct EqualityTests {
     /// Caches and identities so small that every path is taken within some hundred entries.
-    static var tiny: StoreLimits {
-        var limits = StoreLimits()
+    static var tiny: DatabaseLimits {
+        var limits = DatabaseLimits()
         limits.pageBytes = 512
         limits.itemsMax = 1
         limits.locationsMax = 1
@@ -21,16 +21,16 @@ struct EqualityTests {
         return limits
     }
 
-    static var colliding: StoreLimits {
+    static var colliding: DatabaseLimits {
         var limits = tiny
         limits.identityHashBits = 4
         limits.levelSweepChanges = 1...1
         return limits
     }
 
-    @Test(arguments: [tiny, colliding, StoreLimits()], [1, 2] as [UInt64])
+    @Test(arguments: [tiny, colliding, DatabaseLimits()], [1, 2] as [UInt64])
     func `random histories give the same answers and the same digest`(
-        limits: StoreLimits,
+        limits: DatabaseLimits,
         seed: UInt64
     ) throws {
         let directory = try TemporaryDirectory()

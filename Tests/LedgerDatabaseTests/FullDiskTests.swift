@@ -12,8 +12,8 @@ import Threads
 struct FullDiskTests {
     private static let limitMilliseconds = 20_000
 
-    private static var limits: StoreLimits {
-        var limits = StoreLimits()
+    private static var limits: DatabaseLimits {
+        var limits = DatabaseLimits()
         limits.pageBytes = 1_024
         limits.retryMilliseconds = 5
         limits.checkpointMilliseconds = 5
@@ -25,17 +25,17 @@ struct FullDiskTests {
 
     /// Threads at work, and everything that they report.
     private struct Running {
-        let events = Monitor<[StoreWriter.Event]>([])
-        let ends = Monitor<[StoreError]>([])
-        let progress: StoreProgress
-        let writer: StoreWriter
+        let events = Monitor<[DatabaseWriter.Event]>([])
+        let ends = Monitor<[DatabaseError]>([])
+        let progress: DatabaseProgress
+        let writer: DatabaseWriter
         let checkpointer: Checkpointer
 
-        init(_ file: StoreFile) throws {
-            progress = StoreProgress(try file.prepare())
+        init(_ file: DatabaseFile) throws {
+            progress = DatabaseProgress(try file.prepare())
             let events = events
             let ends = ends
-            writer = try StoreWriter(file, progress: progress) { event in
+            writer = try DatabaseWriter(file, progress: progress) { event in
                 events.update { $0.append(event) }
             }
             checkpointer = try Checkpointer(file, progress: progress) { result in
@@ -47,7 +47,7 @@ struct FullDiskTests {
             if case .stalled = events.current.last { true } else { false }
         }
 
-        func wait(_ isSo: (StoreProgress.State) -> Bool) -> Bool {
+        func wait(_ isSo: (DatabaseProgress.State) -> Bool) -> Bool {
             progress.monitor.wait(timeout: .milliseconds(limitMilliseconds)) {
                 isSo($0) ? true : nil
             } == true
@@ -64,7 +64,11 @@ struct FullDiskTests {
 
     @Test func `writer and checkpointer wait for room, and go on when there is some`() throws {
         let disk = try SmallDisk(bytes: 4 << 20)
-        let file = StoreFile(path: disk.path + "/ledger.db", cluster: "test", limits: Self.limits)
+        let file = DatabaseFile(
+            path: disk.path + "/ledger.db",
+            cluster: "test",
+            limits: Self.limits
+        )
         var twin = try Twin(file)
         var history = RandomHistory(seed: 31)
         try generations(&twin, &history)
@@ -73,7 +77,7 @@ struct FullDiskTests {
         for generation in twin.sealed { running.writer.enqueue(generation) }
         let stalled = running.events.wait(timeout: .milliseconds(Self.limitMilliseconds)) {
             events in
-            events.lazy.compactMap { event -> StoreError? in
+            events.lazy.compactMap { event -> DatabaseError? in
                 if case .stalled(let error) = event { error } else { nil }
             }.first
         }
@@ -91,7 +95,11 @@ struct FullDiskTests {
 
     @Test func `a checkpoint that doesn't fit ends nothing`() throws {
         let disk = try SmallDisk(bytes: 4 << 20)
-        let file = StoreFile(path: disk.path + "/ledger.db", cluster: "test", limits: Self.limits)
+        let file = DatabaseFile(
+            path: disk.path + "/ledger.db",
+            cluster: "test",
+            limits: Self.limits
+        )
         var twin = try Twin(file)
         var history = RandomHistory(seed: 32)
         try generations(&twin, &history)
@@ -100,11 +108,11 @@ struct FullDiskTests {
         twin.report()
         try disk.fill()
         let checkpoint = try Checkpoint(file)
-        let full = #expect(throws: StoreError.self) { try checkpoint.copy(holding: .log) }
+        let full = #expect(throws: DatabaseError.self) { try checkpoint.copy(holding: .log) }
         try #require(full?.code == .full)
         let running = try Running(file)
         running.progress.monitor.update { $0.walPages = Self.limits.walPagesDue }
-        #expect(running.wait { $0.checkpointsWithoutRoom > 1 })
+        #expect(running.wait { $0.blockedCheckpoints > 1 })
         try disk.free()
         let end = twin.memory.header.position
         #expect(running.wait { $0.durable == end })
@@ -125,12 +133,16 @@ struct FullDiskTests {
             try twin.settle()
         }
         let disk = try SmallDisk(bytes: 8 << 20)
-        let file = StoreFile(path: disk.path + "/ledger.db", cluster: "test", limits: Self.limits)
+        let file = DatabaseFile(
+            path: disk.path + "/ledger.db",
+            cluster: "test",
+            limits: Self.limits
+        )
         for name in ["", "-wal"] {
             try FileManager.default.copyItem(atPath: roomy.path + name, toPath: file.path + name)
         }
         try disk.fill(leaving: 40 << 10)
-        let error = #expect(throws: StoreError.self) { try file.prepare() }
+        let error = #expect(throws: DatabaseError.self) { try file.prepare() }
         #expect(error?.code == .full, "\(String(describing: error))")
         try disk.free()
         #expect(try file.prepare() == twin.writer.header)
@@ -139,22 +151,26 @@ struct FullDiskTests {
     @Test func `a copy that finds no room leaves none of its bytes there`() throws {
         let disk = try SmallDisk(bytes: 4 << 20)
         var limits = Self.limits
-        limits.copyReserveBytes = 0
-        let file = StoreFile(path: disk.path + "/ledger.db", cluster: "test", limits: limits)
+        limits.snapshotCopyReserveBytes = 0
+        let file = DatabaseFile(path: disk.path + "/ledger.db", cluster: "test", limits: limits)
         var twin = try Twin(file)
         var history = RandomHistory(seed: 33)
         try generations(&twin, &history)
         try twin.settle()
         try disk.fill(leaving: 64 << 10)
         let path = disk.path + "/copy"
-        let result = Monitor<Result<StoreHeader, StoreError>?>(nil)
-        let copy = StoreCopy(of: file, to: path, progress: StoreProgress(try file.prepare())) {
+        let result = Monitor<Result<DatabaseHeader, DatabaseError>?>(nil)
+        let copy = SnapshotBuilder(
+            of: file,
+            to: path,
+            progress: DatabaseProgress(try file.prepare())
+        ) {
             end in
             result.update { $0 = end }
         }
         let end = result.wait(timeout: .milliseconds(Self.limitMilliseconds)) { $0 }
         copy.cancel()
-        let error = #expect(throws: StoreError.self) { try end?.get() }
+        let error = #expect(throws: DatabaseError.self) { try end?.get() }
         #expect(error?.code == .full)
         #expect(!FileManager.default.fileExists(atPath: path))
     }

@@ -9,13 +9,18 @@ import Testing
 struct GatheredWritesTests {
     /// A guarded database with one table, whose rows fill a page each.
     private struct Table {
-        let file: StoreFile
+        let file: DatabaseFile
         let connection: Connection
 
         init(at path: String, pageBytes: Int = 4_096) throws {
-            var limits = StoreLimits()
+            var limits = DatabaseLimits()
             limits.pageBytes = pageBytes
-            file = StoreFile(path: path, cluster: "test", limits: limits, pageGuard: PageGuard())
+            file = DatabaseFile(
+                path: path,
+                cluster: "test",
+                limits: limits,
+                checksumVFS: ChecksumVFS()
+            )
             try file.reopenChecksums()
             try file.prepare()
             connection = try file.openForWriting()
@@ -29,7 +34,7 @@ struct GatheredWritesTests {
             """
         }
 
-        func commit(_ sql: String) throws(StoreError) {
+        func commit(_ sql: String) throws(DatabaseError) {
             defer { if connection.isInTransaction { try? connection.execute("ROLLBACK") } }
             try connection.execute("BEGIN IMMEDIATE; \(sql)")
             try connection.gatheringFrames(connection.prepare("COMMIT").run)
@@ -103,7 +108,7 @@ struct GatheredWritesTests {
         let disk = try SmallDisk(bytes: 2 << 20)
         let table = try Table(at: disk.path + "/ledger.db")
         try disk.fill(leaving: freePages * 4_096)
-        let error = #expect(throws: StoreError.self) { try table.commit(table.insertion(40)) }
+        let error = #expect(throws: DatabaseError.self) { try table.commit(table.insertion(40)) }
         #expect(error?.code == .full)
         #expect(try table.recoveredSum() == 0)
         try disk.free()
@@ -126,13 +131,13 @@ struct GatheredWritesTests {
         }
         #expect(try #require(attempts) > 50)
         let pages = try table.connection.integer("PRAGMA page_count")
-        let stored = try SumsFile(StoreFile.sumsPath(of: table.file.path))
+        let stored = try ChecksumFile(DatabaseFile.checksumsPath(of: table.file.path))
         #expect((1...Int(pages)).allSatisfy { stored[$0] != nil })
         #expect(try table.file.openForWriting().integer("SELECT total(value) FROM test") == 1_200)
     }
 
     @Test func `no commit passes frames that could not be written`() {
-        var frames = GatheredFrames(pageBytes: 512)
+        var frames = FrameBuffer(pageBytes: 512)
         var written: [Range<Int>] = []
         func take(_ count: Int, of byte: UInt8, at offset: Int, disk code: Int32) -> Int32 {
             [UInt8](repeating: byte, count: count).withUnsafeBytes {
@@ -153,7 +158,7 @@ struct GatheredWritesTests {
     @Test func `a sum is read as soon as it is noted, and stored before one that is set`() throws {
         let directory = try TemporaryDirectory()
         let path = directory.store().path
-        let (sums, stored) = (try SumsFile(path), try SumsFile(path))
+        let (sums, stored) = (try ChecksumFile(path), try ChecksumFile(path))
         var expected = [UInt32?](repeating: nil, count: 1_500)
         var random = SplitMix(seed: 4)
         func number() -> UInt32? { random.next() % 9 == 0 ? nil : UInt32(random.next() >> 32) }

@@ -21,10 +21,10 @@ struct HeaderTests {
         try twin.settle()
         try twin.file.openForWriting().execute("UPDATE meta SET \(change)")
         let errors = [
-            #expect(throws: StoreError.self) { try twin.file.prepare() },
-            #expect(throws: StoreError.self) { try twin.file.openState() },
-            #expect(throws: StoreError.self) { try twin.file.openWriter() },
-            #expect(throws: StoreError.self) { try twin.file.openReader() },
+            #expect(throws: DatabaseError.self) { try twin.file.prepare() },
+            #expect(throws: DatabaseError.self) { try twin.file.openState() },
+            #expect(throws: DatabaseError.self) { try twin.file.openWriter() },
+            #expect(throws: DatabaseError.self) { try twin.file.openReader() },
         ]
         for error in errors {
             #expect(error?.code == .corrupt)
@@ -34,7 +34,7 @@ struct HeaderTests {
 
     @Test func `no flipped byte of the header's row goes unnoticed`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.pageBytes = 512
         var twin = try Twin(directory.store(limits: limits))
         var history = RandomHistory(seed: 4)
@@ -43,7 +43,7 @@ struct HeaderTests {
         let written = twin.writer.header
         try #require(try Checkpoint(twin.file).copy(holding: .writer).isComplete)
         let original = try Data(contentsOf: URL(filePath: twin.file.path))
-        let copy = StoreFile(path: directory.path("flipped.db"), cluster: "test")
+        let copy = DatabaseFile(path: directory.path("flipped.db"), cluster: "test")
         // The row is in a leaf of its own: it has the cluster's name.
         let page = try #require(original.firstPage(containing: "test"))
         var refusals = 0
@@ -52,7 +52,7 @@ struct HeaderTests {
                 var bytes = original
                 bytes[offset] ^= bits
                 try bytes.write(to: URL(filePath: copy.path))
-                do throws(StoreError) {
+                do throws(DatabaseError) {
                     // Bits that SQLite does not look at change nothing.
                     let header = try copy.verifyImmutable()
                     #expect(header == written, "byte \(offset), bits \(bits)")

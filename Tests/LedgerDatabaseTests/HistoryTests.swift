@@ -7,21 +7,21 @@ import Testing
 /// Pages of history say the same as a look through the whole journal, however the index is cut up.
 struct HistoryTests {
     /// Segments and leaves so small that every question crosses several.
-    static var small: StoreLimits {
+    static var small: DatabaseLimits {
         var limits = EqualityTests.tiny
-        limits.traceSegmentRows = 50
+        limits.indexSegmentRows = 50
         return limits
     }
 
-    static var unsettled: StoreLimits {
+    static var unsettled: DatabaseLimits {
         var limits = EqualityTests.colliding
-        limits.traceSegmentRows = 1_000_000
+        limits.indexSegmentRows = 1_000_000
         return limits
     }
 
     private func filled(
         _ directory: TemporaryDirectory,
-        _ limits: StoreLimits,
+        _ limits: DatabaseLimits,
         seed: UInt64 = 31
     ) throws -> (Twin, RandomHistory) {
         var twin = try Twin(directory.store(limits: limits))
@@ -54,9 +54,9 @@ struct HistoryTests {
         return subjects
     }
 
-    @Test(arguments: [small, unsettled, StoreLimits()])
+    @Test(arguments: [small, unsettled, DatabaseLimits()])
     func `every question has the answer of a look through the journal`(
-        limits: StoreLimits
+        limits: DatabaseLimits
     ) throws {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory, limits)
@@ -86,7 +86,7 @@ struct HistoryTests {
     }
 
     /// All pages of a question, one behind the other.
-    private func read(_ query: HistoryQuery, _ reader: StoreReader) throws -> [HistoryEntry] {
+    private func read(_ query: HistoryQuery, _ reader: DatabaseReader) throws -> [HistoryEntry] {
         var query = query
         var entries: [HistoryEntry] = []
         repeat {
@@ -100,7 +100,7 @@ struct HistoryTests {
 
     @Test func `movements have the names of what moved`() throws {
         let directory = try TemporaryDirectory()
-        let (twin, _) = try filled(directory, StoreLimits())
+        let (twin, _) = try filled(directory, DatabaseLimits())
         let reader = try twin.file.openReader()
         for entry in try read(HistoryQuery(.all), reader) {
             #expect(entry.movements.map(\.movement) == entry.row.movements)
@@ -165,7 +165,7 @@ struct HistoryTests {
         }
         let header = twin.memory.header
         let beyond = AsOf.position(Position(header.position.rawValue + 1))
-        #expect(throws: QuestionError.ahead(stored: header.position)) {
+        #expect(throws: LedgerQueryError.ahead(stored: header.position)) {
             _ = try reader.levels(history.skus[0], at: nil, asOf: beyond)
         }
         #expect(
@@ -176,12 +176,12 @@ struct HistoryTests {
 
     @Test func `what is wrong with a question is said`() throws {
         let directory = try TemporaryDirectory()
-        let (twin, history) = try filled(directory, StoreLimits())
+        let (twin, history) = try filled(directory, DatabaseLimits())
         let reader = try twin.file.openReader()
         let page = try reader.history(HistoryQuery(.all, pageSize: 2)).page
         let token = try #require(page.nextPageToken)
         func reason(_ query: HistoryQuery) -> String? {
-            do throws(QuestionError) {
+            do throws(LedgerQueryError) {
                 _ = try reader.history(query)
                 return nil
             } catch {
@@ -206,11 +206,11 @@ struct HistoryTests {
         )
         #expect(reason(HistoryQuery(.all, pageSize: HistoryQuery.pageSizeMax + 1)) != nil)
         let unknown = SKU(unchecked: "no-such")
-        #expect(throws: QuestionError.itemNotFound(unknown)) {
+        #expect(throws: LedgerQueryError.itemNotFound(unknown)) {
             _ = try reader.history(HistoryQuery(.level(unknown, history.locations[0])))
         }
         let nowhere = LocationID(unchecked: "nowhere")
-        #expect(throws: QuestionError.locationNotFound(nowhere)) {
+        #expect(throws: LedgerQueryError.locationNotFound(nowhere)) {
             _ = try reader.history(HistoryQuery(.location(nowhere)))
         }
     }

@@ -9,8 +9,8 @@ struct IndexSortTests {
     func `traces come in the order that comparisons give`(count: Int, mask: UInt64) {
         var generator = SplitMix(seed: 6)
         var traces = (0..<count).map { _ in
-            TraceEntry(
-                term: TraceTerm(rawValue: generator.next() & mask),
+            JournalIndexEntry(
+                term: IndexTerm(rawValue: generator.next() & mask),
                 sequence: generator.next() % 100
             )
         }

@@ -9,8 +9,8 @@ struct LevelTests {
     /// None waits; a sweep of a few commands, of many; all wait.
     private static let sweeps = [1, 7, 60, 500, 1_000_000]
 
-    private static func limits(_ sweep: Int) -> StoreLimits {
-        var limits = StoreLimits()
+    private static func limits(_ sweep: Int) -> DatabaseLimits {
+        var limits = DatabaseLimits()
         limits.levelsMax = 1
         limits.levelSweepChanges = sweep...sweep
         return limits
@@ -28,7 +28,7 @@ struct LevelTests {
             for _ in 0..<8 { try twin.apply(history.next()) }
             try twin.settle()
             try expectLevels(twin.memory, in: often, history)
-            try often.snapshot { reader throws(StoreError) in
+            try often.snapshot { reader throws(DatabaseError) in
                 // What it keeps is bounded like what waits.
                 #expect(try reader.overlay().keys.count <= 2 * sweep + 200)
             }
@@ -43,7 +43,7 @@ struct LevelTests {
     }
 
     /// The whole table, in small pages.
-    private func expectList(_ memory: InMemoryLedgerState, in reader: StoreReader) throws {
+    private func expectList(_ memory: InMemoryLedgerState, in reader: DatabaseReader) throws {
         var count = 0
         var token: String?
         repeat {
@@ -66,7 +66,7 @@ struct LevelTests {
 
     private func expectLevels(
         _ memory: InMemoryLedgerState,
-        in reader: StoreReader,
+        in reader: DatabaseReader,
         _ history: RandomHistory
     ) throws {
         for sku in history.skus {
@@ -200,7 +200,7 @@ struct LevelTests {
         for step in 1...60 {
             for _ in 0..<10 { try twin.apply(history.next()) }
             try twin.settle()
-            let keys = try reader.snapshot { reader throws(StoreError) in
+            let keys = try reader.snapshot { reader throws(DatabaseError) in
                 try reader.overlay().keys
             }
             // Its own row is up to date, so that memory need not have it, and changes of it are not dropped.

@@ -14,7 +14,7 @@ struct LongRowTests {
     /// Five items, offers, holds and transfers of 12 to 17 kB each; a page ends after 20.
     init() throws {
         directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.pageBytesMax = 20_000
         twin = try Twin(directory.store(limits: limits))
         let attributes = (10..<22).map {
@@ -64,7 +64,7 @@ struct LongRowTests {
 
     @Test func `of tables, of a location, and of what is searched for`() throws {
         let reader = try twin.file.openReader()
-        for table in [BookTable.offers, .reservations, .transfers] {
+        for table in [LedgerTable.offers, .reservations, .transfers] {
             let found = try lengths {
                 let page = try reader.list(table, pageSize: 100, pageToken: $0).list
                 let rows =

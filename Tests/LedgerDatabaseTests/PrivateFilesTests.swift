@@ -19,10 +19,14 @@ struct PrivateFilesTests {
 
     @Test func `a new database and its companions are closed to other users`() throws {
         let directory = try TemporaryDirectory()
-        let file = StoreFile(path: directory.store().path, cluster: "test", pageGuard: PageGuard())
+        let file = DatabaseFile(
+            path: directory.store().path,
+            cluster: "test",
+            checksumVFS: ChecksumVFS()
+        )
         try file.reopenChecksums()
         try file.prepare()
-        for path in [file.path] + StoreFile.companions(of: file.path) {
+        for path in [file.path] + DatabaseFile.companions(of: file.path) {
             #expect(mode(path) & 0o607 == 0o600, "\(path)")
         }
     }

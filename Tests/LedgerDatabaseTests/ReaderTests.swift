@@ -25,7 +25,7 @@ struct ReaderTests {
             for _ in 0..<40 { try twin.apply(history.next()) }
             try twin.settle()
             #expect(try reader.digest() == before.digest())
-            let again = try reader.snapshot { reader throws(StoreError) in
+            let again = try reader.snapshot { reader throws(DatabaseError) in
                 try reader.header().ledger
             }
             #expect(again == before.header)

@@ -54,6 +54,6 @@ struct RecoveryTests {
         try writer.write([first])
         #expect(try file.prepare().membership == [9, 8])
         try writer.write([second])
-        #expect(try file.prepare() == StoreHeader(term: 8, membership: []))
+        #expect(try file.prepare() == DatabaseHeader(term: 8, membership: []))
     }
 }

@@ -7,8 +7,8 @@ import Testing
 
 /// Files that are not this cluster's sound store are refused with a reason, and so is a full disk.
 struct RefusalTests {
-    private func code(_ file: StoreFile, verifying: Bool = false) -> StoreError.Code? {
-        do throws(StoreError) {
+    private func code(_ file: DatabaseFile, verifying: Bool = false) -> DatabaseError.Code? {
+        do throws(DatabaseError) {
             try file.prepare(verifying: verifying)
             return nil
         } catch {
@@ -19,15 +19,15 @@ struct RefusalTests {
     @Test func `another cluster's store is refused by name`() throws {
         let directory = try TemporaryDirectory()
         try directory.store(cluster: "north").prepare()
-        let error = #expect(throws: StoreError.self) {
+        let error = #expect(throws: DatabaseError.self) {
             try directory.store(cluster: "south").openState()
         }
         #expect(error?.code == .foreignCluster)
         #expect(error?.message.contains("'north'") == true)
-        #expect(throws: StoreError.self) {
+        #expect(throws: DatabaseError.self) {
             try directory.store(cluster: "south").openWriter()
         }
-        #expect(throws: StoreError.self) {
+        #expect(throws: DatabaseError.self) {
             try directory.store(cluster: "south").openReader()
         }
         #expect(code(directory.store(cluster: "north"), verifying: true) == nil)
@@ -39,7 +39,7 @@ struct RefusalTests {
             atPath: directory.path("folder"),
             withIntermediateDirectories: false
         )
-        let error = #expect(throws: StoreError.self) {
+        let error = #expect(throws: DatabaseError.self) {
             try Connection(path: directory.path("folder"), mode: .write, busyMilliseconds: 0)
         }
         #expect(error?.message.contains("Is a directory") == true)
@@ -50,12 +50,12 @@ struct RefusalTests {
         let file = directory.store()
         try Data("a text, and a long enough one to be looked at as a header: ".utf8)
             .write(to: URL(filePath: file.path))
-        #expect(code(file) == .notAStore)
+        #expect(code(file) == .unrecognizedFile)
 
-        let other = StoreFile(path: directory.path("other.db"), cluster: "test")
+        let other = DatabaseFile(path: directory.path("other.db"), cluster: "test")
         let connection = try Connection(path: other.path, mode: .write, busyMilliseconds: 0)
         try connection.execute("CREATE TABLE recipe (name TEXT)")
-        #expect(code(other) == .notAStore)
+        #expect(code(other) == .unrecognizedFile)
     }
 
     @Test func `a schema of another version is refused`() throws {
@@ -83,10 +83,10 @@ struct RefusalTests {
         for page in stride(from: 4_096, to: bytes.count, by: 4_096) {
             for offset in 0..<12 { bytes[page + offset] ^= 0xFF }
         }
-        let damaged = StoreFile(path: directory.path("damaged.db"), cluster: "test")
+        let damaged = DatabaseFile(path: directory.path("damaged.db"), cluster: "test")
         try bytes.write(to: URL(filePath: damaged.path))
         #expect(code(damaged, verifying: true) == .corrupt)
-        let error = #expect(throws: StoreError.self) {
+        let error = #expect(throws: DatabaseError.self) {
             try damaged.openReader().digest()
         }
         #expect(error?.code == .corrupt)
@@ -102,7 +102,7 @@ struct RefusalTests {
             "UPDATE journal SET body = x'01ff' WHERE sequence = 3"
         )
         var state = try twin.file.openState()
-        let error = #expect(throws: StoreError.self) {
+        let error = #expect(throws: DatabaseError.self) {
             try state.rememberedAnswer(history.requestIDs[2])
         }
         #expect(error?.code == .corrupt)
@@ -112,12 +112,12 @@ struct RefusalTests {
         throws
     {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.pagesMax = 60
         var twin = try Twin(directory.store(limits: limits))
         var history = RandomHistory(seed: 3)
         for entry in history.opening() { try twin.apply(entry) }
-        var failure: StoreError?
+        var failure: DatabaseError?
         var committed = twin.memory
         while failure == nil {
             for _ in 0..<50 { try twin.apply(history.next()) }
@@ -140,7 +140,7 @@ struct RefusalTests {
 
         // Someone made room.
         limits.pagesMax = 0
-        let roomy = StoreFile(path: twin.file.path, cluster: "test", limits: limits)
+        let roomy = DatabaseFile(path: twin.file.path, cluster: "test", limits: limits)
         twin.writer = try roomy.openWriter()
         try twin.settle()
         #expect(try reader.digest() == twin.memory.digest())

@@ -6,14 +6,14 @@ import Testing
 
 /// Answers are remembered for a day; the index of identities gets smaller, and nobody sees it.
 struct RetentionTests {
-    private func identities(_ file: StoreFile) throws -> [IdentityEntry] {
+    private func identities(_ file: DatabaseFile) throws -> [IdentityEntry] {
         let connection = try file.openForReading(cacheBytes: 1 << 20)
         let rows = try connection.prepare(
             "SELECT entries FROM identity UNION ALL SELECT entries FROM identity_pending"
         )
         var entries: [IdentityEntry] = []
         while try rows.step() {
-            try rows.withBytes(0) { bytes throws(StoreError) in
+            try rows.withBytes(0) { bytes throws(DatabaseError) in
                 for index in 0..<(try IdentityLeaf.count(bytes)) {
                     entries.append(IdentityLeaf.entry(bytes, at: index))
                 }

@@ -28,7 +28,7 @@ struct SQLiteVersionTests {
             UPDATE sqlite_schema SET sql = 'CREATE TABLE emptied (value NOT NULL)' WHERE name = 'emptied';
             """
         )
-        let error = #expect(throws: StoreError.self) { try file.verifyImmutable() }
+        let error = #expect(throws: DatabaseError.self) { try file.verifyImmutable() }
         #expect(error?.message.contains("NULL value in emptied") == true)
     }
 }

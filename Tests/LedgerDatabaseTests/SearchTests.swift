@@ -8,8 +8,8 @@ import Testing
 struct SearchTests {
     struct Shop {
         var state: SQLiteLedgerState
-        let writer: GenerationWriter
-        let file: StoreFile
+        let writer: TransactionWriter
+        let file: DatabaseFile
         var position: UInt64 = 0
 
         init(_ directory: TemporaryDirectory) throws {
@@ -60,7 +60,7 @@ struct SearchTests {
         }
 
         /// The SKUs of all pages.
-        func find(_ query: ItemSearch, by reader: StoreReader? = nil) throws -> [String] {
+        func find(_ query: ItemSearch, by reader: DatabaseReader? = nil) throws -> [String] {
             let reader = try reader ?? file.openReader()
             var query = query
             var found: [String] = []
@@ -242,7 +242,7 @@ struct SearchTests {
         #expect {
             _ = try file.openReader().search(query)
         } throws: { error in
-            if case QuestionError.malformed = error { true } else { false }
+            if case LedgerQueryError.malformed = error { true } else { false }
         }
     }
 }

@@ -7,17 +7,17 @@ import Testing
 /// What is kept for store agents is the same in SQLite and in memory, whatever is evicted, sealed, written,
 /// or lost and replayed.
 struct StoreEqualityTests {
-    private static var tiny: StoreLimits {
+    private static var tiny: DatabaseLimits {
         var limits = EqualityTests.tiny
         limits.storeRecordsMax = 1
         limits.factLinksMax = 1
-        limits.traceSegmentRows = 64
+        limits.indexSegmentRows = 64
         return limits
     }
 
-    @Test(arguments: [tiny, StoreLimits()], [1, 2] as [UInt64])
+    @Test(arguments: [tiny, DatabaseLimits()], [1, 2] as [UInt64])
     func `random facts and decisions leave the same rows, conflicts and promises`(
-        limits: StoreLimits,
+        limits: DatabaseLimits,
         seed: UInt64
     ) throws {
         let directory = try TemporaryDirectory()

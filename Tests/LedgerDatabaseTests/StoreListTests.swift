@@ -23,7 +23,7 @@ struct StoreListTests {
 
     private func pages(
         _ table: StoreTable,
-        _ reader: StoreReader,
+        _ reader: DatabaseReader,
         size: Int
     ) throws -> [StoreRows] {
         var pages: [StoreRows] = []
@@ -113,14 +113,14 @@ struct StoreListTests {
         let reader = try twin.file.openReader()
         let page = try reader.list(.stores(nil), pageSize: 1, pageToken: nil).list
         let token = try #require(page.nextPageToken)
-        #expect(throws: QuestionError.self) {
+        #expect(throws: LedgerQueryError.self) {
             try reader.list(.conflicts(nil), pageSize: 1, pageToken: token)
         }
         let nowhere = LocationID(unchecked: "nowhere")
-        #expect(throws: QuestionError.locationNotFound(nowhere)) {
+        #expect(throws: LedgerQueryError.locationNotFound(nowhere)) {
             try reader.list(.allotments(nowhere), pageSize: 1, pageToken: nil)
         }
-        #expect(throws: QuestionError.self) {
+        #expect(throws: LedgerQueryError.self) {
             try reader.list(.levels(history.base.locations[0]), pageSize: 0, pageToken: nil)
         }
         // What the token says of another kind than it lists ends the list; it reads nothing else.

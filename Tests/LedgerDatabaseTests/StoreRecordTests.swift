@@ -10,7 +10,7 @@ struct StoreRecordTests {
         throws
     {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.levelSweepChanges = 1...1
         let file = directory.store(limits: limits)
         var twin = try Twin(file)
@@ -26,7 +26,7 @@ struct StoreRecordTests {
             PRAGMA user_version = 3;
             """
         )
-        let error = #expect(throws: StoreError.self) { try file.openReader() }
+        let error = #expect(throws: DatabaseError.self) { try file.openReader() }
         #expect(error?.code == .unknownSchema)
         // A state that comes from a node of the version before is taken, and brought up to date then.
         try old.execute("PRAGMA wal_checkpoint(TRUNCATE)")
@@ -50,7 +50,7 @@ struct StoreRecordTests {
         let file = directory.store()
         try file.prepare()
         try file.openForWriting().execute("PRAGMA user_version = 2")
-        let error = #expect(throws: StoreError.self) { try file.prepare() }
+        let error = #expect(throws: DatabaseError.self) { try file.prepare() }
         #expect(error?.code == .unknownSchema)
     }
 
@@ -106,7 +106,7 @@ struct StoreRecordTests {
         try twin.apply(.store(.register(history.locations[1])))
         let row = try #require(twin.memory.journal.last)
         try file.openForWriting().execute("ALTER TABLE location RENAME TO elsewhere")
-        #expect(throws: StoreError.self) { try cold.append(row) }
+        #expect(throws: DatabaseError.self) { try cold.append(row) }
     }
 
     @Test func `records that go together leave all between and beside them`() throws {
@@ -131,7 +131,7 @@ struct StoreRecordTests {
 
     @Test func `links of facts don't drive other records out of memory`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         (limits.storeRecordsMax, limits.factLinksMax) = (8, 8)
         var twin = try Twin(directory.store(limits: limits))
         let agent = StoreRecordKey.agent(LocationKey(1))
@@ -147,8 +147,8 @@ struct StoreRecordTests {
 
     @Test func `a search for promises ends after as many rows as it does in memory`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
-        limits.traceSegmentRows = 1_000
+        var limits = DatabaseLimits()
+        limits.indexSegmentRows = 1_000
         var twin = try Twin(directory.store(limits: limits))
         var history = RandomHistory(seed: 5)
         for entry in history.opening() { try twin.apply(entry) }

@@ -257,7 +257,7 @@ extension InMemoryLedgerState {
 extension Connection {
     fileprivate func put(_ record: StoreRecord?, _ key: StoreRecordKey) throws {
         let writer = try RowWriter(self)
-        try writer.write([Generation.StoreRecordRow(key: key, record: record)])
+        try writer.write([WriteBatch.StoreRecordRow(key: key, record: record)])
     }
 
     fileprivate func changeAgent(

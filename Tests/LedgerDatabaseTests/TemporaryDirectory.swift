@@ -3,7 +3,8 @@ import TestSupport
 
 extension TemporaryDirectory {
     /// A store's file inside.
-    func store(cluster: String = "test", limits: StoreLimits = StoreLimits()) -> StoreFile {
-        StoreFile(path: path("ledger.db"), cluster: cluster, limits: limits)
+    func store(cluster: String = "test", limits: DatabaseLimits = DatabaseLimits()) -> DatabaseFile
+    {
+        DatabaseFile(path: path("ledger.db"), cluster: cluster, limits: limits)
     }
 }

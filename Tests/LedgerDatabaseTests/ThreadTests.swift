@@ -12,14 +12,14 @@ struct ThreadTests {
 
     /// A writer that reports into a list that a test can wait for.
     private struct Running {
-        let progress: StoreProgress
-        let events = Monitor<[StoreWriter.Event]>([])
-        let writer: StoreWriter
+        let progress: DatabaseProgress
+        let events = Monitor<[DatabaseWriter.Event]>([])
+        let writer: DatabaseWriter
 
-        init(_ file: StoreFile) throws {
-            progress = StoreProgress(try file.prepare())
+        init(_ file: DatabaseFile) throws {
+            progress = DatabaseProgress(try file.prepare())
             let events = events
-            writer = try StoreWriter(file, progress: progress) { event in
+            writer = try DatabaseWriter(file, progress: progress) { event in
                 events.update { $0.append(event) }
             }
         }
@@ -59,10 +59,15 @@ struct ThreadTests {
 
     @Test func `a transaction and a checkpoint show many signs of work, and a read none`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.sliceMicroseconds = 0
         let path = directory.store().path
-        let file = StoreFile(path: path, cluster: "test", limits: limits, pageGuard: PageGuard())
+        let file = DatabaseFile(
+            path: path,
+            cluster: "test",
+            limits: limits,
+            checksumVFS: ChecksumVFS()
+        )
         try file.reopenChecksums()
         var twin = try Twin(file)
         var history = RandomHistory(seed: 8)
@@ -83,7 +88,7 @@ struct ThreadTests {
 
     @Test func `generations are committed in order, and the log stays bounded`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.walPagesDue = 30
         limits.walPagesMax = 200
         limits.transactionEntriesMax = 1
@@ -131,7 +136,7 @@ struct ThreadTests {
         throws
     {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.sliceMicroseconds = 0
         limits.restMicroseconds = 3_600_000_000
         let file = directory.store(limits: limits)
@@ -163,8 +168,8 @@ struct ThreadTests {
         // Pinned while the boundary's commit is reported, as a node's digest is taken.
         let pinned = Monitor<LedgerDigest?>(nil)
         let numbers = Monitor<[UInt64]>([])
-        let progress = StoreProgress(try file.prepare())
-        let writer = try StoreWriter(file, progress: progress) { event in
+        let progress = DatabaseProgress(try file.prepare())
+        let writer = try DatabaseWriter(file, progress: progress) { event in
             guard case .committed(let number, _) = event else { return }
             numbers.update { $0.append(number) }
             if number == 11 { pinned.update { $0 = try? file.openReader().digest() } }
@@ -181,7 +186,7 @@ struct ThreadTests {
 
     @Test func `a full disk stalls the writer, and what was committed stays`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.pagesMax = 40
         limits.retryMilliseconds = 5
         limits.transactionEntriesMax = 1
@@ -193,7 +198,7 @@ struct ThreadTests {
         let running = try Running(file)
         for generation in twin.sealed { running.writer.enqueue(generation) }
         let stalled = running.events.wait(timeout: .milliseconds(Self.limitMilliseconds)) {
-            events -> StoreError? in
+            events -> DatabaseError? in
             if case .stalled(let error) = events.last { error } else { nil }
         }
         #expect(stalled?.code == .full)
@@ -214,7 +219,7 @@ struct ThreadTests {
 
     @Test func `a locked file stalls the writer until it is free`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.retryMilliseconds = 5
         let file = directory.store(limits: limits)
         var twin = try Twin(file)
@@ -223,7 +228,7 @@ struct ThreadTests {
         try twin.settle()
         // A transaction that another process does not end is the same to the writer.
         limits.busyMilliseconds = 1
-        let impatient = StoreFile(path: file.path, cluster: "test", limits: limits)
+        let impatient = DatabaseFile(path: file.path, cluster: "test", limits: limits)
         let blocker = try file.openForWriting()
         let running = try Running(impatient)
         try blocker.execute("BEGIN IMMEDIATE")
@@ -231,7 +236,7 @@ struct ThreadTests {
         let generation = try #require(twin.sealed.last)
         running.writer.enqueue(generation)
         let stalled = running.events.wait(timeout: .milliseconds(Self.limitMilliseconds)) {
-            events -> StoreError? in
+            events -> DatabaseError? in
             if case .stalled(let error) = events.first { error } else { nil }
         }
         #expect(stalled?.code == .busy)
@@ -244,7 +249,7 @@ struct ThreadTests {
 
     @Test func `an abandoned writer leaves a prefix`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.transactionEntriesMax = 1
         let file = directory.store(limits: limits)
         var twin = try Twin(file)
@@ -266,7 +271,7 @@ struct ThreadTests {
         throws
     {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
+        var limits = DatabaseLimits()
         limits.walPagesDue = 8
         limits.walPagesMax = 60
         limits.checkpointPauseMilliseconds = 5

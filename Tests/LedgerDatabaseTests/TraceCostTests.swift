@@ -11,7 +11,7 @@ struct TraceCostTests {
         let skus: [SKU]
         let place: LocationID
 
-        init(_ directory: TemporaryDirectory, _ limits: StoreLimits = StoreLimits()) throws {
+        init(_ directory: TemporaryDirectory, _ limits: DatabaseLimits = DatabaseLimits()) throws {
             twin = try Twin(directory.store(limits: limits))
             var history = RandomHistory(seed: 5)
             for entry in history.opening() { try twin.apply(entry) }
@@ -82,7 +82,7 @@ struct TraceCostTests {
         try shop.twin.settle()
         let first = shop.twin.state.header.journalSequence + 1
         try shop.receive(2, times: 769, together: .max)
-        let term = TraceTerm(try shop.key(2))
+        let term = IndexTerm(try shop.key(2))
         if isOneBlock {
             let connection = shop.twin.writer.connection
             try connection.execute("DELETE FROM trace_pending WHERE first >= \(first)")
@@ -95,9 +95,9 @@ struct TraceCostTests {
             try insert.run()
         }
         try shop.receive(2, times: 300, together: .max)
-        let index = try TraceIndex(shop.twin.writer.connection)
-        let location = TraceTerm(try #require(term.location))
-        for range in [TraceRange(term), TraceRange(term.item), TraceRange(location)] {
+        let index = try JournalIndex(shop.twin.writer.connection)
+        let location = IndexTerm(try #require(term.location))
+        for range in [IndexTermRange(term), IndexTermRange(term.item), IndexTermRange(location)] {
             for row in first..<first + 1_068 {
                 let found = try index.find(range, in: row...row + 1, newestFirst: true, limit: 9)
                 try #require(found == [row + 1, row])
@@ -109,8 +109,8 @@ struct TraceCostTests {
         throws
     {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
-        limits.traceSegmentRows = 600
+        var limits = DatabaseLimits()
+        limits.indexSegmentRows = 600
         var shop = try Shop(directory, limits)
         let reader = try shop.twin.file.openReader()
         for round in 0..<40 {
@@ -121,9 +121,9 @@ struct TraceCostTests {
                     UInt64(1 + round % 3 * journal.count / 3)...UInt64(journal.count - round % 2)
                 let expected = journal.filter { $0.movements.contains { $0.key == key } }
                     .map(\.sequence).filter { bounds.contains($0) }
-                let found = try reader.snapshot { (reader) throws(StoreError) in
+                let found = try reader.snapshot { (reader) throws(DatabaseError) in
                     try reader.sequences(
-                        TraceRange(TraceTerm(key)),
+                        IndexTermRange(IndexTerm(key)),
                         in: bounds,
                         newestFirst: false,
                         limit: .max
@@ -136,8 +136,8 @@ struct TraceCostTests {
 
     @Test func `traces that wait are bounded by their own number, over restarts too`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
-        limits.traceSegmentTraces = 300
+        var limits = DatabaseLimits()
+        limits.indexSegmentEntries = 300
         var shop = try Shop(directory, limits)
         let reader = try shop.twin.file.openReader()
         let connection = reader.rows.connection
@@ -145,7 +145,7 @@ struct TraceCostTests {
             try shop.receive(2, times: 50)
             try shop.twin.crash()
             let bytes = try connection.integer("SELECT total(length(entries)) FROM trace_pending")
-            #expect(bytes <= 300 * TraceBlock.entryBytes)
+            #expect(bytes <= 300 * JournalIndexBlock.entryBytes)
         }
         #expect(2...3 ~= (try connection.integer("SELECT count(*) FROM trace_segment")))
         #expect(try reader.verify().violations.isEmpty)
@@ -227,8 +227,8 @@ struct TraceCostTests {
 
     @Test func `a search doesn't go through the segments before the last promise`() throws {
         let directory = try TemporaryDirectory()
-        var limits = StoreLimits()
-        limits.traceSegmentRows = 1
+        var limits = DatabaseLimits()
+        limits.indexSegmentRows = 1
         var shop = try Shop(directory, limits)
         for _ in 0..<100 { try shop.receive(1, times: 1) }
         let hold = try shop.hold(2)

@@ -5,7 +5,7 @@ import Testing
 
 /// What a node does beside applying: it adds copies to returns, and keeps volumes.
 extension Twin {
-    mutating func withCopies(_ entry: LedgerEntry, _ reader: StoreReader) throws -> LedgerEntry {
+    mutating func withCopies(_ entry: LedgerEntry, _ reader: DatabaseReader) throws -> LedgerEntry {
         guard case .request(var request, _) = entry.content else { return entry }
         for name in request.command.returnedTo {
             switch try state.copyNeed(of: name, now: entry.stamp) {
@@ -24,7 +24,7 @@ extension Twin {
 
     /// One step of a keeper's; false when there is nothing to do.
     @discardableResult
-    func keep(_ reader: StoreReader) throws -> Bool {
+    func keep(_ reader: DatabaseReader) throws -> Bool {
         if try reader.rows.cut().sequence < reader.rows.volumes?.last()?.end.sequence ?? 0 {
             try writer.perform(.cut)
             return true
@@ -35,7 +35,7 @@ extension Twin {
     }
 }
 
-extension StoreReader {
+extension DatabaseReader {
     func wholeHistory(_ query: HistoryQuery) throws -> [JournalRow] {
         var query = query
         var rows: [JournalRow] = []
@@ -47,7 +47,7 @@ extension StoreReader {
         return rows
     }
 
-    func wholeList(_ table: BookTable, pageSize: Int) throws -> [Document] {
+    func wholeList(_ table: LedgerTable, pageSize: Int) throws -> [Document] {
         var found: [Document] = []
         var token: String?
         repeat {

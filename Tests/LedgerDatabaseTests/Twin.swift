@@ -7,17 +7,17 @@ import Testing
 /// Generations are sealed, written and reported when the test says so, and a crash drops whatever
 /// was not written: the log is then replayed from the position that the file holds.
 struct Twin {
-    let file: StoreFile
+    let file: DatabaseFile
     var memory = InMemoryLedgerState()
     var state: SQLiteLedgerState
-    var writer: GenerationWriter
+    var writer: TransactionWriter
     /// Sealed and not written.
-    var sealed: [Generation] = []
+    var sealed: [WriteBatch] = []
     /// Written and not reported.
     var written: UInt64 = 0
     private(set) var log: [(entry: LedgerEntry, applied: Applied)] = []
 
-    init(_ file: StoreFile) throws {
+    init(_ file: DatabaseFile) throws {
         self.file = file
         state = try file.openState()
         writer = try file.openWriter()

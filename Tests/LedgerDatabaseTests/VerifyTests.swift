@@ -8,7 +8,7 @@ import Testing
 struct VerifyTests {
     private func filled(
         _ directory: TemporaryDirectory,
-        _ limits: StoreLimits,
+        _ limits: DatabaseLimits,
         seed: UInt64,
         steps: Int = 600
     ) throws -> Twin {
@@ -28,10 +28,10 @@ struct VerifyTests {
     }
 
     @Test(
-        arguments: [HistoryTests.small, HistoryTests.unsettled, StoreLimits()],
+        arguments: [HistoryTests.small, HistoryTests.unsettled, DatabaseLimits()],
         [51, 52, 53] as [UInt64]
     )
-    func `a sound store is found sound`(limits: StoreLimits, seed: UInt64) throws {
+    func `a sound store is found sound`(limits: DatabaseLimits, seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         let twin = try filled(directory, limits, seed: seed)
         let report = try twin.file.openReader().verify()
@@ -50,7 +50,7 @@ struct VerifyTests {
 
     @Test func `what was not looked at is said`() throws {
         let directory = try TemporaryDirectory()
-        let report = try filled(directory, StoreLimits(), seed: 51, steps: 50).file.openReader()
+        let report = try filled(directory, DatabaseLimits(), seed: 51, steps: 50).file.openReader()
             .verify()
         #expect(report.unchecked.count == 1)
         #expect(report.unchecked.first?.contains("full-text index") == true)
@@ -291,7 +291,7 @@ struct VerifyTests {
     @Test(arguments: pendingDamages)
     func `damage to changes that wait is named`(damage: Damage) throws {
         let directory = try TemporaryDirectory()
-        try expect(damage, named: filled(directory, StoreLimits(), seed: 54))
+        try expect(damage, named: filled(directory, DatabaseLimits(), seed: 54))
     }
 
     private func expect(_ damage: Damage, named twin: Twin) throws {
@@ -310,16 +310,16 @@ struct VerifyTests {
 
     @Test func `it tells how far it is, and ends when it is asked to`() throws {
         let directory = try TemporaryDirectory()
-        let twin = try filled(directory, StoreLimits(), seed: 55, steps: 50)
+        let twin = try filled(directory, DatabaseLimits(), seed: 55, steps: 50)
         var told: [VerifyProgress] = []
-        let walk = try StoreCheckWalk(
+        let walk = try VerifyWalk(
             try twin.file.openForReading(cacheBytes: 1 << 20),
             try RowReader(twin.file.openForReading(cacheBytes: 1 << 20)),
             try LevelOverlay(twin.file.openForReading(cacheBytes: 1 << 20)),
             progress: { told.append($0) },
             isCancelled: { told.count == 3 }
         )
-        #expect(throws: StoreError(.cancelled, "the verification was cancelled")) {
+        #expect(throws: DatabaseError(.cancelled, "the verification was cancelled")) {
             while true { try walk.step("rows", of: 9) }
         }
         #expect(told.map(\.done) == [8_192, 16_384, 24_576])

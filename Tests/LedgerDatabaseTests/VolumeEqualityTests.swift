@@ -6,11 +6,11 @@ import Testing
 
 /// Rows leave SQLite at any time and the ledger in memory keeps all: no answer, digest or page of the past differs.
 struct VolumeEqualityTests {
-    private static var tiny: StoreLimits {
+    private static var tiny: DatabaseLimits {
         var limits = EqualityTests.tiny
         limits.storeRecordsMax = 1
         limits.factLinksMax = 1
-        limits.traceSegmentRows = 64
+        limits.indexSegmentRows = 64
         limits.volumeRows = 40
         limits.volumeBlockBytes = 600
         limits.cutRows = 9
@@ -18,10 +18,11 @@ struct VolumeEqualityTests {
     }
 
     @Test(
-        arguments: [(tiny, 1), (tiny, 2), (tiny, 3), (StoreLimits(), 4)] as [(StoreLimits, UInt64)]
+        arguments: [(tiny, 1), (tiny, 2), (tiny, 3), (DatabaseLimits(), 4)]
+            as [(DatabaseLimits, UInt64)]
     )
     func `invariant 12: what has left the database changes no answer`(
-        limits: StoreLimits,
+        limits: DatabaseLimits,
         seed: UInt64
     ) throws {
         let directory = try TemporaryDirectory()
@@ -103,7 +104,7 @@ struct VolumeEqualityTests {
     }
 
     private static func compare(
-        _ reader: StoreReader,
+        _ reader: DatabaseReader,
         _ memory: InMemoryLedgerState,
         _ names: RandomHistory,
         _ random: inout SplitMix
@@ -117,7 +118,7 @@ struct VolumeEqualityTests {
     }
 
     private static func compareHistory(
-        _ reader: StoreReader,
+        _ reader: DatabaseReader,
         _ memory: InMemoryLedgerState,
         _ names: RandomHistory,
         _ random: inout SplitMix
@@ -157,10 +158,11 @@ struct VolumeEqualityTests {
     }
 
     /// Each that was made comes once, as it last was.
-    private static func compareLists(_ reader: StoreReader, _ memory: InMemoryLedgerState) throws {
+    private static func compareLists(_ reader: DatabaseReader, _ memory: InMemoryLedgerState) throws
+    {
         var memory = memory
         for (table, kind) in [
-            (BookTable.reservations, JournalRow.Kind.reserve), (.transfers, .createTransfer),
+            (LedgerTable.reservations, JournalRow.Kind.reserve), (.transfers, .createTransfer),
         ] {
             let listed = try reader.wholeList(table, pageSize: 13)
             let made = memory.journal.filter { $0.kind == kind }.compactMap { $0.carried?.name }

@@ -14,28 +14,28 @@ struct VolumeTests {
 
         let directory: TemporaryDirectory
         var twin: Twin
-        let reader: StoreReader
+        let reader: DatabaseReader
         var day: UInt32 = 0
         private var requests = 0
 
         /// With `patience` its shelf is a directory that somebody has named.
         init(keeping days: UInt32 = 8, volumeDays: UInt32? = nil, patience: Duration? = nil) throws
         {
-            var limits = StoreLimits()
-            limits.traceSegmentRows = 256
+            var limits = DatabaseLimits()
+            limits.indexSegmentRows = 256
             limits.identitiesPendingMin = 256
             limits.levelSweepChanges = 64...64
             limits.volumeRoundMilliseconds = 5
             directory = try TemporaryDirectory()
-            var shelf = VolumeShelf(beside: directory.path("ledger.db"))
+            var shelf = VolumeArchive(beside: directory.path("ledger.db"))
             if let patience {
-                (limits.shelfReadPatience, limits.shelfWritePatience) = (patience, patience)
+                (limits.volumeReadTimeout, limits.volumeWriteTimeout) = (patience, patience)
                 try shelf.prepare()
-                shelf = VolumeShelf(directory: shelf.directory)
+                shelf = VolumeArchive(directory: shelf.directory)
             }
             shelf.days = volumeDays
             twin = try Twin(
-                StoreFile(
+                DatabaseFile(
                     path: directory.path("ledger.db"),
                     cluster: "test",
                     limits: limits,
@@ -222,7 +222,7 @@ struct VolumeTests {
         try shop.pass(days: 12)
         #expect(try shop.reader.sold("old")?.lines.map(\.returned) == [1])
         try FileManager.default.removeItem(atPath: shop.volumes[2])
-        #expect(throws: StoreError.self) { try shop.reader.sold("old") }
+        #expect(throws: DatabaseError.self) { try shop.reader.sold("old") }
         #expect(try shop.reader.retentionReport().report.missing.count == 1)
         #expect(try shop.reader.sold("day-4") != nil)
     }
@@ -233,22 +233,22 @@ struct VolumeTests {
         let volume = try #require(try shop.reader.rows.volumes?.all().first?.volume)
         let url = URL(filePath: shop.volumes[0])
         let sound = try Data(contentsOf: url)
-        try VolumeFile(volume, at: url.path, by: ShelfWay()).check()
+        try VolumeFile(volume, at: url.path, by: VolumeIO()).check()
         for offset in sound.indices {
             var flipped = sound
             flipped[offset] ^= 1 << (offset % 8)
             for spoilt in [flipped, sound.prefix(offset)] {
                 try spoilt.write(to: url)
-                #expect(throws: StoreError.self) {
-                    try VolumeFile(volume, at: url.path, by: ShelfWay()).check()
+                #expect(throws: DatabaseError.self) {
+                    try VolumeFile(volume, at: url.path, by: VolumeIO()).check()
                 }
                 #expect(!FileManager.default.fileExists(atPath: url.path))
             }
         }
         // Nor does another volume pass under its name.
         try Data(contentsOf: URL(filePath: shop.volumes[0])).write(to: url)
-        #expect(throws: StoreError.self) {
-            try VolumeFile(volume, at: url.path, by: ShelfWay()).check()
+        #expect(throws: DatabaseError.self) {
+            try VolumeFile(volume, at: url.path, by: VolumeIO()).check()
         }
     }
 
@@ -276,7 +276,9 @@ struct VolumeTests {
         let cut = try shop.reader.rows.cut()
         #expect(try shop.reader.sequence(at: cut.position) == cut.sequence)
         #expect(try shop.reader.changes(after: cut.sequence, limit: 99).count == 9)
-        let error = #expect(throws: StoreError.self) { try shop.reader.sequence(at: Position(1)) }
+        let error = #expect(throws: DatabaseError.self) {
+            try shop.reader.sequence(at: Position(1))
+        }
         #expect(error?.code == .notKept)
     }
 
@@ -302,7 +304,7 @@ struct VolumeTests {
             try shop.reader.sold("day-2") == nil
                 && shop.reader.retentionReport().report.missing.isEmpty
         )
-        #expect(throws: QuestionError.store(.dropped)) {
+        #expect(throws: LedgerQueryError.store(.dropped)) {
             try shop.reader.levels(Shop.tea, at: nil, asOf: .time(Shop.time(3)))
         }
         let kept = try shop.reader.levels(Shop.tea, at: nil, asOf: .time(Shop.time(12).midnight))
@@ -333,7 +335,7 @@ struct VolumeTests {
     @Test func `no row leaves the database while its volume can't be written`() throws {
         var shop = try Shop()
         try Data().write(to: URL(filePath: shop.twin.file.shelf.directory))
-        #expect(throws: StoreError.self) { try shop.pass(days: 12) }
+        #expect(throws: DatabaseError.self) { try shop.pass(days: 12) }
         #expect(try shop.reader.retentionReport().report.rowsCut == 0)
         try FileManager.default.removeItem(atPath: shop.twin.file.shelf.directory)
         try shop.pass(days: 0)
@@ -341,15 +343,15 @@ struct VolumeTests {
     }
 
     /// Whoever opens a pipe waits for its other end, as for a share whose server is gone.
-    @Test(arguments: [\.note, \.draft] as [any KeyPath<VolumeShelf, String> & Sendable])
+    @Test(arguments: [\.note, \.draft] as [any KeyPath<VolumeArchive, String> & Sendable])
     func
         `a shelf that doesn't answer holds no reader, and the keeper tells of it and goes on afterwards`(
-            file: any KeyPath<VolumeShelf, String> & Sendable
+            file: any KeyPath<VolumeArchive, String> & Sendable
         ) async throws
     {
         var shop = try Shop(patience: .seconds(1))
         try shop.pass(days: 12, keeping: false)
-        let nobody: VolumeKeeper.Source = { _, _, _, answer in answer(.nobody) }
+        let nobody: VolumeManager.Source = { _, _, _, answer in answer(.nobody) }
         let isKept = { try shop.reader.rows.cut().sequence + 9 == shop.twin.memory.journal.count }
         try await Self.keeping(shop.twin.file, source: nobody, until: isKept)
         try shop.pass(days: 1, keeping: false)
@@ -359,7 +361,7 @@ struct VolumeTests {
             (try? shop.twin.file.shelf.writing.call { true }) == true
         }
         try #require(mkfifo(pipe, 0o600) == 0)
-        let failure = Monitor<StoreError?>(nil)
+        let failure = Monitor<DatabaseError?>(nil)
         try await Self.keeping(shop.twin.file, source: nobody) {
             failure.current == .silentShelf
         } report: { _, found in
@@ -369,8 +371,8 @@ struct VolumeTests {
         let recent = try shop.reader.history(HistoryQuery(.item(Shop.tea), pageSize: 3))
         #expect(recent.page.entries.map(\.row) == shop.twin.memory.journal.suffix(3).reversed())
         if file == \.note {
-            #expect(throws: StoreError.silentShelf) { try shop.reader.retentionReport() }
-            #expect(throws: StoreError.silentShelf) { try shop.reader.sold("day-1") }
+            #expect(throws: DatabaseError.silentShelf) { try shop.reader.retentionReport() }
+            #expect(throws: DatabaseError.silentShelf) { try shop.reader.sold("day-1") }
         }
 
         let otherEnd = open(pipe, O_RDWR)
@@ -381,13 +383,14 @@ struct VolumeTests {
     }
 
     private static func keeping(
-        _ file: StoreFile,
-        source: @escaping VolumeKeeper.Source,
+        _ file: DatabaseFile,
+        source: @escaping VolumeManager.Source,
         until isDone: () throws -> Bool,
-        report: @escaping VolumeKeeper.Report = { _, _ in }
+        report: @escaping VolumeManager.Report = { _, _ in }
     ) async throws {
-        let writer = try StoreWriter(file, progress: StoreProgress(try file.prepare())) { _ in }
-        let keeper = VolumeKeeper(file, writer: writer, source: source, report: report)
+        let writer = try DatabaseWriter(file, progress: DatabaseProgress(try file.prepare())) { _ in
+        }
+        let keeper = VolumeManager(file, writer: writer, source: source, report: report)
         defer {
             keeper.stop()
             writer.stop()

@@ -136,11 +136,11 @@ import Testing
         let node = FakeNode()
         node.with {
             $0.locations = ["s1"]
-            $0.books.locations[nil] = BookList(
+            $0.books.locations[nil] = LedgerTablePage(
                 rows: .locations([place("s1"), place("s2", online: false)]),
                 nextPageToken: "more"
             )
-            $0.books.locations["more"] = BookList(rows: .locations([]), nextPageToken: nil)
+            $0.books.locations["more"] = LedgerTablePage(rows: .locations([]), nextPageToken: nil)
         }
         let first =
             "{\"location\":\"s1\",\"name\":\"Store s1\",\"kind\":\"STORE\",\"priority\":0,"

@@ -123,12 +123,12 @@ extension LedgerBackedNode: LedgerBooks {
     }
 
     func list(
-        _ table: BookTable,
+        _ table: LedgerTable,
         pageSize: Int,
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<BookList>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, BookFailure>) -> Void
     ) {
         completion(.failure(.cancelled))
     }

@@ -15,7 +15,7 @@ import Testing
     private static func keepsLittle(_ settings: inout NodeSettings) {
         settings.limits.sealMilliseconds = 20
         settings.limits.changeBytesKept = 0
-        settings.limits.store.traceSegmentRows = 100
+        settings.limits.store.indexSegmentRows = 100
     }
 
     @Test(arguments: [true, false])
@@ -247,7 +247,7 @@ extension NodeCluster {
         }.get()
     }
 
-    func list(_ id: NodeID, _ table: BookTable) async throws -> BookRows {
+    func list(_ id: NodeID, _ table: LedgerTable) async throws -> LedgerTableRows {
         let node = try node(id)
         return try await withCheckedContinuation { continuation in
             node.list(

@@ -136,7 +136,7 @@ import Testing
                 node.onLoop { $0.stop(by: .distantFuture) { stopped.succeed() } }
                 node.onLoop { _ in disks[slow].stallSyncs(of: nil) }
                 try await stopped.futureResult.get()
-                let file = StoreFile(
+                let file = DatabaseFile(
                     path: DataDirectory(path: cluster.data(slow)).database,
                     cluster: node.status.cluster
                 )

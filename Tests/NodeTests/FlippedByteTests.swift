@@ -29,7 +29,7 @@ import Testing
         let directory: TemporaryDirectory
         let log: [String: [UInt8]]
         let entries: [Entry]
-        let header: StoreHeader
+        let header: DatabaseHeader
         let digest: LedgerDigest
 
         var files: DataDirectory { DataDirectory(path: directory.path) }
@@ -240,7 +240,7 @@ import Testing
                 continue
             }
             findings[finding, default: 0] += 1
-            for companion in StoreFile.companions(of: sample.files.database) {
+            for companion in DatabaseFile.companions(of: sample.files.database) {
                 try? FileManager.default.removeItem(atPath: companion)
             }
         }

@@ -17,18 +17,18 @@ import Testing
     private struct Claim {
         var position: LogPosition
         var membership: [UInt8]
-        var error: StoreError?
+        var error: DatabaseError?
 
         init(_ fetch: SnapshotFetch) {
             position = fetch.last
             membership = Membership.encode(fetch.configuration)
         }
 
-        func header() throws(StoreError) -> StoreHeader {
+        func header() throws(DatabaseError) -> DatabaseHeader {
             if let error { throw error }
             var ledger = LedgerHeader()
             ledger.position = Position(position.index.rawValue)
-            return StoreHeader(
+            return DatabaseHeader(
                 ledger: ledger,
                 term: position.term.rawValue,
                 membership: membership
@@ -70,7 +70,7 @@ import Testing
             directory: Self.directory,
             limits: limits,
             inspection: IncomingSnapshot.Inspection(
-                verify: { (_) throws(StoreError) in try claim.header() },
+                verify: { (_) throws(DatabaseError) in try claim.header() },
                 freeBytes: { freeBytes }
             )
         )
@@ -261,8 +261,8 @@ import Testing
         case "term": claim.position.term = 3
         case "members":
             claim.membership = Membership.encode(try Self.fetch(voters: ["n1"]).configuration)
-        case "damage": claim.error = StoreError(.corrupt, "page 3 is torn")
-        default: claim.error = StoreError(.foreignCluster, "it is north's")
+        case "damage": claim.error = DatabaseError(.corrupt, "page 3 is torn")
+        default: claim.error = DatabaseError(.foreignCluster, "it is north's")
         }
         let incoming = try make(disk, claim: claim)
         guard case .failed = send(to: incoming, incoming.begin(try Self.fetch())).outcome else {

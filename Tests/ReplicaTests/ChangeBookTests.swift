@@ -12,7 +12,7 @@ struct ChangeBookTests {
     /// A book with the answers that it gave.
     private struct Desk {
         var book = ChangeBook(bytesKept: 1 << 20)
-        let reader: StoreReader
+        let reader: DatabaseReader
         var now = NIODeadline.now()
         private var last: UInt64 = 0
         var names = ChangedNames(skus: [ItemKey(1): "tea"])
@@ -21,7 +21,7 @@ struct ChangeBookTests {
 
         init() throws {
             directory = try TemporaryDirectory()
-            let file = StoreFile(path: directory.path("ledger.db"), cluster: "test")
+            let file = DatabaseFile(path: directory.path("ledger.db"), cluster: "test")
             try file.prepare()
             reader = try file.openReader()
         }

@@ -25,7 +25,7 @@ struct ChangeDeskTests {
 
         init(waitersMax: Int = 8) throws {
             directory = try TemporaryDirectory()
-            let file = StoreFile(path: directory.path("ledger.db"), cluster: "test")
+            let file = DatabaseFile(path: directory.path("ledger.db"), cluster: "test")
             try file.prepare()
             readers = ReaderPool(file, threads: 1, jobsMax: 1)
             desk = ChangeDesk(readers, bytesKept: 1 << 20, waitersMax: waitersMax)

@@ -31,7 +31,7 @@ struct StoreWatchTests {
         watch.committed(at: at(1_100))
         watch.look(unstored: 25, of: 100, at: at(1_100))
         #expect(watch.isBehind)
-        watch.failed(StoreError(.full, "no room"))
+        watch.failed(DatabaseError(.full, "no room"))
         watch.look(unstored: 25, of: 100, at: at(1_200))
         #expect(!watch.isBehind)
     }
@@ -82,7 +82,7 @@ struct StoreWatchTests {
 
     @Test func `a full disk is known at once, and forgotten with the next transaction`() {
         var watch = StoreWatch(patienceMilliseconds: 1_000)
-        watch.failed(StoreError(.full, "no room"))
+        watch.failed(DatabaseError(.full, "no room"))
         watch.look(unstored: 1, of: 100, at: at(0))
         #expect(watch.trouble == .full)
         let asks = watch.asksForHolders(at: at(5_000))

@@ -83,7 +83,7 @@ struct DamagedLogTests {
             do {
                 let kept = try RowsTests.open(copy).facts(after: 0, limit: 100)
                 #expect(kept == told, "after a bit flipped at \(place)")
-            } catch let error as StoreError {
+            } catch let error as DatabaseError {
                 #expect(error.code == .corrupt, "\(error)")
                 refused += 1
             }

@@ -16,7 +16,7 @@ struct DirectoryTests {
         let folder = try TemporaryDirectory()
         let directory = AgentDirectory(folder.path("a/b/store"))
         let held = try directory.take()
-        let refusal = #expect(throws: StoreError.self) { _ = try directory.take() }
+        let refusal = #expect(throws: DatabaseError.self) { _ = try directory.take() }
         #expect(refusal?.code == .busy)
         #expect(refusal?.message.contains("in use by process \(getpid())") == true)
         do { _ = try held.open(Self.store) }
@@ -36,7 +36,7 @@ struct DirectoryTests {
             nodes: [NodeAddress(host: "127.0.0.1", port: 1)],
             actor: Actor(unchecked: "admin")
         )
-        let refusal = await #expect(throws: StoreError.self) {
+        let refusal = await #expect(throws: DatabaseError.self) {
             _ = try await Reprovisioning(directory, of: Self.store).run(client)
         }
         #expect(refusal?.code == .busy)

@@ -111,7 +111,7 @@ struct ReprovisioningTests {
         let disk = try SmallDisk(bytes: 1 << 20)
         let old = try instance(in: disk.path)
         try disk.fill()
-        await #expect(throws: StoreError.self) { try await reprovision(disk.path) }
+        await #expect(throws: DatabaseError.self) { try await reprovision(disk.path) }
         #expect(registry.instances.isEmpty)
         #expect(try instance(in: disk.path) == old)
         try disk.free()
@@ -141,7 +141,7 @@ struct ReprovisioningTests {
             guard try swap.hasBegun() else { break }
             interruptions += 1
 
-            #expect(throws: StoreError.self) { try AgentDirectory(path).takeExisting() }
+            #expect(throws: DatabaseError.self) { try AgentDirectory(path).takeExisting() }
             if !byAgent {
                 let report = try await reprovision(path)
                 #expect(report.agent.epoch == epoch && report.aside == path + "/old-1")

@@ -127,21 +127,21 @@ struct RowsTests {
     func refusesOthers() throws {
         let folder = Folder()
         do { _ = try Self.open(folder) }
-        let other = #expect(throws: StoreError.self) {
+        let other = #expect(throws: DatabaseError.self) {
             _ = try Self.open(folder, location: LocationID(unchecked: "other"))
         }
         #expect(other?.message.contains("is of shop, not of other") == true)
-        #expect(other?.code == .notAStore)
+        #expect(other?.code == .unrecognizedFile)
 
         let foreign = Folder()
         try Connection(path: foreign.file(), mode: .write, busyMilliseconds: 0)
             .execute("CREATE TABLE t (x)")
-        let program = #expect(throws: StoreError.self) { _ = try Self.open(foreign) }
+        let program = #expect(throws: DatabaseError.self) { _ = try Self.open(foreign) }
         #expect(program?.message.contains("is not a store agent's database") == true)
 
         try Connection(path: folder.file(), mode: .write, busyMilliseconds: 0)
             .execute("PRAGMA user_version = 2")
-        let version = #expect(throws: StoreError.self) { _ = try Self.open(folder) }
+        let version = #expect(throws: DatabaseError.self) { _ = try Self.open(folder) }
         #expect(version?.message.contains("has schema 2; this program knows 1") == true)
     }
 
@@ -162,7 +162,7 @@ struct RowsTests {
         #expect(bytes.count > 8_192)
         for index in 4_096..<bytes.count { bytes[index] ^= 0x5A }
         Folder.write(bytes, to: folder.file())
-        let damage = #expect(throws: StoreError.self) { _ = try Self.open(folder) }
+        let damage = #expect(throws: DatabaseError.self) { _ = try Self.open(folder) }
         #expect(damage?.code == .corrupt)
     }
 
@@ -177,7 +177,7 @@ struct RowsTests {
             writes.records[.head] = .some(.head(head))
             try rows.commit(writes)
         }
-        let hole = #expect(throws: StoreError.self) { _ = try Self.open(folder) }
+        let hole = #expect(throws: DatabaseError.self) { _ = try Self.open(folder) }
         #expect(hole?.message.contains("is not what its head says") == true)
     }
 
@@ -187,7 +187,7 @@ struct RowsTests {
         do { _ = try Self.open(folder) }
         // The file is in WAL mode by now, and the first one only reads.
         let first = try Self.open(folder)
-        let busy = #expect(throws: StoreError.self) {
+        let busy = #expect(throws: DatabaseError.self) {
             _ = try AgentFile.open(
                 folder.file(),
                 location: Self.shop,

@@ -48,9 +48,9 @@ package struct ChangeBatch: Sendable {
 
 /// A verification under way.
 package struct VerifyRun: Sendable {
-    private let verification: StoreVerification
+    private let verification: BackgroundVerification
 
-    init(_ verification: StoreVerification) { self.verification = verification }
+    init(_ verification: BackgroundVerification) { self.verification = verification }
 
     /// Ends it soon; it completes with `.cancelled`.
     package func cancel() { verification.cancel() }
@@ -89,12 +89,12 @@ package protocol LedgerBooks: AnyObject, Sendable {
 
     /// A page of a whole table.
     func list(
-        _ table: BookTable,
+        _ table: LedgerTable,
         pageSize: Int,
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<BookList>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, BookFailure>) -> Void
     )
 
     /// A page of what is known of stores and their agents.

@@ -71,7 +71,7 @@ struct NodeFiles: Sendable {
         _ limits: NodeLimits,
         _ reports: DiskReports
     ) throws(NodeStartError) -> NodeStore {
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             let header = found.damage == nil ? found.header : nil
             return try NodeStore(found.storeFile, header: header, limits: limits, reports: reports)
         } catch {

@@ -23,7 +23,7 @@ package struct NodeSettings: Sendable {
     package var isJoining = false
     package var limits = NodeLimits()
     /// Where rows go that leave the database.
-    package var shelf: VolumeShelf
+    package var shelf: VolumeArchive
     /// Of the program, as others are told it.
     package var version = "unknown"
     /// Where it serves HTTP, for links from the other nodes' pages.
@@ -46,7 +46,7 @@ package struct NodeSettings: Sendable {
     ) {
         self.id = id
         self.dataDirectory = dataDirectory
-        shelf = VolumeShelf(beside: DataDirectory(path: dataDirectory).database)
+        shelf = VolumeArchive(beside: DataDirectory(path: dataDirectory).database)
         self.peerListen = peerListen
         self.members = members
         self.clusterName = clusterName
@@ -118,7 +118,7 @@ package struct NodeLimits: Sendable {
     /// Sizes of the log's files and writes.
     package var log = LogLimits()
     /// The database's caches, backlog and checkpoints.
-    package var store = StoreLimits()
+    package var store = DatabaseLimits()
     /// States on their way between nodes.
     package var snapshots = SnapshotLimits()
     /// So many bytes of log are kept for peers that come back, though nobody needs them now.

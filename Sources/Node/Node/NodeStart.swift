@@ -159,7 +159,7 @@ extension ReplicaNode {
     }
 
     private static func openState(_ found: inout RecoveredFiles) throws -> SQLiteLedgerState {
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             if found.damage == nil { return try found.storeFile.openState() }
         } catch {
             try found.bear(error)

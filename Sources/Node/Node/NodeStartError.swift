@@ -17,7 +17,7 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
     case listen(address: String, reason: String)
 
     /// The database can't be opened; what to do about it is added where there is something to do.
-    static func store(_ error: StoreError) -> Self {
+    static func store(_ error: DatabaseError) -> Self {
         switch error.code {
         case .full, .fullAtSync, .busy, .tooManyFiles, .cancelled, .foreignCluster, .volumeMissing,
             .notKept:
@@ -28,7 +28,7 @@ package enum NodeStartError: Error, CustomStringConvertible, Sendable {
                     + LogDamage.remedy
             )
         // SQLite has many words for a file that is not what it should be.
-        case .io, .corrupt, .notAStore, .sqlite:
+        case .io, .corrupt, .unrecognizedFile, .sqlite:
             .store("\(error); if the file is damaged, \(LogDamage.remedy)")
         }
     }

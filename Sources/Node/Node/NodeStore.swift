@@ -13,7 +13,7 @@ import Threads
 /// and opened again on the new one. What the threads report carries the number of the epoch, so
 /// that nothing of the old file is taken for something of the new.
 final class NodeStore: Sendable {
-    private let file: StoreFile
+    private let file: DatabaseFile
     private let reports: DiskReports
     let readers: NIOThreadPool
     /// The writer waits so long at most for a digest to begin.
@@ -31,31 +31,31 @@ final class NodeStore: Sendable {
         /// Nil while the file is exchanged, and after the end.
         var threads: Threads?
         var epoch: StoreEpoch
-        var copy: StoreCopy?
-        var verification: StoreVerification?
+        var copy: SnapshotBuilder?
+        var verification: BackgroundVerification?
         var isClosed = false
     }
 
     private struct Threads {
-        let writer: StoreWriter
+        let writer: DatabaseWriter
         let checkpointer: Checkpointer
-        let patrol: PagePatrol?
-        let keeper: VolumeKeeper
-        let progress: StoreProgress
+        let patrol: PageScrubber?
+        let keeper: VolumeManager
+        let progress: DatabaseProgress
     }
 
-    var damage: StoreError? { file.damage }
-    var shelf: VolumeShelf { file.shelf }
+    var damage: DatabaseError? { file.damage }
+    var shelf: VolumeArchive { file.shelf }
     /// Changes all the time while a transaction or a checkpoint gets on.
     var pulse: Int { file.writes + state.withLock { $0.threads?.progress.slices ?? 0 } }
 
     /// Without a header the file is damaged: it begins as if it had been closed for its exchange.
     init(
-        _ file: StoreFile,
-        header: StoreHeader?,
+        _ file: DatabaseFile,
+        header: DatabaseHeader?,
         limits: NodeLimits,
         reports: DiskReports
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         self.file = file
         self.reports = reports
         readers = NIOThreadPool(numberOfThreads: 1)
@@ -74,16 +74,16 @@ final class NodeStore: Sendable {
     }
 
     private static func threads(
-        _ file: StoreFile,
-        _ header: StoreHeader,
+        _ file: DatabaseFile,
+        _ header: DatabaseHeader,
         _ epoch: StoreEpoch,
         _ readers: NIOThreadPool,
         _ patience: DispatchTimeInterval,
         _ reports: DiskReports
-    ) throws(StoreError) -> Threads {
-        let progress = StoreProgress(header)
+    ) throws(DatabaseError) -> Threads {
+        let progress = DatabaseProgress(header)
         let number = epoch.number
-        let writer = try StoreWriter(file, progress: progress) { event in
+        let writer = try DatabaseWriter(file, progress: progress) { event in
             switch event {
             case .committed(let generation, let position):
                 if epoch.takeBoundary(generation) {
@@ -109,7 +109,7 @@ final class NodeStore: Sendable {
                 reports.send { $0.storeFailed(error, epoch: number) }
             }
         }
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             let checkpointer = try Checkpointer(file, progress: progress) { result in
                 switch result {
                 case .success(let position):
@@ -118,13 +118,13 @@ final class NodeStore: Sendable {
                     reports.send { $0.storeFailed(error, epoch: number) }
                 }
             }
-            let patrol = PagePatrol(file) { damage in
+            let patrol = PageScrubber(file) { damage in
                 reports.send { loop in
                     if let damage { return loop.storeFailed(damage, epoch: number) }
                     loop.counters.patrols += 1
                 }
             }
-            let keeper = VolumeKeeper(file, writer: writer) { volume, node, offset, answer in
+            let keeper = VolumeManager(file, writer: writer) { volume, node, offset, answer in
                 reports.send { $0.askForPiece(of: volume, at: offset, node: node, answer) }
             } report: { standing, failure in
                 reports.send { $0.volumesStand(standing, failure) }
@@ -143,7 +143,7 @@ final class NodeStore: Sendable {
     }
 
     /// Queues a transaction; behind one that a boundary closed, a digest is computed.
-    func write(_ generation: Generation, boundary: Position?) {
+    func write(_ generation: WriteBatch, boundary: Position?) {
         state.withLock { state in
             if boundary != nil { state.epoch.addBoundary(generation.number) }
             state.threads?.writer.enqueue(generation, mayJoinNext: boundary == nil)
@@ -157,11 +157,11 @@ final class NodeStore: Sendable {
     /// `report` is called on the copy's own thread, which it may keep busy.
     func copy(
         to path: String,
-        report: @escaping @Sendable (Result<StoreHeader, StoreError>) -> Void
+        report: @escaping @Sendable (Result<DatabaseHeader, DatabaseError>) -> Void
     ) -> Bool {
         state.withLock { state in
             guard let threads = state.threads else { return false }
-            state.copy = StoreCopy(
+            state.copy = SnapshotBuilder(
                 of: file,
                 to: path,
                 progress: threads.progress,
@@ -174,12 +174,12 @@ final class NodeStore: Sendable {
     /// Begins a verification on a thread of its own; nil when one is under way.
     func verify(
         told: @escaping @Sendable (VerifyProgress) -> Void,
-        report: @escaping @Sendable (Result<VerifyReport, StoreError>) -> Void
-    ) -> StoreVerification? {
+        report: @escaping @Sendable (Result<VerifyReport, DatabaseError>) -> Void
+    ) -> BackgroundVerification? {
         state.withLock { state in
             guard let threads = state.threads, state.verification?.hasEnded != false
             else { return nil }
-            let verification = StoreVerification(
+            let verification = BackgroundVerification(
                 of: file,
                 progress: threads.progress,
                 told: told,
@@ -198,7 +198,7 @@ final class NodeStore: Sendable {
     /// already.
     func closeForExchange() {
         let (threads, copy, verification) = state.withLock {
-            state -> (Threads?, StoreCopy?, StoreVerification?) in
+            state -> (Threads?, SnapshotBuilder?, BackgroundVerification?) in
             guard let threads = state.threads else { return (nil, nil, nil) }
             state.epoch.end()
             state.epoch = StoreEpoch(number: state.epoch.number + 1)
@@ -221,7 +221,7 @@ final class NodeStore: Sendable {
         readers.submit { [self] poolState in
             guard case .active = poolState else { return }
             let epoch = state.withLock { $0.epoch }
-            do throws(StoreError) {
+            do throws(DatabaseError) {
                 try file.beginChecking { gap in reports.send { gap.log(to: $0.logger) } }
                 let header = try file.prepare()
                 let threads = try Self.threads(
@@ -293,12 +293,12 @@ final class NodeStore: Sendable {
     /// False when the reader is busy with an earlier digest for longer than the writer may wait.
     /// `isTooLong` ends one that keeps the write-ahead log from beginning anew.
     private static func digest(
-        _ file: StoreFile,
+        _ file: DatabaseFile,
         _ epoch: StoreEpoch,
         on readers: NIOThreadPool,
         _ patience: DispatchTimeInterval,
         _ isTooLong: @escaping @Sendable () -> Bool,
-        report: @escaping @Sendable (Result<LedgerDigest, StoreError>) -> Void
+        report: @escaping @Sendable (Result<LedgerDigest, DatabaseError>) -> Void
     ) -> Bool {
         let hasBegun = DispatchSemaphore(value: 0)
         let isGivenUp = Monitor(false)
@@ -307,9 +307,9 @@ final class NodeStore: Sendable {
                 hasBegun.signal()
                 return
             }
-            do throws(StoreError) {
+            do throws(DatabaseError) {
                 let reader = try file.openReader()
-                let digest = try reader.snapshot { (reader) throws(StoreError) in
+                let digest = try reader.snapshot { (reader) throws(DatabaseError) in
                     // The first read is what begins SQLite's read transaction.
                     _ = try reader.header()
                     hasBegun.signal()

@@ -16,15 +16,15 @@ struct RecoveredFiles: Sendable {
     let incarnation: UInt64
     let restored: RestoredState
     /// Where the database stands.
-    let header: StoreHeader
-    let storeFile: StoreFile
+    let header: DatabaseHeader
+    let storeFile: DatabaseFile
     /// Damage to the database is no reason to stay down: there are nodes that may have a sound one.
     let mayHeal: Bool
     /// Why the database can't be opened.
-    var damage: StoreError?
+    var damage: DatabaseError?
 
     /// Takes note of damage that may heal, and throws all else.
-    mutating func bear(_ error: StoreError) throws(NodeStartError) {
+    mutating func bear(_ error: DatabaseError) throws(NodeStartError) {
         guard mayHeal, error.isDamage else { throw .store(storeFile.damage ?? error) }
         damage = error
     }
@@ -42,11 +42,11 @@ struct RecoveredFiles: Sendable {
         let directory = DataDirectory(path: settings.dataDirectory)
         var shelf = settings.shelf
         shelf.owner = "\(settings.id)"
-        let storeFile = StoreFile(
+        let storeFile = DatabaseFile(
             path: directory.database,
             cluster: clusterID.description,
             limits: settings.limits.store,
-            pageGuard: PageGuard(),
+            checksumVFS: ChecksumVFS(),
             shelf: shelf
         )
         do {
@@ -66,7 +66,7 @@ struct RecoveredFiles: Sendable {
             var log = try openLog(settings, clusterID)
             note(log.recovered.report, logger)
             let completion = try StateExchange.complete(directory, fileSystem, log) {
-                (_) throws(StoreError) in try storeFile.verifyImmutable()
+                (_) throws(DatabaseError) in try storeFile.verifyImmutable()
             }
             note(completion, logger)
             if case .completed = completion {
@@ -75,9 +75,9 @@ struct RecoveredFiles: Sendable {
             }
             try NodeSnapshots.prepareCopies(directory, fileSystem)
             let mayHeal = try bearsDamage && fileSystem.exists(directory.peers)
-            var header = StoreHeader()
-            var damage: StoreError?
-            do throws(StoreError) {
+            var header = DatabaseHeader()
+            var damage: DatabaseError?
+            do throws(DatabaseError) {
                 header = try open(storeFile, logger)
             } catch {
                 guard mayHeal, error.isDamage else { throw storeFile.damage ?? error }
@@ -106,7 +106,7 @@ struct RecoveredFiles: Sendable {
             return (log, found)
         } catch let error as NodeStartError {
             throw error
-        } catch let error as StoreError {
+        } catch let error as DatabaseError {
             throw .store(error)
         } catch let error as LogError {
             throw .log(error.description)
@@ -115,8 +115,10 @@ struct RecoveredFiles: Sendable {
         }
     }
 
-    private static func open(_ file: StoreFile, _ logger: Logger) throws(StoreError) -> StoreHeader
-    {
+    private static func open(
+        _ file: DatabaseFile,
+        _ logger: Logger
+    ) throws(DatabaseError) -> DatabaseHeader {
         if let position = try file.dropDamagedLog() {
             logger.warning(
                 "the database's write-ahead log is damaged; went back to its last checkpoint",

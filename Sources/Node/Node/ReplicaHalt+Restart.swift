@@ -49,17 +49,17 @@ extension ReplicaHalt {
 
     /// Why the ledger's state, or the log, could not be read or written.
     init(_ error: any Error) {
-        if let error = error as? StoreError, error.isDamage {
+        if let error = error as? DatabaseError, error.isDamage {
             self = .damage(error.message)
         } else {
-            let reason = error is StoreError ? "the database failed: \(error)" : "\(error)"
+            let reason = error is DatabaseError ? "the database failed: \(error)" : "\(error)"
             self = Self.isShortage(error) ? .shortage(reason) : .state(reason)
         }
     }
 
     private static func isShortage(_ error: any Error) -> Bool {
         switch error {
-        case let error as StoreError:
+        case let error as DatabaseError:
             [.full, .fullAtSync, .busy, .tooManyFiles, .cancelled].contains(error.code)
                 || shortages.contains(error.sqliteCode & 0xFF)
         // A start rewrites or rereads whatever a sync without space may have lost.

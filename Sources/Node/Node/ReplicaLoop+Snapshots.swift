@@ -190,7 +190,7 @@ extension ReplicaLoop {
 
     /// Lets go of the state, and of all that shows it.
     func releaseState() {
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             core.state = try SQLiteLedgerState.placeholder()
         } catch {
             return stopAfter(ReplicaHalt(error))

@@ -43,7 +43,7 @@ extension ReplicaLoop {
         considerPause()
     }
 
-    func storeStalled(_ error: StoreError, epoch: UInt64) {
+    func storeStalled(_ error: DatabaseError, epoch: UInt64) {
         guard epoch == storeEpoch else { return }
         storeWatch.failed(error)
         logger.error("database can't be written now", metadata: ["store.error": "\(error)"])
@@ -56,7 +56,7 @@ extension ReplicaLoop {
         compactLog()
     }
 
-    func storeFailed(_ error: StoreError, epoch: UInt64) {
+    func storeFailed(_ error: DatabaseError, epoch: UInt64) {
         guard epoch == storeEpoch else { return }
         stateFailed(error)
     }

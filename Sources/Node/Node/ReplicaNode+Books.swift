@@ -10,7 +10,7 @@ extension ReplicaNode: LedgerBooks {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<HistoryPage>, BookFailure>) -> Void
     ) {
-        read(minPosition, deadline, completion) { (reader) throws(QuestionError) in
+        read(minPosition, deadline, completion) { (reader) throws(LedgerQueryError) in
             let answer = try reader.history(query)
             return (answer.page, answer.position)
         }
@@ -32,7 +32,7 @@ extension ReplicaNode: LedgerBooks {
             }
             minPosition = position
         }
-        read(minPosition, deadline, completion) { (reader) throws(QuestionError) in
+        read(minPosition, deadline, completion) { (reader) throws(LedgerQueryError) in
             let answer = try reader.levels(sku, at: location, asOf: moment)
             return (answer.levels, answer.position)
         }
@@ -45,21 +45,21 @@ extension ReplicaNode: LedgerBooks {
         completion: @escaping @Sendable (Result<Stamped<ItemPage>, BookFailure>) -> Void
     ) {
         let pool = query.needsIndex ? store.visitors : nil
-        read(minPosition, deadline, completion, on: pool) { (reader) throws(QuestionError) in
+        read(minPosition, deadline, completion, on: pool) { (reader) throws(LedgerQueryError) in
             let answer = try reader.search(query)
             return (answer.page, answer.position)
         }
     }
 
     package func list(
-        _ table: BookTable,
+        _ table: LedgerTable,
         pageSize: Int,
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<BookList>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, BookFailure>) -> Void
     ) {
-        read(minPosition, deadline, completion) { [shared] (reader) throws(QuestionError) in
+        read(minPosition, deadline, completion) { [shared] (reader) throws(LedgerQueryError) in
             let answer = try reader.list(table, pageSize: pageSize, pageToken: pageToken)
             return (shared.refreshed(answer.list), answer.position)
         }
@@ -73,7 +73,7 @@ extension ReplicaNode: LedgerBooks {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<StoreList>, BookFailure>) -> Void
     ) {
-        read(minPosition, deadline, completion) { [shared] (reader) throws(QuestionError) in
+        read(minPosition, deadline, completion) { [shared] (reader) throws(LedgerQueryError) in
             let answer = try reader.list(table, pageSize: pageSize, pageToken: pageToken)
             return (shared.refreshed(answer.list, asOf: answer.position), answer.position)
         }
@@ -83,7 +83,7 @@ extension ReplicaNode: LedgerBooks {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<StoreSummary>, BookFailure>) -> Void
     ) {
-        read(nil, deadline, completion) { [shared] (reader) throws(QuestionError) in
+        read(nil, deadline, completion) { [shared] (reader) throws(LedgerQueryError) in
             let answer = try reader.storeSummary(
                 now: { shared.now(atLeast: $0) },
                 refreshing: { shared.contacts.refreshed($0, asOf: $1) }
@@ -97,8 +97,8 @@ extension ReplicaNode: LedgerBooks {
         completion: @escaping @Sendable (Result<Stamped<RetentionReport>, BookFailure>) -> Void
     ) {
         // Whoever has just chosen the days sees them.
-        read(shared.changes.applied, deadline, completion) { (reader) throws(QuestionError) in
-            do throws(StoreError) {
+        read(shared.changes.applied, deadline, completion) { (reader) throws(LedgerQueryError) in
+            do throws(DatabaseError) {
                 let answer = try reader.retentionReport()
                 return (answer.report, answer.position)
             } catch {
@@ -113,7 +113,7 @@ extension ReplicaNode: LedgerBooks {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, BookFailure>) -> Void
     ) {
-        read(minPosition, deadline, completion) { (reader) throws(QuestionError) in
+        read(minPosition, deadline, completion) { (reader) throws(LedgerQueryError) in
             let answer = try reader.quarantinedFact(mark)
             return (answer.fact, answer.position)
         }
@@ -138,7 +138,8 @@ extension ReplicaNode: LedgerBooks {
         _ deadline: NIODeadline,
         _ completion: @escaping @Sendable (Result<Stamped<Value>, BookFailure>) -> Void,
         on pool: ReaderPool? = nil,
-        _ question: @escaping @Sendable (StoreReader) throws(QuestionError) -> (Value, Position)
+        _ question:
+            @escaping @Sendable (DatabaseReader) throws(LedgerQueryError) -> (Value, Position)
     ) {
         guard let minPosition else {
             run(deadline, completion, on: pool, question)
@@ -160,7 +161,8 @@ extension ReplicaNode: LedgerBooks {
         _ deadline: NIODeadline,
         _ completion: @escaping @Sendable (Result<Stamped<Value>, BookFailure>) -> Void,
         on pool: ReaderPool?,
-        _ question: @escaping @Sendable (StoreReader) throws(QuestionError) -> (Value, Position)
+        _ question:
+            @escaping @Sendable (DatabaseReader) throws(LedgerQueryError) -> (Value, Position)
     ) {
         onReader(
             deadline,
@@ -168,7 +170,7 @@ extension ReplicaNode: LedgerBooks {
             then: { [shared] reader in
                 let begun = NIODeadline.now()
                 var stamp = shared.storedStamp()
-                do throws(QuestionError) {
+                do throws(LedgerQueryError) {
                     let (value, position) = try question(reader)
                     stamp.position = position
                     completion(.success(Stamped(value: value, stamp: stamp.aged(since: begun))))
@@ -186,7 +188,7 @@ extension ReplicaNode: LedgerBooks {
     func onReader(
         _ deadline: NIODeadline,
         of pool: ReaderPool? = nil,
-        then body: @escaping @Sendable (StoreReader) -> Void,
+        then body: @escaping @Sendable (DatabaseReader) -> Void,
         orFail failed: @escaping @Sendable (BookFailure) -> Void
     ) {
         guard shared.status().isReady else { return failed(.read(.notReady)) }
@@ -203,7 +205,7 @@ extension ReplicaNode: LedgerBooks {
 }
 
 extension BookFailure {
-    init(_ error: QuestionError) {
+    init(_ error: LedgerQueryError) {
         switch error {
         case .malformed(let field, let reason): self = .malformed(field: field, reason: reason)
         case .itemNotFound(let sku): self = .itemNotFound(sku)

@@ -31,7 +31,7 @@ struct StoreWatch {
         patienceNanoseconds = patienceMilliseconds * 1_000_000
     }
 
-    mutating func failed(_ error: StoreError) { isFull = error.code == .full }
+    mutating func failed(_ error: DatabaseError) { isFull = error.code == .full }
 
     mutating func committed(at now: NodeInstant) {
         isFull = false

@@ -85,7 +85,7 @@ extension LedgerServices {
         }
         register("ListTable", ProtoListTableRequest.self, in: &router, path: Self.booksPath) {
             (request, call) throws(InvalidRequest) in
-            let table = try BookTable(request.table)
+            let table = try LedgerTable(request.table)
             if table != .locations, let refusal = admit(call, to: .books) {
                 return call.fail(refusal)
             }
@@ -97,7 +97,7 @@ extension LedgerServices {
                 minPosition: Position(optional: request.minPosition),
                 deadline: deadline(of: call),
                 completion: reply(to: call) {
-                    (read: Stamped<BookList>) -> ProtoListTableResponse in
+                    (read: Stamped<LedgerTablePage>) -> ProtoListTableResponse in
                     var response = ProtoListTableResponse(read.value.rows)
                     response.nextPageToken = read.value.nextPageToken ?? ""
                     response.stamp = ProtoReadStamp(read.stamp)

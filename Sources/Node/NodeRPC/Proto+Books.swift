@@ -58,7 +58,7 @@ extension ItemSearch {
     }
 }
 
-extension BookTable {
+extension LedgerTable {
     init(_ proto: ProtoListTableRequest.Table) throws(InvalidRequest) {
         switch proto {
         case .locations: self = .locations
@@ -74,7 +74,7 @@ extension BookTable {
 }
 
 extension ProtoListTableResponse {
-    init(_ rows: BookRows) {
+    init(_ rows: LedgerTableRows) {
         self.init()
         switch rows {
         case .locations(let rows): locations = rows.map(ProtoLocation.init)

@@ -12,7 +12,7 @@ struct FakeBooks: Sendable {
     /// The pages, by the token that leads to each; any other token is a bad one.
     var history: [String?: HistoryPage] = [:]
     var items: [String?: ItemPage] = [:]
-    var locations: [String?: BookList] = [:]
+    var locations: [String?: LedgerTablePage] = [:]
     /// What is known of stores: one page each.
     var stores: [StoreTable: StoreList] = [:]
     var storeSummary: Result<StoreSummary, BookFailure> = .success(StoreSummary())
@@ -81,12 +81,12 @@ extension FakeNode: LedgerBooks {
     }
 
     func list(
-        _ table: BookTable,
+        _ table: LedgerTable,
         pageSize: Int,
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<BookList>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, BookFailure>) -> Void
     ) {
         with { $0.books.minPositions.append(minPosition) }
         switch table {

@@ -59,7 +59,7 @@ extension FakeNode {
             let item = state.items["tea"]?.item
             state.books.items[nil] = ItemPage(items: item.map { [$0] } ?? [], nextPageToken: "t")
             state.books.items[nil]?.facets = [color]
-            state.books.locations[nil] = BookList(
+            state.books.locations[nil] = LedgerTablePage(
                 rows: .locations([place("s1")]),
                 nextPageToken: nil
             )

@@ -11,10 +11,10 @@ import Testing
 enum Stores {
     static let clusterID = ClusterID("00112233445566778899aabbccddeeff")
 
-    static var limits: StoreLimits {
-        var limits = StoreLimits()
+    static var limits: DatabaseLimits {
+        var limits = DatabaseLimits()
         limits.pageBytes = 512
-        limits.copyReserveBytes = 0
+        limits.snapshotCopyReserveBytes = 0
         return limits
     }
 
@@ -25,8 +25,8 @@ enum Stores {
         )
     }
 
-    static func file(_ path: String) throws -> StoreFile {
-        StoreFile(
+    static func file(_ path: String) throws -> DatabaseFile {
+        DatabaseFile(
             path: path,
             cluster: try #require(clusterID).description,
             limits: limits
@@ -51,10 +51,10 @@ enum Stores {
     ///
     /// - Returns: The open writer too: as long as it lives, some of it is in the write-ahead log only.
     static func fill(
-        _ file: StoreFile,
+        _ file: DatabaseFile,
         through last: LogPosition,
         of history: String = "a"
-    ) throws -> (digest: LedgerDigest, writer: GenerationWriter) {
+    ) throws -> (digest: LedgerDigest, writer: TransactionWriter) {
         var state = try file.openState()
         let writer = try file.openWriter()
         let membership = Membership.encode(try configuration())

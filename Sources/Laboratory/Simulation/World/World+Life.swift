@@ -95,7 +95,7 @@ extension World {
             directory: node.directory,
             limits: plan.snapshots.limits,
             inspection: IncomingSnapshot.Inspection(
-                verify: { path throws(StoreError) in try StateFile.verify(disk, path) },
+                verify: { path throws(DatabaseError) in try StateFile.verify(disk, path) },
                 freeBytes: { disk.freeBytes }
             )
         )

@@ -21,7 +21,7 @@ final class LaterFields {
     private let delete: Statement
 
     /// Nil in an earlier program's file that is only looked at.
-    init?(_ connection: Connection) throws(StoreError) {
+    init?(_ connection: Connection) throws(DatabaseError) {
         guard
             try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'item_field'")
                 == 1
@@ -34,13 +34,13 @@ final class LaterFields {
         delete = try connection.prepare("DELETE FROM item_field WHERE item = ?1")
     }
 
-    func holder(of code: ItemCode) throws(StoreError) -> ItemKey? {
+    func holder(of code: ItemCode) throws(DatabaseError) -> ItemKey? {
         byCode.bind(1, code.text)
         defer { byCode.reset() }
         return try byCode.step() ? ItemKey(UInt32(truncatingIfNeeded: byCode.integer(0))) : nil
     }
 
-    func read(into item: inout Item, _ key: ItemKey) throws(StoreError) {
+    func read(into item: inout Item, _ key: ItemKey) throws(DatabaseError) {
         byItem.bind(1, key.rawValue)
         defer { byItem.reset() }
         while try byItem.step() {
@@ -48,12 +48,12 @@ final class LaterFields {
             switch Item.fields.first(where: { $0.name == name })?.shape {
             case .text(let path): item[path] = byItem.text(1)
             case .codes(let path): item[path].append(byItem.text(1))
-            default: throw StoreError(.unknownSchema, "item \(item.sku) has a field \(name)")
+            default: throw DatabaseError(.unknownSchema, "item \(item.sku) has a field \(name)")
             }
         }
     }
 
-    func write(_ item: Item, _ key: ItemKey) throws(StoreError) {
+    func write(_ item: Item, _ key: ItemKey) throws(DatabaseError) {
         if item.version > 1 {
             delete.bind(1, key.rawValue)
             try delete.run()

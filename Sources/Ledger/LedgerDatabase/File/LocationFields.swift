@@ -15,7 +15,7 @@ final class LocationFields {
     private let replace: Statement
 
     /// Nil in an earlier program's file that is only looked at.
-    init?(_ connection: Connection) throws(StoreError) {
+    init?(_ connection: Connection) throws(DatabaseError) {
         let tables = "SELECT count(*) FROM sqlite_schema WHERE name = 'location_field'"
         guard try connection.integer(tables) == 1 else { return nil }
         select = try connection.prepare(
@@ -24,18 +24,20 @@ final class LocationFields {
         replace = try connection.prepare("REPLACE INTO location_field VALUES (?1, ?2, ?3)")
     }
 
-    func read(into location: inout Location) throws(StoreError) {
+    func read(into location: inout Location) throws(DatabaseError) {
         select.bind(1, location.id.text)
         defer { select.reset() }
         while try select.step() {
             let name = select.text(0)
             guard case .number(let path)? = Location.fields.first(where: { $0.name == name })?.shape
-            else { throw StoreError(.unknownSchema, "location \(location.id) has a field \(name)") }
+            else {
+                throw DatabaseError(.unknownSchema, "location \(location.id) has a field \(name)")
+            }
             location[path] = Int32(clamping: select.integer(1))
         }
     }
 
-    func write(_ location: Location) throws(StoreError) {
+    func write(_ location: Location) throws(DatabaseError) {
         for field in Location.fields where field.isLater {
             guard case .number(let path) = field.shape else {
                 preconditionFailure(

@@ -58,7 +58,7 @@ package struct HistoryQuery: Equatable, Sendable {
 
     /// What a page token is bound to: everything but the page's size.
     var fingerprint: UInt64 {
-        var hash = QuestionHash(kind: 1)
+        var hash = QueryFingerprint(kind: 1)
         hash.add(UInt64(order.rawValue))
         hash.add(from?.microseconds)
         hash.add(until?.microseconds)
@@ -122,12 +122,12 @@ package struct HistoryPage: Equatable, Sendable {
 }
 
 /// Why a question about the books has no answer; whoever asked can mend it.
-package enum QuestionError: Error, Equatable, Sendable {
+package enum LedgerQueryError: Error, Equatable, Sendable {
     case malformed(field: String, reason: String)
     case itemNotFound(SKU)
     case locationNotFound(LocationID)
     /// Asked about a position that the store has not reached.
     case ahead(stored: Position)
     /// The store could not read.
-    case store(StoreError)
+    case store(DatabaseError)
 }

@@ -6,7 +6,7 @@ struct PageRows<Row: LongRow> {
     private let limit: Int
     private var bytesLeft: Int
 
-    init(_ limit: Int, _ limits: StoreLimits) {
+    init(_ limit: Int, _ limits: DatabaseLimits) {
         self.limit = limit
         bytesLeft = limits.pageBytesMax
     }

@@ -84,7 +84,7 @@ extension PageToken {
 }
 
 /// A question's fingerprint: equal questions have equal ones on every node.
-package struct QuestionHash: Hashable {
+package struct QueryFingerprint: Hashable {
     private var bytes: [UInt8]
 
     var count: Int { bytes.count }

@@ -44,7 +44,7 @@ package struct StoreSummary: Equatable, Sendable {
     package init() {}
 }
 
-extension StoreReader {
+extension DatabaseReader {
     /// What is known of all stores, in one look at the rows of their agents.
     ///
     /// `now` gives the ledger's time where the log's last one is known, and `refreshing` an agent with what is
@@ -52,7 +52,7 @@ extension StoreReader {
     package func storeSummary(
         now: (LogTime) -> LogTime = { $0 },
         refreshing refreshed: (StoreAgent, Position) -> StoreAgent = { agent, _ in agent }
-    ) throws(QuestionError) -> (summary: StoreSummary, position: Position) {
+    ) throws(LedgerQueryError) -> (summary: StoreSummary, position: Position) {
         try asking { reader in
             let header = try reader.header().ledger
             var summary = StoreSummary()

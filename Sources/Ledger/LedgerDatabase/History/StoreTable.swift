@@ -27,7 +27,7 @@ package enum StoreTable: Hashable, Sendable {
 
     /// What a page token is bound to.
     var fingerprint: UInt64 {
-        var hash = QuestionHash(kind: 5)
+        var hash = QueryFingerprint(kind: 5)
         hash.add(number)
         hash.add(location?.text ?? "")
         return hash.value

@@ -82,7 +82,7 @@ struct HoldChunk {
         var owner: Owner
     }
 
-    static func unpack(_ bytes: [UInt8]) throws(StoreError) -> [Packed] {
+    static func unpack(_ bytes: [UInt8]) throws(DatabaseError) -> [Packed] {
         var holds: [Packed] = []
         var rest = bytes[...]
         while !rest.isEmpty {
@@ -91,7 +91,7 @@ struct HoldChunk {
             guard head.count == headBytes, let place = head.first, place < 1 << bits,
                 let kind = Owner.Kind(rawValue: head[head.startIndex + 9]),
                 let length = head.last.map(Int.init), length <= rest.count
-            else { throw StoreError(.corrupt, "a chunk of open holds of \(bytes.count) bytes") }
+            else { throw DatabaseError(.corrupt, "a chunk of open holds of \(bytes.count) bytes") }
             let micros = head.dropFirst().prefix(8).reversed().reduce(0 as UInt64) {
                 $0 << 8 | UInt64($1)
             }

@@ -36,16 +36,16 @@ struct OpenHolds {
     }
 
     /// The chunks that changed since the last time, packed, in order; an empty one has no bytes.
-    mutating func takeChanges() -> [Generation.HoldRow] {
-        var rows: [Generation.HoldRow] = []
+    mutating func takeChanges() -> [WriteBatch.HoldRow] {
+        var rows: [WriteBatch.HoldRow] = []
         tree.takeChanges { [owners] number, chunk in
-            rows.append(Generation.HoldRow(chunk: number, bytes: chunk.pack(owners)))
+            rows.append(WriteBatch.HoldRow(chunk: number, bytes: chunk.pack(owners)))
         }
         return rows
     }
 
     /// Puts a chunk as it was read at start.
-    mutating func load(chunk number: UInt64, _ bytes: [UInt8]) throws(StoreError) {
+    mutating func load(chunk number: UInt64, _ bytes: [UInt8]) throws(DatabaseError) {
         for packed in try HoldChunk.unpack(bytes) {
             let hold = HoldChunk.Hold(
                 place: packed.place,

@@ -5,7 +5,7 @@ final class IdentityIndex {
     private let leaf: Statement
     private let connection: Connection
 
-    init(_ connection: Connection) throws(StoreError) {
+    init(_ connection: Connection) throws(DatabaseError) {
         self.connection = connection
         leaf = try connection.prepare(
             "SELECT entries FROM identity WHERE first <= ?1 ORDER BY first DESC LIMIT 1"
@@ -13,15 +13,15 @@ final class IdentityIndex {
     }
 
     /// Appends the sequences that stand under a hash.
-    func find(_ hash: UInt64, into sequences: inout [UInt64]) throws(StoreError) {
+    func find(_ hash: UInt64, into sequences: inout [UInt64]) throws(DatabaseError) {
         leaf.bind(1, hash)
         defer { leaf.reset() }
         guard try leaf.step() else {
-            throw StoreError(.corrupt, "the index of identities has no first row")
+            throw DatabaseError(.corrupt, "the index of identities has no first row")
         }
         // A capture of the inout argument can't leave a closure with typed throws; a local can.
         var found: [UInt64] = []
-        try leaf.withBytes(0) { bytes throws(StoreError) in
+        try leaf.withBytes(0) { bytes throws(DatabaseError) in
             try IdentityLeaf.find(hash, in: bytes, into: &found)
         }
         sequences += found
@@ -34,13 +34,13 @@ final class IdentityIndex {
     func load(
         expected: Int,
         filterBytesMax: Int
-    ) throws(StoreError) -> (
+    ) throws(DatabaseError) -> (
         filter: IdentityFilter, pending: PendingIdentities, lastPendingRow: UInt64
     ) {
         var filter = IdentityFilter(expected: expected, bytesMax: filterBytesMax)
         let leaves = try connection.prepare("SELECT entries FROM identity ORDER BY first")
         while try leaves.step() {
-            try leaves.withBytes(0) { bytes throws(StoreError) in
+            try leaves.withBytes(0) { bytes throws(DatabaseError) in
                 for index in 0..<(try IdentityLeaf.count(bytes)) {
                     filter.insert(IdentityLeaf.hash(bytes, at: index))
                 }
@@ -53,7 +53,7 @@ final class IdentityIndex {
         )
         while try rows.step() {
             lastRow = rows.unsigned(0)
-            try rows.withBytes(1) { bytes throws(StoreError) in
+            try rows.withBytes(1) { bytes throws(DatabaseError) in
                 for index in 0..<(try IdentityLeaf.count(bytes)) {
                     let entry = IdentityLeaf.entry(bytes, at: index)
                     filter.insert(entry.hash)

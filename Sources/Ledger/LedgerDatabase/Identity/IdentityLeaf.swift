@@ -20,9 +20,9 @@ enum IdentityLeaf {
         }
     }
 
-    static func count(_ bytes: UnsafeRawBufferPointer) throws(StoreError) -> Int {
+    static func count(_ bytes: UnsafeRawBufferPointer) throws(DatabaseError) -> Int {
         guard bytes.count.isMultiple(of: entryBytes) else {
-            throw StoreError(.corrupt, "a leaf of identities of \(bytes.count) bytes")
+            throw DatabaseError(.corrupt, "a leaf of identities of \(bytes.count) bytes")
         }
         return bytes.count / entryBytes
     }
@@ -54,7 +54,7 @@ enum IdentityLeaf {
         _ hash: UInt64,
         in bytes: UnsafeRawBufferPointer,
         into sequences: inout [UInt64]
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         let count = try count(bytes)
         var low = 0
         var high = count
@@ -78,7 +78,7 @@ enum IdentityLeaf {
         _ bytes: UnsafeRawBufferPointer,
         _ added: ArraySlice<IdentityEntry>,
         forgotten: UInt64
-    ) throws(StoreError) -> [IdentityEntry] {
+    ) throws(DatabaseError) -> [IdentityEntry] {
         let count = try count(bytes)
         var merged: [IdentityEntry] = []
         merged.reserveCapacity(count + added.count)

@@ -12,7 +12,7 @@ final class IdentityMerger {
     private var packed: [UInt8] = []
 
     /// `pageBytes` bounds a leaf, so that one fills about a page of the file.
-    init(_ rows: RowReader, pageBytes: Int) throws(StoreError) {
+    init(_ rows: RowReader, pageBytes: Int) throws(DatabaseError) {
         self.rows = rows
         let connection = rows.connection
         leaf = try connection.prepare(
@@ -31,7 +31,7 @@ final class IdentityMerger {
     }
 
     /// Notes new identities, to be merged later.
-    func note(_ entries: [IdentityEntry], row: UInt64) throws(StoreError) {
+    func note(_ entries: [IdentityEntry], row: UInt64) throws(DatabaseError) {
         packed.removeAll(keepingCapacity: true)
         IdentityLeaf.pack(entries, into: &packed)
         appendPending.bind(1, row)
@@ -39,7 +39,7 @@ final class IdentityMerger {
         try appendPending.run()
     }
 
-    func merge(_ slice: PendingIdentities.Slice, forgotten: UInt64) throws(StoreError) {
+    func merge(_ slice: PendingIdentities.Slice, forgotten: UInt64) throws(DatabaseError) {
         var entries: [IdentityEntry] = []
         entries.reserveCapacity(slice.count)
         for bin in slice.bins { entries += bin }
@@ -61,17 +61,17 @@ final class IdentityMerger {
         from start: Int,
         _ forgotten: UInt64,
         _ cut: UInt64
-    ) throws(StoreError) -> Int {
+    ) throws(DatabaseError) -> Int {
         leaf.bind(1, entries[start].hash)
         defer { leaf.reset() }
         guard try leaf.step() else {
-            throw StoreError(.corrupt, "the index of identities has no first row")
+            throw DatabaseError(.corrupt, "the index of identities has no first row")
         }
         let first = leaf.unsigned(0)
         let limit = leaf.isNull(2) ? UInt64.max : leaf.unsigned(2)
         var end = start
         while end < entries.count, entries[end].hash < limit { end += 1 }
-        var merged = try leaf.withBytes(1) { bytes throws(StoreError) in
+        var merged = try leaf.withBytes(1) { bytes throws(DatabaseError) in
             try IdentityLeaf.merge(bytes, entries[start..<end], forgotten: forgotten)
         }
         leaf.reset()

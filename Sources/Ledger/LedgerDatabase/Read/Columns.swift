@@ -13,11 +13,11 @@ enum ItemColumns {
         _ row: Statement,
         attributes: [Attribute],
         from first: Int32 = 0
-    ) throws(StoreError) -> Item {
+    ) throws(DatabaseError) -> Item {
         let sku = row.text(first)
         guard
             let state = Item.State(rawValue: UInt8(truncatingIfNeeded: row.integer(first + 4)))
-        else { throw StoreError(.corrupt, "the state of item \(sku)") }
+        else { throw DatabaseError(.corrupt, "the state of item \(sku)") }
         return Item(
             sku: SKU(unchecked: sku),
             title: row.text(first + 1),
@@ -48,7 +48,7 @@ enum LocationColumns {
         _ row: Statement,
         _ later: LocationFields?,
         from first: Int32 = 0
-    ) throws(StoreError) -> Location {
+    ) throws(DatabaseError) -> Location {
         let id = row.text(first)
         guard
             let kind = Location.Kind(
@@ -58,7 +58,7 @@ enum LocationColumns {
             let state = Location.State(
                 rawValue: UInt8(truncatingIfNeeded: row.integer(first + 5))
             )
-        else { throw StoreError(.corrupt, "the kind, priority or state of location \(id)") }
+        else { throw DatabaseError(.corrupt, "the kind, priority or state of location \(id)") }
         var location = Location(
             id: LocationID(unchecked: id),
             name: row.text(first + 1),
@@ -90,12 +90,13 @@ enum StoreRecordColumns {
     /// Whether a row has the key in the first four parameters.
     static let isKey = "kind = ?1 AND place = ?2 AND sequence = ?3 AND line = ?4"
 
-    static func key(_ row: Statement, from first: Int32 = 0) throws(StoreError) -> StoreRecordKey {
+    static func key(_ row: Statement, from first: Int32 = 0) throws(DatabaseError) -> StoreRecordKey
+    {
         let number = row.integer(first)
         guard let kind = UInt8(exactly: number).flatMap(StoreRecordKey.Kind.init(rawValue:)),
             let line = UInt16(exactly: row.integer(first + 3))
         else {
-            throw StoreError(.corrupt, "a store record of kind \(number)")
+            throw DatabaseError(.corrupt, "a store record of kind \(number)")
         }
         return StoreRecordKey(
             kind: kind,
@@ -109,12 +110,12 @@ enum StoreRecordColumns {
         _ row: Statement,
         _ column: Int32,
         _ key: StoreRecordKey
-    ) throws(StoreError) -> StoreRecord {
-        try row.withBytes(column) { bytes throws(StoreError) in
+    ) throws(DatabaseError) -> StoreRecord {
+        try row.withBytes(column) { bytes throws(DatabaseError) in
             do throws(LedgerCodecError) {
                 return try StoreRecord.decode(bytes.bytes)
             } catch {
-                throw StoreError(.corrupt, "the store record \(key): \(error)")
+                throw DatabaseError(.corrupt, "the store record \(key): \(error)")
             }
         }
     }

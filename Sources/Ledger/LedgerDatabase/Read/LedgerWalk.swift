@@ -15,7 +15,7 @@ struct LedgerWalk {
         _ rows: RowReader,
         _ overlay: LevelOverlay,
         isCancelled: @escaping () -> Bool
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         horizon = try rows.retention().horizon
         self.connection = connection
         self.rows = rows
@@ -24,16 +24,16 @@ struct LedgerWalk {
     }
 
     /// Shows everything to a visitor, decoded and so checked.
-    func visit(_ visitor: inout some LedgerVisitor) throws(StoreError) {
-        try visit(&visitor) { (visitor, sequence, bytes) throws(StoreError) in
+    func visit(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
+        try visit(&visitor) { (visitor, sequence, bytes) throws(DatabaseError) in
             visitor.visit(try bytes.journalRow(sequence))
         }
     }
 
     /// The digest of everything; journal rows are taken by their bytes, most of what there is.
-    func digest() throws(StoreError) -> LedgerDigest {
+    func digest() throws(DatabaseError) -> LedgerDigest {
         var digester = LedgerDigester()
-        try visit(&digester) { (digester, _, bytes) throws(StoreError) in
+        try visit(&digester) { (digester, _, bytes) throws(DatabaseError) in
             digester.visit(encodedRow: bytes)
         }
         return digester.finalize()
@@ -41,8 +41,8 @@ struct LedgerWalk {
 
     private func visit<Visitor: LedgerVisitor>(
         _ visitor: inout Visitor,
-        journalRow: (inout Visitor, UInt64, RawSpan) throws(StoreError) -> Void
-    ) throws(StoreError) {
+        journalRow: (inout Visitor, UInt64, RawSpan) throws(DatabaseError) -> Void
+    ) throws(DatabaseError) {
         try visitItems(&visitor)
         try visitLocations(&visitor)
         try visitLevels(&visitor)
@@ -52,10 +52,10 @@ struct LedgerWalk {
         try visitMade(by: [.createTransfer], &visitor)
         try visitStoreRecords(&visitor)
         try visitJournal(&visitor, journalRow)
-        visitor.visit(try StoreHeader.read(connection).ledger)
+        visitor.visit(try DatabaseHeader.read(connection).ledger)
     }
 
-    private func visitItems(_ visitor: inout some LedgerVisitor) throws(StoreError) {
+    private func visitItems(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
         let statement = try connection.prepare(
             "SELECT \(ItemColumns.names), key FROM item ORDER BY key"
         )
@@ -68,7 +68,7 @@ struct LedgerWalk {
         }
     }
 
-    private func visitLocations(_ visitor: inout some LedgerVisitor) throws(StoreError) {
+    private func visitLocations(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
         let statement = try connection.prepare(
             "SELECT \(LocationColumns.names), key FROM location ORDER BY key"
         )
@@ -79,7 +79,7 @@ struct LedgerWalk {
         }
     }
 
-    private func visitLevels(_ visitor: inout some LedgerVisitor) throws(StoreError) {
+    private func visitLevels(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
         let statement = try connection.prepare(
             "SELECT \(LevelColumns.names), key FROM level ORDER BY key"
         )
@@ -90,7 +90,7 @@ struct LedgerWalk {
         }
     }
 
-    private func visitOffers(_ visitor: inout some LedgerVisitor) throws(StoreError) {
+    private func visitOffers(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
         let statement = try connection.prepare("SELECT key, body FROM offer ORDER BY key")
         while try statement.step() {
             try checkCancelled()
@@ -100,12 +100,12 @@ struct LedgerWalk {
     }
 
     /// Sales of which something came back: their newest states are in other rows than they were made in.
-    private func visitSales(_ visitor: inout some LedgerVisitor) throws(StoreError) {
+    private func visitSales(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
         let statement = try connection.prepare("SELECT carrier FROM document ORDER BY key")
         while try statement.step() {
             try checkCancelled()
             guard let row = try rows.journalRow(statement.unsigned(0)) else {
-                throw StoreError(.corrupt, "journal row \(statement.unsigned(0)) is missing")
+                throw DatabaseError(.corrupt, "journal row \(statement.unsigned(0)) is missing")
             }
             if let sale = row.changedSale, row.logTime >= horizon { visitor.visit(sale) }
         }
@@ -115,7 +115,7 @@ struct LedgerWalk {
     private func visitMade(
         by kinds: [JournalRow.Kind],
         _ visitor: inout some LedgerVisitor
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         let numbers = kinds.map { "\($0.rawValue)" }.joined(separator: ", ")
         let statement = try connection.prepare(
             "SELECT sequence, body FROM journal WHERE kind IN (\(numbers)) ORDER BY sequence"
@@ -123,7 +123,7 @@ struct LedgerWalk {
         while try statement.step() {
             try checkCancelled()
             let sequence = statement.unsigned(0)
-            let row = try statement.withBytes(1) { bytes throws(StoreError) in
+            let row = try statement.withBytes(1) { bytes throws(DatabaseError) in
                 try bytes.bytes.journalRow(sequence)
             }
             guard let now = try rows.newest(madeBy: row), !now.isRetired(by: horizon) else {
@@ -137,7 +137,7 @@ struct LedgerWalk {
         }
     }
 
-    private func visitStoreRecords(_ visitor: inout some LedgerVisitor) throws(StoreError) {
+    private func visitStoreRecords(_ visitor: inout some LedgerVisitor) throws(DatabaseError) {
         let statement = try connection.prepare(
             """
             SELECT \(StoreRecordColumns.names) FROM store_record
@@ -153,8 +153,8 @@ struct LedgerWalk {
 
     private func visitJournal<Visitor: LedgerVisitor>(
         _ visitor: inout Visitor,
-        _ show: (inout Visitor, UInt64, RawSpan) throws(StoreError) -> Void
-    ) throws(StoreError) {
+        _ show: (inout Visitor, UInt64, RawSpan) throws(DatabaseError) -> Void
+    ) throws(DatabaseError) {
         let statement = try connection.prepare(
             "SELECT sequence, body FROM journal WHERE log_time >= ?1 ORDER BY sequence"
         )
@@ -162,13 +162,13 @@ struct LedgerWalk {
         while try statement.step() {
             try checkCancelled()
             let sequence = statement.unsigned(0)
-            try statement.withBytes(1) { bytes throws(StoreError) in
+            try statement.withBytes(1) { bytes throws(DatabaseError) in
                 try show(&visitor, sequence, bytes.bytes)
             }
         }
     }
 
-    private func checkCancelled() throws(StoreError) {
-        guard !isCancelled() else { throw StoreError(.cancelled, "the walk was cancelled") }
+    private func checkCancelled() throws(DatabaseError) {
+        guard !isCancelled() else { throw DatabaseError(.cancelled, "the walk was cancelled") }
     }
 }

@@ -19,7 +19,7 @@ final class LevelOverlay {
     /// The rows of `level_pending` that were there when it was last read.
     private var seen: ClosedRange<UInt64>?
 
-    init(_ connection: Connection) throws(StoreError) {
+    init(_ connection: Connection) throws(DatabaseError) {
         ends = try connection.prepare(
             "SELECT (SELECT min(number) FROM level_pending), (SELECT max(number) FROM level_pending)"
         )
@@ -32,7 +32,7 @@ final class LevelOverlay {
     }
 
     /// Takes in what is new in the read transaction under way; after an error, once more the next time.
-    func refresh() throws(StoreError) {
+    func refresh() throws(DatabaseError) {
         let now = try range()
         guard now != seen else { return }
         let last = seen?.upperBound ?? 0
@@ -55,13 +55,13 @@ final class LevelOverlay {
     /// The levels that it knows.
     var keys: [LevelKey] { slots.map(\.key) }
 
-    private func range() throws(StoreError) -> ClosedRange<UInt64>? {
+    private func range() throws(DatabaseError) -> ClosedRange<UInt64>? {
         defer { ends.reset() }
         guard try ends.step(), !ends.isNull(0) else { return nil }
         return ends.unsigned(0)...ends.unsigned(1)
     }
 
-    private func read(after last: UInt64) throws(StoreError) {
+    private func read(after last: UInt64) throws(DatabaseError) {
         changes.bind(1, last)
         defer { changes.reset() }
         while try changes.step() {

@@ -16,7 +16,7 @@ struct NewestDocument {
 
 extension RowReader {
     /// What has become of the document that a row made; nil when it made none.
-    func newest(madeBy row: JournalRow) throws(StoreError) -> NewestDocument? {
+    func newest(madeBy row: JournalRow) throws(DatabaseError) -> NewestDocument? {
         guard row.makesDocument, let made = row.carried else { return nil }
         let key = row.sequence
         var carrier = key
@@ -38,7 +38,7 @@ extension RowReader {
             let document = last.carried,
             document.name == made.name
         else {
-            throw StoreError(.corrupt, "journal row \(carrier) doesn't carry \(made.name.text)")
+            throw DatabaseError(.corrupt, "journal row \(carrier) doesn't carry \(made.name.text)")
         }
         return NewestDocument(
             document: document,

@@ -31,7 +31,7 @@ final class RowReader {
     private let storeRecordByKey: Statement
     private let kindBySequence: Statement
 
-    init(_ connection: Connection) throws(StoreError) {
+    init(_ connection: Connection) throws(DatabaseError) {
         self.connection = connection
         laterFields = try LaterFields(connection)
         locationFields = try LocationFields(connection)
@@ -86,7 +86,7 @@ final class RowReader {
     }
 
     /// Has all reads until `endReads` in one transaction, which begins with the first of them.
-    func beginReads() throws(StoreError) {
+    func beginReads() throws(DatabaseError) {
         endReads()
         try begin.run()
     }
@@ -99,13 +99,13 @@ final class RowReader {
     }
 
     /// The last row of the journal at or before a time, looked for by halves; the cut if there is none behind that.
-    func rows(through time: LogTime, of last: UInt64) throws(StoreError) -> UInt64 {
+    func rows(through time: LogTime, of last: UInt64) throws(DatabaseError) -> UInt64 {
         var low = try cut().sequence
         var high = last
         while low < high {
             let middle = low + (high - low + 1) / 2
             guard let place = try journalPlace(middle) else {
-                throw StoreError(.corrupt, "the journal's row \(middle) is missing")
+                throw DatabaseError(.corrupt, "the journal's row \(middle) is missing")
             }
             if place.logTime <= time { low = middle } else { high = middle - 1 }
         }
@@ -114,7 +114,7 @@ final class RowReader {
 
     // MARK: Catalogue
 
-    func itemKey(_ sku: SKU) throws(StoreError) -> ItemKey? {
+    func itemKey(_ sku: SKU) throws(DatabaseError) -> ItemKey? {
         itemKeyBySKU.bind(1, sku.text)
         defer { itemKeyBySKU.reset() }
         guard try itemKeyBySKU.step() else { return nil }
@@ -124,7 +124,7 @@ final class RowReader {
     /// An item's key and state at once: a command's line asks for both.
     func itemStanding(
         _ sku: SKU
-    ) throws(StoreError) -> (key: ItemKey, state: Item.State)? {
+    ) throws(DatabaseError) -> (key: ItemKey, state: Item.State)? {
         itemKeyBySKU.bind(1, sku.text)
         defer { itemKeyBySKU.reset() }
         guard try itemKeyBySKU.step() else { return nil }
@@ -132,7 +132,7 @@ final class RowReader {
         return (key, try Self.state(itemKeyBySKU.integer(1), of: key))
     }
 
-    func item(_ key: ItemKey) throws(StoreError) -> Item? {
+    func item(_ key: ItemKey) throws(DatabaseError) -> Item? {
         itemByKey.bind(1, key.rawValue)
         defer { itemByKey.reset() }
         guard try itemByKey.step() else { return nil }
@@ -140,13 +140,13 @@ final class RowReader {
     }
 
     /// The item whose own columns a statement stands on.
-    func item(_ key: ItemKey, in row: Statement) throws(StoreError) -> Item {
+    func item(_ key: ItemKey, in row: Statement) throws(DatabaseError) -> Item {
         var item = try ItemColumns.item(row, attributes: try attributes(key))
         try laterFields?.read(into: &item, key)
         return item
     }
 
-    func itemState(_ key: ItemKey) throws(StoreError) -> Item.State? {
+    func itemState(_ key: ItemKey) throws(DatabaseError) -> Item.State? {
         itemStateByKey.bind(1, key.rawValue)
         defer { itemStateByKey.reset() }
         guard try itemStateByKey.step() else { return nil }
@@ -156,20 +156,20 @@ final class RowReader {
     private static func state(
         _ number: Int64,
         of key: ItemKey
-    ) throws(StoreError) -> Item.State {
+    ) throws(DatabaseError) -> Item.State {
         guard let state = UInt8(exactly: number).flatMap({ Item.State(rawValue: $0) }) else {
-            throw StoreError(.corrupt, "the item with key \(key.rawValue) has state \(number)")
+            throw DatabaseError(.corrupt, "the item with key \(key.rawValue) has state \(number)")
         }
         return state
     }
 
-    func sku(_ key: ItemKey) throws(StoreError) -> SKU? {
+    func sku(_ key: ItemKey) throws(DatabaseError) -> SKU? {
         skuByKey.bind(1, key.rawValue)
         defer { skuByKey.reset() }
         return try skuByKey.step() ? SKU(unchecked: skuByKey.text(0)) : nil
     }
 
-    private func attributes(_ key: ItemKey) throws(StoreError) -> [Attribute] {
+    private func attributes(_ key: ItemKey) throws(DatabaseError) -> [Attribute] {
         attributesByItem.bind(1, key.rawValue)
         defer { attributesByItem.reset() }
         var attributes: [Attribute] = []
@@ -181,14 +181,14 @@ final class RowReader {
         return attributes
     }
 
-    func locationKey(_ id: LocationID) throws(StoreError) -> LocationKey? {
+    func locationKey(_ id: LocationID) throws(DatabaseError) -> LocationKey? {
         locationKeyByID.bind(1, id.text)
         defer { locationKeyByID.reset() }
         guard try locationKeyByID.step() else { return nil }
         return LocationKey(UInt32(truncatingIfNeeded: locationKeyByID.integer(0)))
     }
 
-    func location(_ key: LocationKey) throws(StoreError) -> Location? {
+    func location(_ key: LocationKey) throws(DatabaseError) -> Location? {
         locationByKey.bind(1, key.rawValue)
         defer { locationByKey.reset() }
         guard try locationByKey.step() else { return nil }
@@ -197,14 +197,15 @@ final class RowReader {
 
     // MARK: Levels
 
-    func level(_ key: LevelKey) throws(StoreError) -> StockLevel? {
+    func level(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
         levelByKey.bind(1, key.rawValue)
         defer { levelByKey.reset() }
         guard try levelByKey.step() else { return nil }
         return LevelColumns.level(levelByKey)
     }
 
-    func levels(ofItem item: ItemKey) throws(StoreError) -> [(key: LevelKey, level: StockLevel)] {
+    func levels(ofItem item: ItemKey) throws(DatabaseError) -> [(key: LevelKey, level: StockLevel)]
+    {
         levelsByItem.bind(1, item.rawValue)
         defer { levelsByItem.reset() }
         var levels: [(key: LevelKey, level: StockLevel)] = []
@@ -220,7 +221,7 @@ final class RowReader {
     }
 
     /// From the index alone.
-    func levelKeys(ofItem item: ItemKey) throws(StoreError) -> [LevelKey] {
+    func levelKeys(ofItem item: ItemKey) throws(DatabaseError) -> [LevelKey] {
         levelKeysByItem.bind(1, item.rawValue)
         defer { levelKeysByItem.reset() }
         var keys: [LevelKey] = []
@@ -234,7 +235,7 @@ final class RowReader {
     func firstStocked(
         at location: LocationKey,
         where isTrue: (LevelKey) -> Bool
-    ) throws(StoreError) -> LevelKey? {
+    ) throws(DatabaseError) -> LevelKey? {
         stockedByLocation.bind(1, LevelKey(location: location, item: ItemKey(0)).rawValue)
         stockedByLocation.bind(2, LevelKey(location: location, item: ItemKey(.max)).rawValue)
         defer { stockedByLocation.reset() }
@@ -247,18 +248,18 @@ final class RowReader {
 
     // MARK: Journal and reservations
 
-    func journalRow(_ sequence: UInt64) throws(StoreError) -> JournalRow? {
+    func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
         journalBySequence.bind(1, sequence)
         defer { journalBySequence.reset() }
         guard try journalBySequence.step() else { return nil }
-        return try journalBySequence.withBytes(0) { bytes throws(StoreError) in
+        return try journalBySequence.withBytes(0) { bytes throws(DatabaseError) in
             try bytes.bytes.journalRow(sequence)
         }
     }
 
     func journalPlace(
         _ sequence: UInt64
-    ) throws(StoreError) -> (position: Position, logTime: LogTime)? {
+    ) throws(DatabaseError) -> (position: Position, logTime: LogTime)? {
         placeBySequence.bind(1, sequence)
         defer { placeBySequence.reset() }
         guard try placeBySequence.step() else { return nil }
@@ -269,7 +270,7 @@ final class RowReader {
     }
 
     /// What kind a row of the journal is, without a look into it.
-    func journalKind(_ sequence: UInt64) throws(StoreError) -> JournalRow.Kind? {
+    func journalKind(_ sequence: UInt64) throws(DatabaseError) -> JournalRow.Kind? {
         kindBySequence.bind(1, sequence)
         defer { kindBySequence.reset() }
         guard try kindBySequence.step() else { return nil }
@@ -277,20 +278,20 @@ final class RowReader {
     }
 
     /// The journal row that carries the newest state of a changed sale or transfer.
-    func documentCarrier(_ key: UInt64) throws(StoreError) -> UInt64? {
+    func documentCarrier(_ key: UInt64) throws(DatabaseError) -> UInt64? {
         documentByKey.bind(1, key)
         defer { documentByKey.reset() }
         return try documentByKey.step() ? documentByKey.unsigned(0) : nil
     }
 
-    func offer(_ key: LevelKey) throws(StoreError) -> Offer? {
+    func offer(_ key: LevelKey) throws(DatabaseError) -> Offer? {
         offerByKey.bind(1, key.rawValue)
         defer { offerByKey.reset() }
         guard try offerByKey.step() else { return nil }
         return try Self.offer(offerByKey, 0)
     }
 
-    func offers(ofItem item: ItemKey) throws(StoreError) -> [(key: LevelKey, offer: Offer)] {
+    func offers(ofItem item: ItemKey) throws(DatabaseError) -> [(key: LevelKey, offer: Offer)] {
         offersByItem.bind(1, item.rawValue)
         defer { offersByItem.reset() }
         var offers: [(key: LevelKey, offer: Offer)] = []
@@ -302,34 +303,34 @@ final class RowReader {
     }
 
     /// One of the rows that are kept for store agents.
-    func storeRecord(_ key: StoreRecordKey) throws(StoreError) -> StoreRecord? {
+    func storeRecord(_ key: StoreRecordKey) throws(DatabaseError) -> StoreRecord? {
         StoreRecordColumns.bind(key, storeRecordByKey)
         defer { storeRecordByKey.reset() }
         guard try storeRecordByKey.step() else { return nil }
         return try StoreRecordColumns.record(storeRecordByKey, 0, key)
     }
 
-    static func offer(_ row: Statement, _ column: Int32) throws(StoreError) -> Offer {
-        try row.withBytes(column) { bytes throws(StoreError) in
+    static func offer(_ row: Statement, _ column: Int32) throws(DatabaseError) -> Offer {
+        try row.withBytes(column) { bytes throws(DatabaseError) in
             do throws(LedgerCodecError) {
                 return try Offer.decode(bytes.bytes)
             } catch {
-                throw StoreError(.corrupt, "an offer: \(error)")
+                throw DatabaseError(.corrupt, "an offer: \(error)")
             }
         }
     }
 
     /// Where the newest state of a changed reservation is; nil when it never changed.
-    func reservation(_ key: UInt64) throws(StoreError) -> ReservationPlace? {
+    func reservation(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
         reservationByKey.bind(1, key)
         defer { reservationByKey.reset() }
         guard try reservationByKey.step() else { return nil }
-        return try ReservationPlace(reservationByKey, carrier: 0, body: 1, key: key)
+        return try ReservationSource(reservationByKey, carrier: 0, body: 1, key: key)
     }
 }
 
 /// Where the newest state of a reservation is.
-enum ReservationPlace: Equatable, Sendable {
+enum ReservationSource: Equatable, Sendable {
     /// In the journal row with this sequence.
     case journal(UInt64)
     /// In the `reservation` row itself.
@@ -340,16 +341,16 @@ enum ReservationPlace: Equatable, Sendable {
         carrier: Int32,
         body: Int32,
         key: UInt64
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         guard row.isNull(carrier) else {
             self = .journal(row.unsigned(carrier))
             return
         }
-        self = try row.withBytes(body) { bytes throws(StoreError) in
+        self = try row.withBytes(body) { bytes throws(DatabaseError) in
             do throws(LedgerCodecError) {
                 return .body(try Reservation.decode(bytes.bytes))
             } catch {
-                throw StoreError(.corrupt, "reservation \(key): \(error)")
+                throw DatabaseError(.corrupt, "reservation \(key): \(error)")
             }
         }
     }

@@ -10,11 +10,11 @@ final class Backup {
     private let source: Connection
     private let target: Connection
 
-    init(from source: Connection, to target: Connection) throws(StoreError) {
+    init(from source: Connection, to target: Connection) throws(DatabaseError) {
         let handle = sqlite3_backup_init(target.handle, "main", source.handle, "main")
         guard let handle else {
             let code = sqlite3_extended_errcode(target.handle)
-            throw StoreError(sqlite: code, on: target.handle, doing: "begin a copy")
+            throw DatabaseError(sqlite: code, on: target.handle, doing: "begin a copy")
         }
         self.handle = handle
         self.source = source
@@ -27,11 +27,11 @@ final class Backup {
     }
 
     /// Copies so many pages more; true when all are copied.
-    func step(pages: Int32) throws(StoreError) -> Bool {
+    func step(pages: Int32) throws(DatabaseError) -> Bool {
         switch sqlite3_backup_step(handle, pages) {
         case SQLITE_DONE: return true
         case SQLITE_OK: return false
-        case let code: throw StoreError(sqlite: code, on: target.handle, doing: "copy pages")
+        case let code: throw DatabaseError(sqlite: code, on: target.handle, doing: "copy pages")
         }
     }
 }

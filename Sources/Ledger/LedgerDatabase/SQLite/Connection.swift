@@ -22,7 +22,7 @@ package final class Connection {
     private let path: String
     private let user: String
     /// It must outlive the handle.
-    private let pageGuard: PageGuard?
+    private let checksumVFS: ChecksumVFS?
     private let walPagesSeen: UnsafeMutablePointer<Int32>
     weak var slices: Slices?
 
@@ -32,8 +32,8 @@ package final class Connection {
         mode: Mode,
         busyMilliseconds: Int32,
         user: String = #fileID,
-        pageGuard: PageGuard? = nil
-    ) throws(StoreError) {
+        checksumVFS: ChecksumVFS? = nil
+    ) throws(DatabaseError) {
         if mode == .write, path != ":memory:" { Self.createPrivately(path) }
         try self.init(
             path,
@@ -41,13 +41,13 @@ package final class Connection {
             SQLITE_OPEN_READWRITE | (mode == .write ? SQLITE_OPEN_CREATE : 0),
             busyMilliseconds: busyMilliseconds,
             user: user,
-            pageGuard: pageGuard
+            checksumVFS: checksumVFS
         )
         if mode == .read { try execute("PRAGMA query_only = ON") }
     }
 
     /// Opens a file that nobody changes: no locks are taken, and nothing is put beside it.
-    package convenience init(immutable path: String) throws(StoreError) {
+    package convenience init(immutable path: String) throws(DatabaseError) {
         let escaped = path.utf8.map { Self.isPlain($0) ? "\(UnicodeScalar($0))" : Self.escaped($0) }
         try self.init(
             "file:\(escaped.joined())?immutable=1",
@@ -64,24 +64,24 @@ package final class Connection {
         _ mode: Int32,
         busyMilliseconds: Int32,
         user: String,
-        pageGuard: PageGuard? = nil
-    ) throws(StoreError) {
+        checksumVFS: ChecksumVFS? = nil
+    ) throws(DatabaseError) {
         SQLiteLibrary.configure()
         DatabaseUsers.add(user, of: path)
         var handle: OpaquePointer?
         let flags = mode | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE
-        let code = sqlite3_open_v2(name, &handle, flags, pageGuard?.name)
+        let code = sqlite3_open_v2(name, &handle, flags, checksumVFS?.name)
         guard code == SQLITE_OK, let handle else {
             defer {
                 sqlite3_close(handle)
                 DatabaseUsers.remove(user, of: path)
             }
-            throw StoreError(sqlite: code, on: handle, doing: "open \(name)")
+            throw DatabaseError(sqlite: code, on: handle, doing: "open \(name)")
         }
         self.handle = handle
         self.path = path
         self.user = user
-        self.pageGuard = pageGuard
+        self.checksumVFS = checksumVFS
         walPagesSeen = .allocate(capacity: 1)
         walPagesSeen.initialize(to: 0)
         sqlite3_busy_timeout(handle, busyMilliseconds)
@@ -119,21 +119,21 @@ package final class Connection {
     }
 
     /// Runs one or more statements that give no rows.
-    package func execute(_ sql: String) throws(StoreError) {
+    package func execute(_ sql: String) throws(DatabaseError) {
         let code = sqlite3_exec(handle, sql, nil, nil, nil)
-        guard code == SQLITE_OK else { throw StoreError(sqlite: code, on: handle, doing: sql) }
+        guard code == SQLITE_OK else { throw DatabaseError(sqlite: code, on: handle, doing: sql) }
     }
 
     /// Prepares a statement that will be kept.
-    package func prepare(_ sql: String) throws(StoreError) -> Statement {
+    package func prepare(_ sql: String) throws(DatabaseError) -> Statement {
         try Statement(sql, on: self)
     }
 
     /// The only column of the only row of a query.
-    package func integer(_ sql: String) throws(StoreError) -> Int64 {
+    package func integer(_ sql: String) throws(DatabaseError) -> Int64 {
         let statement = try prepare(sql)
         guard try statement.step() else {
-            throw StoreError(.corrupt, "no row from \(sql)")
+            throw DatabaseError(.corrupt, "no row from \(sql)")
         }
         return statement.integer(0)
     }
@@ -154,11 +154,11 @@ package final class Connection {
     /// Syncs the write-ahead log, which this connection must have read from.
     ///
     /// It uses the connection's own descriptor. A new one would not report a failure that another sync has already seen.
-    func syncLog() throws(StoreError) {
+    func syncLog() throws(DatabaseError) {
         var log: UnsafeMutablePointer<sqlite3_file>?
         sqlite3_file_control(handle, "main", SQLITE_FCNTL_JOURNAL_POINTER, &log)
         guard log?.pointee.pMethods?.pointee.xSync(log, SQLITE_SYNC_NORMAL) == SQLITE_OK else {
-            throw Directory.failure("fsync", path + "-wal")
+            throw FileOperations.failure("fsync", path + "-wal")
         }
     }
 
@@ -187,11 +187,11 @@ extension Connection {
     /// Runs `body` within a transaction: all of it is kept, or nothing.
     package func transaction<R>(
         _ begin: String = "BEGIN IMMEDIATE",
-        _ body: () throws(StoreError) -> R
-    ) throws(StoreError) -> R {
+        _ body: () throws(DatabaseError) -> R
+    ) throws(DatabaseError) -> R {
         try execute(begin)
         let result: R
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             result = try body()
             try execute("COMMIT")
         } catch {
@@ -205,13 +205,13 @@ extension Connection {
 
 extension Connection {
     /// Reads as of one position: within the transaction under way, or else within one of its own.
-    func snapshot<R>(_ body: () throws(StoreError) -> R) throws(StoreError) -> R {
+    func snapshot<R>(_ body: () throws(DatabaseError) -> R) throws(DatabaseError) -> R {
         if isInTransaction { return try body() }
         return try transaction("BEGIN", body)
     }
 }
 
-extension StoreError {
+extension DatabaseError {
     /// The error behind a result code of SQLite.
     init(sqlite code: Int32, on handle: OpaquePointer?, doing what: String) {
         // What the system said last in this thread: SQLite doesn't keep it for a COMMIT that fails.
@@ -233,7 +233,7 @@ extension StoreError {
             case SQLITE_BUSY, SQLITE_LOCKED: .busy
             case SQLITE_IOERR, SQLITE_READONLY: .io
             case SQLITE_CORRUPT: .corrupt
-            case SQLITE_NOTADB: .notAStore
+            case SQLITE_NOTADB: .unrecognizedFile
             default: .sqlite
             }
         // One line, for logs and for the note of a halt.

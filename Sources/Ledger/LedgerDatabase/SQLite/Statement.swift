@@ -12,12 +12,12 @@ package final class Statement {
     private let connection: Connection
     private var failedBinding: Int32 = SQLITE_OK
 
-    package init(_ sql: String, on connection: Connection) throws(StoreError) {
+    package init(_ sql: String, on connection: Connection) throws(DatabaseError) {
         var handle: OpaquePointer?
         let flags = UInt32(SQLITE_PREPARE_PERSISTENT)
         let code = sqlite3_prepare_v3(connection.handle, sql, -1, flags, &handle, nil)
         guard code == SQLITE_OK, let handle else {
-            throw StoreError(sqlite: code, on: connection.handle, doing: sql)
+            throw DatabaseError(sqlite: code, on: connection.handle, doing: sql)
         }
         self.handle = handle
         self.connection = connection
@@ -30,7 +30,7 @@ package final class Statement {
     // MARK: Running
 
     /// Moves to the next row; false when there are no more.
-    package func step() throws(StoreError) -> Bool {
+    package func step() throws(DatabaseError) -> Bool {
         guard failedBinding == SQLITE_OK else { throw failure(failedBinding) }
         switch sqlite3_step(handle) {
         case SQLITE_ROW: return true
@@ -47,14 +47,14 @@ package final class Statement {
     }
 
     /// Runs a statement that gives no rows.
-    package func run() throws(StoreError) {
+    package func run() throws(DatabaseError) {
         defer { reset() }
         _ = try step()
     }
 
-    private func failure(_ code: Int32) -> StoreError {
+    private func failure(_ code: Int32) -> DatabaseError {
         let sql = sqlite3_sql(handle).map { String(cString: $0) } ?? ""
-        return StoreError(sqlite: code, on: connection.handle, doing: sql)
+        return DatabaseError(sqlite: code, on: connection.handle, doing: sql)
     }
 
     // MARK: Binding
@@ -132,8 +132,8 @@ package final class Statement {
     /// The column's bytes, valid until the next step or reset.
     package func withBytes<R>(
         _ column: Int32,
-        _ body: (UnsafeRawBufferPointer) throws(StoreError) -> R
-    ) throws(StoreError) -> R {
+        _ body: (UnsafeRawBufferPointer) throws(DatabaseError) -> R
+    ) throws(DatabaseError) -> R {
         let start = sqlite3_column_blob(handle, column)
         let count = start == nil ? 0 : Int(sqlite3_column_bytes(handle, column))
         return try body(UnsafeRawBufferPointer(start: start, count: count))

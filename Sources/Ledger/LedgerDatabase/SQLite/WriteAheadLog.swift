@@ -14,12 +14,12 @@ package struct WriteAheadLog: ~Copyable {
     private let path: String
     private var sum = Checksum()
 
-    private init?(_ path: String) throws(StoreError) {
+    private init?(_ path: String) throws(DatabaseError) {
         descriptor = open(path, O_RDONLY | O_CLOEXEC)
         self.path = path
         guard descriptor >= 0 else {
             if errno == ENOENT { return nil }
-            throw Directory.failure("open", path)
+            throw FileOperations.failure("open", path)
         }
     }
 
@@ -28,14 +28,14 @@ package struct WriteAheadLog: ~Copyable {
     /// Whether the log beside a database lacks transactions for SQLite that were synced, each by itself.
     ///
     /// Nobody may have the database open.
-    package static func hasLostTransactions(of database: String) throws(StoreError) -> Bool {
+    package static func hasLostTransactions(of database: String) throws(DatabaseError) -> Bool {
         // A commit whose sync failed may still be in the page cache, and must not be taken for durable.
-        try Directory.evictFromCache(database + "-wal")
+        try FileOperations.evictFromCache(database + "-wal")
         guard var log = try WriteAheadLog(database + "-wal") else { return false }
         return try log.hasLostTransactions()
     }
 
-    private mutating func hasLostTransactions() throws(StoreError) -> Bool {
+    private mutating func hasLostTransactions() throws(DatabaseError) -> Bool {
         let header = try read(at: 0, Self.headerBytes)
         guard header.count == Self.headerBytes, header.contains(where: { $0 != 0 }) else {
             return false
@@ -73,7 +73,7 @@ package struct WriteAheadLog: ~Copyable {
         }
     }
 
-    private func read(at offset: Int, _ count: Int) throws(StoreError) -> [UInt8] {
+    private func read(at offset: Int, _ count: Int) throws(DatabaseError) -> [UInt8] {
         var failed = false
         let bytes = [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
             while filled < count {
@@ -90,7 +90,7 @@ package struct WriteAheadLog: ~Copyable {
             }
         }
         guard !failed else {
-            throw StoreError(.io, "read \(path): \(String(cString: strerror(errno)))")
+            throw DatabaseError(.io, "read \(path): \(String(cString: strerror(errno)))")
         }
         return bytes
     }

@@ -19,13 +19,13 @@ struct CatalogueIndex {
     private(set) var attributes = Runs<UInt32>()
     private(set) var numbers = AttributeNumbers()
     /// What was found since the last edit.
-    var findings = KeptFindings()
+    var findings = SearchResultCache()
     private var position: Position
     private let itemRows: Statement
     private let attributeRows: Statement
 
     /// Reads all items; `position` is that of the read transaction under way.
-    init(_ reader: StoreReader, at position: Position) throws(StoreError) {
+    init(_ reader: DatabaseReader, at position: Position) throws(DatabaseError) {
         self.position = position
         itemRows = try reader.prepare(
             """
@@ -43,15 +43,15 @@ struct CatalogueIndex {
     var isWorn: Bool { titles.isMostlyWasted || attributes.isMostlyWasted }
 
     /// Reads the items that were edited on the way to the read transaction under way.
-    mutating func advance(to position: Position, by edits: ItemEdits) throws(StoreError) {
+    mutating func advance(to position: Position, by edits: ItemEdits) throws(DatabaseError) {
         guard position != self.position else { return }
         let edited = edits.keys(after: self.position)
-        if !edited.isEmpty { findings = KeptFindings() }
+        if !edited.isEmpty { findings = SearchResultCache() }
         for key in edited { try read(key...key) }
         self.position = position
     }
 
-    private mutating func read(_ range: ClosedRange<Int>) throws(StoreError) {
+    private mutating func read(_ range: ClosedRange<Int>) throws(DatabaseError) {
         for statement in [itemRows, attributeRows] {
             statement.bind(1, Int64(range.lowerBound))
             statement.bind(2, Int64(range.upperBound))
@@ -76,7 +76,7 @@ struct CatalogueIndex {
     }
 
     /// `text` is room to work in.
-    private mutating func readItem(_ key: Int, through text: inout [UInt8]) throws(StoreError) {
+    private mutating func readItem(_ key: Int, through text: inout [UInt8]) throws(DatabaseError) {
         if key >= rows.count { keys.append(key) }
         rows.lengthen(through: key, with: Row())
         rows[key] = Row(
@@ -91,7 +91,8 @@ struct CatalogueIndex {
         titles.set(text, at: key)
     }
 
-    private mutating func readAttribute(through text: inout [UInt8]) throws(StoreError) -> UInt32 {
+    private mutating func readAttribute(through text: inout [UInt8]) throws(DatabaseError) -> UInt32
+    {
         text.removeAll(keepingCapacity: true)
         try attributeRows.withBytes(1) { text += $0 }
         let nameBytes = text.count

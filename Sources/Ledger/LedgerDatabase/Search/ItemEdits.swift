@@ -7,7 +7,7 @@ import Synchronization
 final class ItemEdits: Sendable {
     private let written = Mutex((byKey: [Position](), newest: Position(0)))
 
-    func note(_ items: [Generation.ItemRow], at position: Position) {
+    func note(_ items: [WriteBatch.ItemRow], at position: Position) {
         guard let last = items.lazy.map(\.key.rawValue).max() else { return }
         written.withLock { written in
             written.byKey.lengthen(through: Int(last), with: Position(0))

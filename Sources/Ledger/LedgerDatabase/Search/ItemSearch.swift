@@ -53,14 +53,14 @@ package struct ItemSearch: Equatable, Sendable {
     var fingerprint: UInt64 { selection.value }
 
     /// All that decides what the page behind an item is.
-    func question(after key: Int) -> QuestionHash {
+    func question(after key: Int) -> QueryFingerprint {
         var question = selection
         question.add("\(key) \(pageSize) \(wantsFacets)")
         return question
     }
 
-    private var selection: QuestionHash {
-        var hash = QuestionHash(kind: 3)
+    private var selection: QueryFingerprint {
+        var hash = QueryFingerprint(kind: 3)
         hash.add(text ?? "")
         hash.add(skuPrefix ?? "")
         hash.add(includesArchived ? 1 : 0 as UInt64)
@@ -75,7 +75,7 @@ package struct ItemSearch: Equatable, Sendable {
     /// The reader that answers it keeps an index of all items from then on.
     package var needsIndex: Bool { isRefined || wantsFacets }
 
-    func words() throws(QuestionError) -> [String] {
+    func words() throws(LedgerQueryError) -> [String] {
         guard let text else { return [] }
         guard text.utf8.count <= Self.textBytesMax,
             !text.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F })

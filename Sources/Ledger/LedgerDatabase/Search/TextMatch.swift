@@ -9,7 +9,7 @@ struct TextMatch {
     private static let misspeltMax = 3
 
     /// There is at least one word.
-    init(_ words: [String], isForgiving: Bool, in reader: StoreReader) throws(StoreError) {
+    init(_ words: [String], isForgiving: Bool, in reader: DatabaseReader) throws(DatabaseError) {
         var terms = words.map(Self.quoted)
         terms[terms.count - 1] += " *"
         if isForgiving {
@@ -28,8 +28,8 @@ struct TextMatch {
     private static func correct(
         _ terms: inout [String],
         _ words: [String],
-        _ reader: StoreReader
-    ) throws(StoreError) {
+        _ reader: DatabaseReader
+    ) throws(DatabaseError) {
         var unknown: [Int] = []
         for index in terms.indices where try !reader.hasTitle(terms[index]) {
             unknown.append(index)
@@ -50,14 +50,14 @@ struct TextMatch {
     }
 }
 
-extension StoreReader {
-    fileprivate func hasTitle(_ term: String) throws(StoreError) -> Bool {
+extension DatabaseReader {
+    fileprivate func hasTitle(_ term: String) throws(DatabaseError) -> Bool {
         let statement = try prepare("SELECT 1 FROM item_search WHERE item_search MATCH ?1 LIMIT 1")
         statement.bind(1, term)
         return try statement.step()
     }
 
-    fileprivate func hasSKU(from prefix: String) throws(StoreError) -> Bool {
+    fileprivate func hasSKU(from prefix: String) throws(DatabaseError) -> Bool {
         let statement = try prepare("SELECT 1 FROM item WHERE sku >= ?1 AND sku < ?2 LIMIT 1")
         statement.bindPrefix(prefix, 1, 2)
         return try statement.step()

@@ -34,7 +34,7 @@ extension SQLiteLedgerState {
     }
 
     /// Moves on what is forgotten, by strides: a few point reads a generation.
-    mutating func advanceForgottenRows() throws(StoreError) {
+    mutating func advanceForgottenRows() throws(DatabaseError) {
         cutRows = try reader.cut().sequence
         answers.forgottenRows = max(answers.forgottenRows, cutRows)
         for _ in 0..<AnswerRetention.strides {

@@ -44,7 +44,7 @@ package struct AppendedRows: Sendable {
     package var byteCount: Int { bytes.count + positions.count * 16 }
 
     /// The row with a sequence that is here.
-    package func row(_ sequence: UInt64) throws(StoreError) -> JournalRow {
+    package func row(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         try bytes.span.bytes.extracting(extent(sequence)).journalRow(sequence)
     }
 

@@ -60,7 +60,7 @@ struct JournalArena: Sendable {
     }
 
     /// The row with a sequence that is here.
-    func row(_ sequence: UInt64) throws(StoreError) -> JournalRow {
+    func row(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         let extent = extent(Int(sequence - firstSequence))
         return try bytes.span.bytes.extracting(extent).journalRow(sequence)
     }
@@ -68,15 +68,15 @@ struct JournalArena: Sendable {
 
 extension RawSpan {
     /// The journal row that these bytes are.
-    func journalRow(_ sequence: UInt64) throws(StoreError) -> JournalRow {
+    func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         let row: JournalRow
         do throws(LedgerCodecError) {
             row = try JournalRow.decode(self)
         } catch {
-            throw StoreError(.corrupt, "journal row \(sequence): \(error)")
+            throw DatabaseError(.corrupt, "journal row \(sequence): \(error)")
         }
         guard row.sequence == sequence else {
-            throw StoreError(.corrupt, "journal row \(sequence) says it is \(row.sequence)")
+            throw DatabaseError(.corrupt, "journal row \(sequence) says it is \(row.sequence)")
         }
         return row
     }

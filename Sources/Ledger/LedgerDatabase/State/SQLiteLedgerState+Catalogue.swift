@@ -2,7 +2,7 @@ package import Ledger
 
 /// Items and locations: by key, and by the text that names them.
 extension SQLiteLedgerState {
-    package mutating func itemKey(_ sku: SKU) throws(StoreError) -> ItemKey? {
+    package mutating func itemKey(_ sku: SKU) throws(DatabaseError) -> ItemKey? {
         if let key = itemKeys.find(sku) { return key }
         guard let (key, state) = try reader.itemStanding(sku) else { return nil }
         itemKeys.insert(key, for: sku)
@@ -11,19 +11,19 @@ extension SQLiteLedgerState {
         return key
     }
 
-    package mutating func lastHolder(of code: ItemCode) throws(StoreError) -> ItemKey? {
+    package mutating func lastHolder(of code: ItemCode) throws(DatabaseError) -> ItemKey? {
         if let key = holders.find(code) { return key }
         return try reader.laterFields?.holder(of: code)
     }
 
-    package mutating func item(_ key: ItemKey) throws(StoreError) -> Item? {
+    package mutating func item(_ key: ItemKey) throws(DatabaseError) -> Item? {
         if let item = items.find(key) { return item }
         guard let item = try reader.item(key) else { return nil }
         items.insert(item, for: key)
         return item
     }
 
-    package mutating func itemState(_ key: ItemKey) throws(StoreError) -> Item.State? {
+    package mutating func itemState(_ key: ItemKey) throws(DatabaseError) -> Item.State? {
         if let state = Item.State(rawValue: itemStates[key.rawValue]) { return state }
         // A row that is in memory may be newer than SQLite's.
         let known = items.peek(key)?.state
@@ -42,14 +42,14 @@ extension SQLiteLedgerState {
         }
     }
 
-    package mutating func locationKey(_ id: LocationID) throws(StoreError) -> LocationKey? {
+    package mutating func locationKey(_ id: LocationID) throws(DatabaseError) -> LocationKey? {
         if let key = locationKeys.find(id) { return key }
         guard let key = try reader.locationKey(id) else { return nil }
         locationKeys.insert(key, for: id)
         return key
     }
 
-    package mutating func location(_ key: LocationKey) throws(StoreError) -> Location? {
+    package mutating func location(_ key: LocationKey) throws(DatabaseError) -> Location? {
         if let location = locations.find(key) { return location }
         guard let location = try reader.location(key) else { return nil }
         locations.insert(location, for: key)
@@ -58,7 +58,7 @@ extension SQLiteLedgerState {
 
     package mutating func locationState(
         _ key: LocationKey
-    ) throws(StoreError) -> Location.State? {
+    ) throws(DatabaseError) -> Location.State? {
         if let state = Location.State(rawValue: locationStates[key.rawValue]) { return state }
         guard let state = try location(key)?.state else { return nil }
         locationStates[key.rawValue] = state.rawValue

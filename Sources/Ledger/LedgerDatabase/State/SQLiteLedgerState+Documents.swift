@@ -13,7 +13,7 @@ struct CachedDocument {
 /// As with reservations, the key is the sequence of the journal row that made it, which carries it. From
 /// the first change on, a `document` row under that key names the journal row that carries it now.
 extension SQLiteLedgerState {
-    package mutating func sale(_ id: SaleID) throws(StoreError) -> Sale? {
+    package mutating func sale(_ id: SaleID) throws(DatabaseError) -> Sale? {
         guard case .sale(let sale)? = try unretired(.sale(id)) else { return nil }
         return sale
     }
@@ -25,7 +25,7 @@ extension SQLiteLedgerState {
 
     package mutating func setSale(_ sale: Sale) { change(.sale(sale)) }
 
-    package mutating func transfer(_ id: TransferID) throws(StoreError) -> Transfer? {
+    package mutating func transfer(_ id: TransferID) throws(DatabaseError) -> Transfer? {
         guard case .transfer(let transfer)? = try unretired(.transfer(id)) else { return nil }
         return transfer
     }
@@ -53,7 +53,7 @@ extension SQLiteLedgerState {
         }
     }
 
-    private mutating func unretired(_ name: Document.Name) throws(StoreError) -> Document? {
+    private mutating func unretired(_ name: Document.Name) throws(DatabaseError) -> Document? {
         guard let found = try cached(name) else { return nil }
         let horizon = try retention().horizon
         return found.content.isRetired(changed: found.changedAt, horizon: horizon)
@@ -61,7 +61,7 @@ extension SQLiteLedgerState {
     }
 
     /// The newest of a name, retired or not.
-    mutating func cached(_ name: Document.Name) throws(StoreError) -> CachedDocument? {
+    mutating func cached(_ name: Document.Name) throws(DatabaseError) -> CachedDocument? {
         if let key = documentsInUse[name] { return try load(key, as: name) }
         let hash = hasher.hash(name)
         guard filter.mayContain(hash) else { return nil }
@@ -80,7 +80,7 @@ extension SQLiteLedgerState {
     private mutating func load(
         _ key: UInt64,
         as name: Document.Name
-    ) throws(StoreError) -> CachedDocument? {
+    ) throws(DatabaseError) -> CachedDocument? {
         if let cached = documents.find(key, pinning: open.number) {
             guard cached.content.name == name else { return nil }
             documentsInUse[name] = key
@@ -95,7 +95,7 @@ extension SQLiteLedgerState {
         guard let row = try journalRow(carrier), let content = row.carried else {
             // Outside of a transaction its rows may have been cut out between the two reads.
             if carrier != key, try reader.documentCarrier(key) != nil {
-                throw StoreError(.corrupt, "journal row \(carrier) carries no sale or transfer")
+                throw DatabaseError(.corrupt, "journal row \(carrier) carries no sale or transfer")
             }
             return nil
         }
@@ -109,7 +109,7 @@ extension SQLiteLedgerState {
 
 /// Offers.
 extension SQLiteLedgerState {
-    package mutating func offer(_ key: LevelKey) throws(StoreError) -> Offer? {
+    package mutating func offer(_ key: LevelKey) throws(DatabaseError) -> Offer? {
         if let offer = offers.find(key) { return offer }
         let offer = try reader.offer(key)
         offers.insert(offer, for: key)
@@ -130,7 +130,7 @@ extension SQLiteLedgerState {
     /// What is different about an item anywhere, by key, as of the last applied entry.
     package func offers(
         ofItem item: ItemKey
-    ) throws(StoreError) -> [(key: LevelKey, offer: Offer)] {
+    ) throws(DatabaseError) -> [(key: LevelKey, offer: Offer)] {
         var found = try reader.offers(ofItem: item)
         for index in found.indices {
             if let newest = offers.peek(found[index].key) ?? nil { found[index].offer = newest }

@@ -4,12 +4,12 @@ import Threads
 /// Closing generations, and hearing of what was committed.
 extension SQLiteLedgerState {
     /// What was sealed and is not committed yet.
-    package var backlog: GenerationSize { backlogSize }
+    package var backlog: WriteBatchSize { backlogSize }
     /// Roughly what the generation being filled has.
     package var unsealedBytes: Int { open.size.bytes }
     /// Whether the backlog is at its bound: the caller seals nothing more until some is committed.
     package var isBacklogFull: Bool {
-        sealed.count >= limits.generationsMax || backlogSize.bytes >= limits.backlogBytesMax
+        sealed.count >= limits.writeBatchesMax || backlogSize.bytes >= limits.backlogBytesMax
     }
 
     /// Closes the generation being filled, at the header's position, for the writer.
@@ -17,7 +17,7 @@ extension SQLiteLedgerState {
     /// `term` is that of the log entry at the position, `membership` the configuration as of it.
     /// Everything in it stays readable here. Generations are written in the order of their numbers;
     /// the caller reports each with `committed(through:)`.
-    package mutating func seal(term: UInt64, membership: [UInt8]) -> Generation {
+    package mutating func seal(term: UInt64, membership: [UInt8]) -> WriteBatch {
         settleCreated()
         // What a failed read leaves undone, the next generation does.
         try? advanceForgottenRows()
@@ -30,34 +30,34 @@ extension SQLiteLedgerState {
             lastNumber: lastLevelNumber
         )
         if !open.identities.isEmpty { pendingRow += 1 }
-        let generation = Generation(
+        let generation = WriteBatch(
             number: open.number,
-            header: StoreHeader(ledger: header, term: term, membership: membership),
+            header: DatabaseHeader(ledger: header, term: term, membership: membership),
             journal: open.journal,
-            items: open.items.map { Generation.ItemRow(key: $0, item: written($0, items)) },
+            items: open.items.map { WriteBatch.ItemRow(key: $0, item: written($0, items)) },
             locations: open.locations.map {
-                Generation.LocationRow(key: $0, location: written($0, locations))
+                WriteBatch.LocationRow(key: $0, location: written($0, locations))
             },
             levels: open.levels.map {
-                Generation.LevelRow(key: $0, level: written($0, levels))
+                WriteBatch.LevelRow(key: $0, level: written($0, levels))
             },
             firstLevelNumber: firstLevelNumber,
             newLevels: open.newLevels.map {
-                Generation.LevelRow(key: $0, level: written($0, levels))
+                WriteBatch.LevelRow(key: $0, level: written($0, levels))
             },
             settledLevels: settled.keys.map { settle($0) },
             settledLevelNumber: settled.supersedes,
             reservations: open.reservations.map {
-                Generation.ReservationRow(key: $0, written($0, reservations))
+                WriteBatch.ReservationRow(key: $0, written($0, reservations))
             },
             documents: open.documents.map {
-                Generation.DocumentRow(key: $0, carrier: written($0, documents).carrier)
+                WriteBatch.DocumentRow(key: $0, carrier: written($0, documents).carrier)
             },
             offers: open.offers.compactMap { key in
-                written(key, offers).map { Generation.OfferRow(key: key, offer: $0) }
+                written(key, offers).map { WriteBatch.OfferRow(key: key, offer: $0) }
             },
             storeRecords: open.storeRecords.map {
-                Generation.StoreRecordRow(
+                WriteBatch.StoreRecordRow(
                     key: $0,
                     record: written($0, $0.kind == .fact ? factLinks : storeRecords)
                 )
@@ -77,7 +77,7 @@ extension SQLiteLedgerState {
             forgottenRows: answers.forgottenRows
         )
         sealed.append(
-            SealedGeneration(
+            SealedWriteBatch(
                 generation: generation,
                 newLevels: open.newLevels,
                 newOffers: open.newOffers,
@@ -85,7 +85,7 @@ extension SQLiteLedgerState {
             )
         )
         backlogSize += size
-        open = OpenGeneration(number: open.number + 1)
+        open = OpenWriteBatch(number: open.number + 1)
         open.journal.reserve(like: generation.journal)
         keysInUse.removeAll(keepingCapacity: true)
         documentsInUse.removeAll(keepingCapacity: true)
@@ -102,9 +102,9 @@ extension SQLiteLedgerState {
     }
 
     /// A level that has waited, as it is now: in its own row once this generation is committed.
-    private mutating func settle(_ key: LevelKey) -> Generation.LevelRow {
+    private mutating func settle(_ key: LevelKey) -> WriteBatch.LevelRow {
         levels.pin(key, until: open.number)
-        return Generation.LevelRow(key: key, level: written(key, levels))
+        return WriteBatch.LevelRow(key: key, level: written(key, levels))
     }
 
     private func written<Key, Value>(_ key: Key, _ cache: RowCache<Key, Value>) -> Value {
@@ -146,7 +146,7 @@ extension SQLiteLedgerState {
     }
 }
 
-extension Generation.ReservationRow {
+extension WriteBatch.ReservationRow {
     init(key: UInt64, _ cached: SQLiteLedgerState.CachedReservation) {
         self.init(
             key: key,

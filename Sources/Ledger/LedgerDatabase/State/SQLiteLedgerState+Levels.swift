@@ -2,7 +2,7 @@ package import Ledger
 
 /// Stock levels: one by one, and all of an item or a location.
 extension SQLiteLedgerState {
-    package mutating func level(_ key: LevelKey) throws(StoreError) -> StockLevel {
+    package mutating func level(_ key: LevelKey) throws(DatabaseError) -> StockLevel {
         if let level = levels.find(key) { return level }
         let level = try reader.level(key) ?? StockLevel()
         levels.insert(level, for: key)
@@ -38,7 +38,7 @@ extension SQLiteLedgerState {
     /// Every level that an item has, by key, as of the last applied entry.
     package func levels(
         ofItem item: ItemKey
-    ) throws(StoreError) -> [(key: LevelKey, level: StockLevel)] {
+    ) throws(DatabaseError) -> [(key: LevelKey, level: StockLevel)] {
         var found = try reader.levels(ofItem: item)
         for index in found.indices {
             if let newest = levels.peek(found[index].key) { found[index].level = newest }
@@ -57,14 +57,14 @@ extension SQLiteLedgerState {
     package mutating func holdsStock(
         item: ItemKey,
         besides ignored: Set<LevelKey>
-    ) throws(StoreError) -> Bool {
+    ) throws(DatabaseError) -> Bool {
         try levels(ofItem: item).contains { $0.level.holdsStock && !ignored.contains($0.key) }
     }
 
     package mutating func holdsStock(
         location: LocationKey,
         besides ignored: Set<LevelKey>
-    ) throws(StoreError) -> Bool {
+    ) throws(DatabaseError) -> Bool {
         // What the levels' own rows have not got yet decides first; of the rest SQLite knows most.
         if holdsStock(location, among: pendingLevels.keys, besides: ignored)
             || holdsStock(location, among: open.newLevels, besides: ignored)
@@ -93,7 +93,7 @@ extension SQLiteLedgerState {
     }
 }
 
-extension Generation {
+extension WriteBatch {
     /// The keys of the levels whose own rows it writes.
     var levelKeys: some Sequence<LevelKey> { (newLevels + settledLevels).lazy.map(\.key) }
 }

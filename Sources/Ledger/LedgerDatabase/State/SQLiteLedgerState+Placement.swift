@@ -15,13 +15,13 @@ extension SQLiteLedgerState {
     }
 
     /// Each location's levels have pages of their own, so an empty shelf is looked at once until it changes.
-    package mutating func levelToPlace(_ key: LevelKey) throws(StoreError) -> StockLevel? {
-        var empty = emptyShelves.find(key.item) ?? EmptyShelves()
+    package mutating func levelToPlace(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
+        var empty = emptyShelves.find(key.item) ?? StockOuts()
         guard !empty.contains(key.location) else { return nil }
         if let level = try level(key).ifPlaceable { return level }
         empty.insert(key.location)
         empty.vainLooks += 1
-        if empty.vainLooks == EmptyShelves.looksBeforeIndex {
+        if empty.vainLooks == StockOuts.looksBeforeIndex {
             empty = try neverStocked(key.item, besides: empty)
         }
         emptyShelves.write(empty, for: key.item, generation: 0)
@@ -36,8 +36,8 @@ extension SQLiteLedgerState {
 
     private func neverStocked(
         _ item: ItemKey,
-        besides known: EmptyShelves
-    ) throws(StoreError) -> EmptyShelves {
+        besides known: StockOuts
+    ) throws(DatabaseError) -> StockOuts {
         var empty = known
         for location in online { empty.insert(location.key) }
         for key in try reader.levelKeys(ofItem: item) + newLevels[item, default: []]
@@ -51,7 +51,7 @@ extension SQLiteLedgerState {
 /// Some of the locations where nothing of an item can be placed.
 ///
 /// A bit for each; so that it stays small, those after the first few thousand are never in it.
-struct EmptyShelves {
+struct StockOuts {
     /// Then the index is asked who never had the item, which costs as much as some more looks.
     static let looksBeforeIndex = 4
     private static let wordsMax = 64

@@ -14,7 +14,7 @@ extension SQLiteLedgerState {
         at level: LevelKey,
         in state: Reservation.State,
         limit: Int
-    ) throws(StoreError) -> [Reservation] {
+    ) throws(DatabaseError) -> [Reservation] {
         guard limit > 0 else { return [] }
         var searched =
             if let kept = searchedLevels.removeValue(forKey: level) {
@@ -46,7 +46,7 @@ extension SQLiteLedgerState {
     private mutating func search(
         _ level: LevelKey,
         limit: Int
-    ) throws(StoreError) -> SearchedPromises {
+    ) throws(DatabaseError) -> SearchedPromises {
         let found = try promises(at: level, reserved: try self.level(level).reserved, limit: limit)
         let keys = found.map { promise in
             guard let key = keysInUse[promise.id] else { preconditionFailure("it was just read") }
@@ -61,7 +61,7 @@ extension SQLiteLedgerState {
         of keys: inout [UInt64],
         _ wanted: Reservation.State,
         at level: LevelKey
-    ) throws(StoreError) -> [Reservation] {
+    ) throws(DatabaseError) -> [Reservation] {
         var found: [Reservation] = []
         var kept: [UInt64] = []
         while found.count < limit, let key = keys.popLast() {
@@ -80,7 +80,7 @@ extension SQLiteLedgerState {
     private mutating func hasUnits(
         _ reservation: Reservation,
         at level: LevelKey
-    ) throws(StoreError) -> Bool {
+    ) throws(DatabaseError) -> Bool {
         for line in reservation.lines where line.open > 0 {
             if try levelKey(of: line) == level { return true }
         }
@@ -96,11 +96,11 @@ extension SQLiteLedgerState {
         at level: LevelKey,
         reserved: Quantity,
         limit: Int
-    ) throws(StoreError) -> [Reservation] {
+    ) throws(DatabaseError) -> [Reservation] {
         var walk = PromiseWalk(
             search: PromiseSearch(level: level, reserved: reserved, limit: limit)
         )
-        let term = TraceTerm(level)
+        let term = IndexTerm(level)
         // The rows in memory are all behind those that SQLite is asked for.
         var end = header.journalSequence + 1
         for (journal, traces) in [(open.journal, open.traces)]
@@ -125,16 +125,20 @@ extension SQLiteLedgerState {
     }
 
     private mutating func storedTraces(
-        _ term: TraceTerm,
+        _ term: IndexTerm,
         before end: UInt64,
         limit: Int
-    ) throws(StoreError) -> [UInt64] {
-        let index: TraceIndex
-        if let traceIndex { index = traceIndex } else { index = try TraceIndex(reader.connection) }
+    ) throws(DatabaseError) -> [UInt64] {
+        let index: JournalIndex
+        if let traceIndex {
+            index = traceIndex
+        } else {
+            index = try JournalIndex(reader.connection)
+        }
         traceIndex = index
-        return try reader.connection.snapshot { () throws(StoreError) in
+        return try reader.connection.snapshot { () throws(DatabaseError) in
             try index.find(
-                TraceRange(term),
+                IndexTermRange(term),
                 in: 1...end - 1,
                 newestFirst: true,
                 limit: limit
@@ -146,13 +150,13 @@ extension SQLiteLedgerState {
     private mutating func isDone(
         at sequence: UInt64,
         _ walk: inout PromiseWalk
-    ) throws(StoreError) -> Bool {
+    ) throws(DatabaseError) -> Bool {
         guard sequence != walk.last else { return false }
         walk.last = sequence
         walk.rows += 1
         if holds.state(of: sequence) != nil {
             let reservation = try openHold(sequence)
-            func key(_ line: ReservationLine) throws(StoreError) -> LevelKey? {
+            func key(_ line: ReservationLine) throws(DatabaseError) -> LevelKey? {
                 try levelKey(of: line)
             }
             if try walk.search.isDone(after: reservation, key: key) { return true }
@@ -167,13 +171,13 @@ extension SQLiteLedgerState {
         return false
     }
 
-    private mutating func levelKey(of line: ReservationLine) throws(StoreError) -> LevelKey? {
+    private mutating func levelKey(of line: ReservationLine) throws(DatabaseError) -> LevelKey? {
         guard let item = try itemKey(line.sku), let location = try locationKey(line.location)
         else { return nil }
         return LevelKey(location: location, item: item)
     }
 
-    private func journalKind(_ sequence: UInt64) throws(StoreError) -> JournalRow.Kind? {
+    private func journalKind(_ sequence: UInt64) throws(DatabaseError) -> JournalRow.Kind? {
         guard let arena = arena(of: sequence) else { return try reader.journalKind(sequence) }
         return arena.rows[Int(sequence - arena.firstSequence)].kind
     }

@@ -8,7 +8,7 @@ package import Ledger
 extension SQLiteLedgerState {
     package mutating func reservation(
         _ id: ReservationID
-    ) throws(StoreError) -> Reservation? {
+    ) throws(DatabaseError) -> Reservation? {
         if let created, created.reservation.id == id { return created.reservation }
         guard let found = try newest(id) else { return nil }
         guard !found.isOpen, let changed = changeTime(ofReservation: id) else { return found }
@@ -23,7 +23,7 @@ extension SQLiteLedgerState {
     }
 
     /// Retired or not.
-    private mutating func newest(_ id: ReservationID) throws(StoreError) -> Reservation? {
+    private mutating func newest(_ id: ReservationID) throws(DatabaseError) -> Reservation? {
         if let key = keysInUse[id] { return try load(key, as: id) }
         let hash = hasher.hash(id)
         guard filter.mayContain(hash) else { return nil }
@@ -42,7 +42,7 @@ extension SQLiteLedgerState {
     mutating func load(
         _ key: UInt64,
         as id: ReservationID?
-    ) throws(StoreError) -> Reservation? {
+    ) throws(DatabaseError) -> Reservation? {
         if let cached = reservations.find(key, pinning: open.number) {
             guard id == nil || cached.reservation.id == id else { return nil }
             keysInUse[cached.reservation.id] = key
@@ -59,7 +59,7 @@ extension SQLiteLedgerState {
             guard let row = try journalRow(carrier), let carried = row.reservation else {
                 // Outside of a transaction its rows may have been cut out between the two reads.
                 if try reader.reservation(key) == nil { return nil }
-                throw StoreError(.corrupt, "journal row \(carrier) carries no reservation")
+                throw DatabaseError(.corrupt, "journal row \(carrier) carries no reservation")
             }
             found = CachedReservation(
                 reservation: carried,
@@ -129,21 +129,21 @@ extension SQLiteLedgerState {
 
     // MARK: Open holds
 
-    package mutating func nextExpired(at time: LogTime) throws(StoreError) -> Reservation? {
+    package mutating func nextExpired(at time: LogTime) throws(DatabaseError) -> Reservation? {
         guard let first = holds.firstExpiry, first.time <= time else { return nil }
         return try openHold(first.key)
     }
 
-    mutating func openHold(_ key: UInt64) throws(StoreError) -> Reservation {
+    mutating func openHold(_ key: UInt64) throws(DatabaseError) -> Reservation {
         guard let reservation = try load(key, as: nil) else {
-            throw StoreError(.corrupt, "no reservation under the open hold \(key)")
+            throw DatabaseError(.corrupt, "no reservation under the open hold \(key)")
         }
         return reservation
     }
 
     package var earliestExpiry: LogTime? { holds.firstExpiry?.time }
 
-    package mutating func openHolds(of owner: Owner) throws(StoreError) -> Int {
+    package mutating func openHolds(of owner: Owner) throws(DatabaseError) -> Int {
         holds.count(of: owner)
     }
 }

@@ -15,7 +15,7 @@ extension SQLiteLedgerState {
     package mutating func copyNeed(
         of name: Document.Name,
         now: LogTime
-    ) throws(StoreError) -> CopyNeed {
+    ) throws(DatabaseError) -> CopyNeed {
         let retention = try retention()
         let soon = retention.horizon(on: max(now, header.logTime).advanced(by: .days(2)))
         guard soon.microseconds > 0 else { return .none }

@@ -4,7 +4,7 @@ package import Ledger
 extension SQLiteLedgerState {
     package mutating func storeRecord(
         _ key: StoreRecordKey
-    ) throws(StoreError) -> StoreRecord? {
+    ) throws(DatabaseError) -> StoreRecord? {
         if let record = withCache(of: key, { $0.find(key) }) { return record }
         let record = try reader.storeRecord(key)
         withCache(of: key) { $0.insert(record, for: key) }

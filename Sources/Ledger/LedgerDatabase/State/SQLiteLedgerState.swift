@@ -4,7 +4,7 @@ import Threads
 /// The ledger in SQLite, as a unit of work with write-behind.
 ///
 /// A row is read once, changed in memory, and each row that changed is written once, with the
-/// generation that `seal` closes. Whoever owns the state hands generations to a `GenerationWriter`
+/// generation that `seal` closes. Whoever owns the state hands generations to a `TransactionWriter`
 /// in order, and reports what was committed.
 ///
 /// A value confined to one thread: it holds a connection to the database of its own. Copying it
@@ -23,11 +23,11 @@ import Threads
 /// open hold           memory, all of them                         memory
 /// ```
 package struct SQLiteLedgerState: LedgerState {
-    package typealias Failure = StoreError
+    package typealias Failure = DatabaseError
 
     package var header: LedgerHeader
 
-    let limits: StoreLimits
+    let limits: DatabaseLimits
     let reader: RowReader
     let identityIndex: IdentityIndex
     let hasher: IdentityHasher
@@ -57,7 +57,7 @@ package struct SQLiteLedgerState: LedgerState {
     var factLinks: RowCache<StoreRecordKey, StoreRecord?>
     /// Where lines may be placed, in the order in which it is tried.
     var online: [OnlineLocation]
-    var emptyShelves: RowCache<ItemKey, EmptyShelves>
+    var emptyShelves: RowCache<ItemKey, StockOuts>
     var answers: AnswerRetention
     var holds: OpenHolds
     var filter: IdentityFilter
@@ -76,13 +76,13 @@ package struct SQLiteLedgerState: LedgerState {
 
     var prefetches = Prefetches()
 
-    var open: OpenGeneration
+    var open: OpenWriteBatch
     /// The journal's index; made at its first use, which is rare.
-    var traceIndex: TraceIndex?
+    var traceIndex: JournalIndex?
     var searchedLevels: [LevelKey: SearchedPromises] = [:]
     /// In order, the oldest first.
-    var sealed: [SealedGeneration] = []
-    var backlogSize = GenerationSize()
+    var sealed: [SealedWriteBatch] = []
+    var backlogSize = WriteBatchSize()
 
     /// A reservation in memory.
     struct CachedReservation {
@@ -99,7 +99,7 @@ package struct SQLiteLedgerState: LedgerState {
     }
 
     /// What was found on disk at start.
-    init(loading loaded: LoadedStore, limits: StoreLimits) {
+    init(loading loaded: LoadedState, limits: DatabaseLimits) {
         header = loaded.header.ledger
         self.limits = limits
         reader = loaded.reader
@@ -125,7 +125,7 @@ package struct SQLiteLedgerState: LedgerState {
         cutRows = loaded.cutRows
         pendingRow = loaded.lastPendingRow
         lastLevelNumber = loaded.changedLevels.last?.number ?? 0
-        open = OpenGeneration(number: 1)
+        open = OpenWriteBatch(number: 1)
         for (number, row) in loaded.changedLevels {
             let written = levels.write(
                 row.level,
@@ -142,14 +142,14 @@ package struct SQLiteLedgerState: LedgerState {
     /// Until `endReads`, rows are read in one transaction: beginning and ending one costs as much as a read.
     ///
     /// It must be ended soon: the write-ahead log can't begin anew meanwhile.
-    package mutating func beginReads() throws(StoreError) { try reader.beginReads() }
+    package mutating func beginReads() throws(DatabaseError) { try reader.beginReads() }
 
     /// Ends what `beginReads` began.
     package mutating func endReads() { reader.endReads() }
 
     // MARK: Journal
 
-    package mutating func append(_ row: JournalRow) throws(StoreError) {
+    package mutating func append(_ row: JournalRow) throws(DatabaseError) {
         open.journal.append(row)
         try trace(row)
         forgetSearches(outdatedBy: row)
@@ -170,7 +170,7 @@ package struct SQLiteLedgerState: LedgerState {
 
     package mutating func rememberedAnswer(
         _ id: RequestID
-    ) throws(StoreError) -> RememberedAnswer? {
+    ) throws(DatabaseError) -> RememberedAnswer? {
         let hash = hasher.hash(id)
         guard filter.mayContain(hash) else { return nil }
         for sequence in waitingSequences(hash) {
@@ -185,7 +185,7 @@ package struct SQLiteLedgerState: LedgerState {
     private func answer(
         to id: RequestID,
         at sequence: UInt64
-    ) throws(StoreError) -> RememberedAnswer? {
+    ) throws(DatabaseError) -> RememberedAnswer? {
         guard let row = try journalRow(sequence),
             case .request(id, let digest, _, let outcome) = row.cause
         else { return nil }
@@ -196,7 +196,7 @@ package struct SQLiteLedgerState: LedgerState {
     }
 
     /// The row with a sequence, wherever it is.
-    func journalRow(_ sequence: UInt64) throws(StoreError) -> JournalRow? {
+    func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
         guard let arena = arena(of: sequence) else { return try reader.journalRow(sequence) }
         return try arena.row(sequence)
     }
@@ -236,7 +236,7 @@ package struct SQLiteLedgerState: LedgerState {
     ///
     /// All under a hash wait in one
     /// bin, which is merged whole: these are older than the ones that still wait.
-    func storedSequences(_ hash: UInt64) throws(StoreError) -> [UInt64] {
+    func storedSequences(_ hash: UInt64) throws(DatabaseError) -> [UInt64] {
         var sequences: [UInt64] = []
         try identityIndex.find(hash, into: &sequences)
         return sequences.reversed()

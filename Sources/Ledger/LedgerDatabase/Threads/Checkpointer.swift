@@ -4,7 +4,7 @@ import Threads
 /// The thread that copies the write-ahead log into the database file, so that the writer never does.
 package final class Checkpointer: Sendable {
     private let ending = Monitor<Ending?>(nil)
-    private let progress: StoreProgress
+    private let progress: DatabaseProgress
     private let thread: PlatformThread
 
     /// Starts the thread.
@@ -12,10 +12,10 @@ package final class Checkpointer: Sendable {
     /// `report` is called on it with the error that ends it, or each time that
     /// more is durable; it must not block.
     package init(
-        _ file: StoreFile,
-        progress: StoreProgress,
-        report: @escaping @Sendable (Result<Position, StoreError>) -> Void
-    ) throws(StoreError) {
+        _ file: DatabaseFile,
+        progress: DatabaseProgress,
+        report: @escaping @Sendable (Result<Position, DatabaseError>) -> Void
+    ) throws(DatabaseError) {
         let checkpoint = try Checkpoint(file)
         let ending = ending
         let limits = file.limits
@@ -48,12 +48,12 @@ package final class Checkpointer: Sendable {
     private struct Loop {
         let checkpoint: Checkpoint
         let ending: Monitor<Ending?>
-        let progress: StoreProgress
-        let limits: StoreLimits
-        let report: @Sendable (Result<Position, StoreError>) -> Void
+        let progress: DatabaseProgress
+        let limits: DatabaseLimits
+        let report: @Sendable (Result<Position, DatabaseError>) -> Void
 
         func run() {
-            do throws(StoreError) {
+            do throws(DatabaseError) {
                 while waitUntilDue() { pause(try turn()) }
                 if ending.current != .abandoned { _ = try turn() }
             } catch {
@@ -62,8 +62,8 @@ package final class Checkpointer: Sendable {
         }
 
         /// Checkpoints, and says how long to wait before it can be of use again.
-        private func turn() throws(StoreError) -> Int {
-            do throws(StoreError) {
+        private func turn() throws(DatabaseError) -> Int {
+            do throws(DatabaseError) {
                 // A reader keeps the log from being copied whole; asking again at once would not
                 // change that.
                 return try copyAll() ? 0 : limits.checkpointPauseMilliseconds
@@ -71,20 +71,20 @@ package final class Checkpointer: Sendable {
                 // What doesn't fit into the file stays in the log, and the log's bound stops the
                 // writer before anything is lost.
                 guard error.code == .full || error.code == .busy else { throw error }
-                progress.monitor.update { $0.checkpointsWithoutRoom += 1 }
+                progress.monitor.update { $0.blockedCheckpoints += 1 }
                 return limits.retryMilliseconds
             }
         }
 
         /// Copies most of the log while the writer goes on, and the rest while it waits: it may never rest.
-        private func copyAll() throws(StoreError) -> Bool {
+        private func copyAll() throws(DatabaseError) -> Bool {
             if !checkpoint.isFirst { _ = try copy(holding: .log) }
             progress.monitor.update { $0.isWriterAwaited = true }
             defer { progress.monitor.update { $0.isWriterAwaited = false } }
             return try copy(holding: .writer)
         }
 
-        private func copy(holding hold: Checkpoint.Hold) throws(StoreError) -> Bool {
+        private func copy(holding hold: Checkpoint.Hold) throws(DatabaseError) -> Bool {
             let before = progress.durable
             let extent = try checkpoint.copy(holding: hold)
             progress.monitor.update {

@@ -6,7 +6,7 @@ import Threads
 /// so that it can be exchanged: `suspend` returns when no reader has it open any more.
 package final class ReaderPool: Sendable {
     /// What is run with a thread's reader, or with why there is none.
-    package typealias Job = @Sendable (Result<StoreReader, StoreError>) -> Void
+    package typealias Job = @Sendable (Result<DatabaseReader, DatabaseError>) -> Void
 
     private struct State: Sendable {
         var jobs: [Job] = []
@@ -20,7 +20,7 @@ package final class ReaderPool: Sendable {
     private let jobsMax: Int
 
     /// Starts the threads; at most `jobsMax` jobs wait for them.
-    package init(_ file: StoreFile, threads: Int, jobsMax: Int) {
+    package init(_ file: DatabaseFile, threads: Int, jobsMax: Int) {
         let state = state
         self.jobsMax = jobsMax
         self.threads = (0..<threads).map { _ in
@@ -45,7 +45,7 @@ package final class ReaderPool: Sendable {
             defer { state.jobs = [] }
             return state.jobs
         }
-        for job in waiting { job(.failure(StoreError(.cancelled, "the file is exchanged"))) }
+        for job in waiting { job(.failure(DatabaseError(.cancelled, "the file is exchanged"))) }
         state.wait { $0.openReaders == 0 ? () : nil }
     }
 
@@ -67,8 +67,8 @@ package final class ReaderPool: Sendable {
         case end
     }
 
-    private static func serve(_ file: StoreFile, _ state: Monitor<State>) {
-        var reader: StoreReader?
+    private static func serve(_ file: DatabaseFile, _ state: Monitor<State>) {
+        var reader: DatabaseReader?
         while true {
             let isOpen = reader != nil
             let step = state.wait { state -> Step? in
@@ -93,10 +93,10 @@ package final class ReaderPool: Sendable {
     /// Runs a job; gives the reader for the next one, none if there is none or it has failed.
     private static func run(
         _ job: Job,
-        _ reader: StoreReader?,
-        _ file: StoreFile
-    ) -> StoreReader? {
-        do throws(StoreError) {
+        _ reader: DatabaseReader?,
+        _ file: DatabaseFile
+    ) -> DatabaseReader? {
+        do throws(DatabaseError) {
             var reader = reader
             if reader == nil { reader = try file.openReader() }
             if let reader { job(.success(reader)) }

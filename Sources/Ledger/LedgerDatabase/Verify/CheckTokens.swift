@@ -134,7 +134,7 @@ struct LevelSettings {
 }
 
 /// What each row concerns, found anew from the row alone: the index was filled another way.
-final class TraceTerms {
+final class IndexTermExtractor {
     private let hasher: IdentityHasher
     private let rows: RowReader
 
@@ -144,22 +144,22 @@ final class TraceTerms {
     }
 
     /// Each once, sorted.
-    func terms(of row: JournalRow) throws(StoreError) -> [TraceTerm] {
-        var terms: [TraceTerm] = []
+    func terms(of row: JournalRow) throws(DatabaseError) -> [IndexTerm] {
+        var terms: [IndexTerm] = []
         terms.reserveCapacity(6)
-        func add(_ hash: UInt64) { terms.append(TraceTerm(hash: hash)) }
+        func add(_ hash: UInt64) { terms.append(IndexTerm(hash: hash)) }
         for movement in row.movements {
-            terms.append(TraceTerm(movement.key))
-            terms.append(TraceTerm(movement.key.location))
+            terms.append(IndexTerm(movement.key))
+            terms.append(IndexTerm(movement.key.location))
         }
         switch row.cause {
         case .request(let id, digest: _, actor: _, outcome: _): add(hasher.hash(id))
         case .part(of: let id, index: _, actor: _, outcome: _): add(hasher.hash(id))
         case .expiry, .fact, .cure: break
         }
-        if let key = row.conflictedStore { terms.append(TraceTerm(key)) }
+        if let key = row.conflictedStore { terms.append(IndexTerm(key)) }
         if let store = row.store, let key = try rows.locationKey(store) {
-            terms.append(TraceTerm(key))
+            terms.append(IndexTerm(key))
         }
         if let reservation = row.reservation { add(hasher.hash(reservation.id)) }
         if let sale = row.saleID ?? row.changedSale?.id { add(hasher.hash(sale)) }
@@ -172,13 +172,13 @@ final class TraceTerms {
         if let offer = row.offer, let item = try rows.itemKey(offer.sku),
             let location = try rows.locationKey(offer.location)
         {
-            terms.append(TraceTerm(LevelKey(location: location, item: item)))
-            terms.append(TraceTerm(location))
+            terms.append(IndexTerm(LevelKey(location: location, item: item)))
+            terms.append(IndexTerm(location))
         }
         if let document = row.document { try self.add(document, row, &terms) }
         guard terms.count > 1 else { return terms }
         terms.sort()
-        var unique: [TraceTerm] = []
+        var unique: [IndexTerm] = []
         for term in terms where unique.last != term { unique.append(term) }
         return unique
     }
@@ -186,22 +186,22 @@ final class TraceTerms {
     private func add(
         _ document: Reference,
         _ row: JournalRow,
-        _ terms: inout [TraceTerm]
-    ) throws(StoreError) {
+        _ terms: inout [IndexTerm]
+    ) throws(DatabaseError) {
         switch row.kind {
         case .upsertItem where row.refusal == nil:
             guard let key = try rows.itemKey(SKU(unchecked: document.text)) else { return }
-            terms.append(TraceTerm(key))
+            terms.append(IndexTerm(key))
         case .upsertLocation where row.refusal == nil:
             guard let key = try rows.locationKey(LocationID(unchecked: document.text))
             else { return }
-            terms.append(TraceTerm(key))
+            terms.append(IndexTerm(key))
         case .upsertItem, .upsertLocation: return
         case _ where row.kind.isOfStore: return
         case .reserve:
             let id = ReservationID(unchecked: document.text)
-            terms.append(TraceTerm(hash: hasher.hash(id)))
-        default: terms.append(TraceTerm(hash: hasher.hash(document)))
+            terms.append(IndexTerm(hash: hasher.hash(id)))
+        default: terms.append(IndexTerm(hash: hasher.hash(document)))
         }
     }
 }

@@ -4,7 +4,7 @@ import Ledger
 /// what differs is named.
 ///
 /// Only some parts of each kind are looked into, so that the memory it takes is bounded however much is wrong.
-struct DamageSearch: StoreCheckVisitor {
+struct DamageSearch: VerifyVisitor {
     /// Parts that are looked into, of each kind.
     static let partsMax = 16
 
@@ -33,7 +33,7 @@ struct DamageSearch: StoreCheckVisitor {
     private let traces: Parts
     private let hasher: IdentityHasher
     private let forgotten: UInt64
-    private let tracer: TraceTerms
+    private let tracer: IndexTermExtractor
     private let describe: (LevelKey) -> String
 
     private var stored: [LevelKey: StockLevel] = [:]
@@ -61,7 +61,7 @@ struct DamageSearch: StoreCheckVisitor {
     }
 
     private struct TraceKey: Hashable {
-        var term: TraceTerm
+        var term: IndexTerm
         var sequence: UInt64
     }
 
@@ -69,7 +69,7 @@ struct DamageSearch: StoreCheckVisitor {
         _ check: LedgerCheck,
         hasher: IdentityHasher,
         forgotten: UInt64,
-        tracer: TraceTerms,
+        tracer: IndexTermExtractor,
         describe: @escaping (LevelKey) -> String
     ) {
         chain = Parts(check.chain)
@@ -119,7 +119,7 @@ struct DamageSearch: StoreCheckVisitor {
             allotment.allotted
     }
 
-    mutating func visit(_ row: JournalRow, bytes: RawSpan) throws(StoreError) {
+    mutating func visit(_ row: JournalRow, bytes: RawSpan) throws(DatabaseError) {
         for movement in row.movements where chain.contains(SlotHash.of(movement.key.rawValue)) {
             follow(movement, row.sequence)
         }
@@ -218,7 +218,7 @@ struct DamageSearch: StoreCheckVisitor {
         _ sku: SKU,
         _ location: LocationID
     ) {
-        let hash = BalanceHash.of(StoreCheckWalk.names(sku, location), bucket)
+        let hash = BalanceHash.of(VerifyWalk.names(sku, location), bucket)
         guard promised.contains(hash) else { return }
         let name = "\(sku) at \(location)"
         promises[hash, default: Promise(bucket: bucket, name: name)].open += quantity
@@ -263,7 +263,7 @@ struct DamageSearch: StoreCheckVisitor {
         }
     }
 
-    mutating func visit(_ trace: TraceEntry) {
+    mutating func visit(_ trace: JournalIndexEntry) {
         guard traces.contains(SlotHash.of(trace.term.rawValue)) else { return }
         if wantedTraces.remove(TraceKey(term: trace.term, sequence: trace.sequence)) == nil {
             report(10, "the journal's index names row \(trace.sequence) for what it is not about")

@@ -3,7 +3,7 @@ import Threads
 
 /// The other side of the indexes: what they say, taken away from what the journal says.
 struct IndexCheck {
-    let walk: StoreCheckWalk
+    let walk: VerifyWalk
     let hasher: IdentityHasher
     let forgotten: UInt64
     let horizon: LogTime
@@ -13,7 +13,7 @@ struct IndexCheck {
     // MARK: - Identities
 
     /// Walks the index of identities in its order, with those that wait merged in between.
-    func identities(_ check: inout some StoreCheckVisitor) throws(StoreError) {
+    func identities(_ check: inout some VerifyVisitor) throws(DatabaseError) {
         walk.beginPhase()
         var waiting = try pendingIdentities(&check)[...]
         var last: IdentityEntry?
@@ -33,12 +33,12 @@ struct IndexCheck {
 
     private func leaf(
         _ leaves: Statement,
-        _ check: inout some StoreCheckVisitor
-    ) throws(StoreError) -> [IdentityEntry] {
+        _ check: inout some VerifyVisitor
+    ) throws(DatabaseError) -> [IdentityEntry] {
         let first = leaves.unsigned(0)
         var entries: [IdentityEntry] = []
-        do throws(StoreError) {
-            try leaves.withBytes(1) { bytes throws(StoreError) in
+        do throws(DatabaseError) {
+            try leaves.withBytes(1) { bytes throws(DatabaseError) in
                 for index in 0..<(try IdentityLeaf.count(bytes)) {
                     entries.append(IdentityLeaf.entry(bytes, at: index))
                 }
@@ -56,16 +56,16 @@ struct IndexCheck {
 
     /// Those not merged yet; their number is bounded by a share of all.
     private func pendingIdentities(
-        _ check: inout some StoreCheckVisitor
-    ) throws(StoreError) -> [IdentityEntry] {
+        _ check: inout some VerifyVisitor
+    ) throws(DatabaseError) -> [IdentityEntry] {
         var pending: [IdentityEntry] = []
         let rows = try connection.prepare(
             "SELECT number, entries FROM identity_pending ORDER BY number"
         )
         while try rows.step() {
             var entries: [IdentityEntry] = []
-            do throws(StoreError) {
-                try rows.withBytes(1) { bytes throws(StoreError) in
+            do throws(DatabaseError) {
+                try rows.withBytes(1) { bytes throws(DatabaseError) in
                     for index in 0..<(try IdentityLeaf.count(bytes)) {
                         entries.append(IdentityLeaf.entry(bytes, at: index))
                     }
@@ -81,8 +81,8 @@ struct IndexCheck {
     private func take(
         _ entry: IdentityEntry,
         _ last: inout IdentityEntry?,
-        _ check: inout some StoreCheckVisitor
-    ) throws(StoreError) {
+        _ check: inout some VerifyVisitor
+    ) throws(DatabaseError) {
         try walk.step("identities", of: 0)
         // One that was merged may wait on disk as well.
         guard entry != last, !entry.isForgotten(through: forgotten) else { return }
@@ -97,8 +97,8 @@ struct IndexCheck {
     private func compare(
         _ left: IdentityEntry,
         _ right: IdentityEntry,
-        _ check: inout some StoreCheckVisitor
-    ) throws(StoreError) {
+        _ check: inout some VerifyVisitor
+    ) throws(DatabaseError) {
         guard let first = try readable(left.sequence), let second = try readable(right.sequence)
         else { return }
         // The name of what has retired is free.
@@ -123,8 +123,8 @@ struct IndexCheck {
     }
 
     /// A row, if it can be read; damage to it is named elsewhere.
-    private func readable(_ sequence: UInt64) throws(StoreError) -> JournalRow? {
-        do throws(StoreError) {
+    private func readable(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
+        do throws(DatabaseError) {
             return try walk.rows.journalRow(sequence)
         } catch {
             guard error.code == .corrupt, error.sqliteCode == 0 else { throw error }
@@ -134,7 +134,7 @@ struct IndexCheck {
 
     // MARK: - Traces
 
-    func traces(_ check: inout some StoreCheckVisitor) throws(StoreError) {
+    func traces(_ check: inout some VerifyVisitor) throws(DatabaseError) {
         walk.beginPhase()
         let segments = try connection.prepare(
             "SELECT first, last, number FROM trace_segment ORDER BY first"
@@ -157,20 +157,20 @@ struct IndexCheck {
     private func segment(
         _ number: UInt64,
         base: UInt64,
-        _ check: inout some StoreCheckVisitor
-    ) throws(StoreError) {
+        _ check: inout some VerifyVisitor
+    ) throws(DatabaseError) {
         let leaves = try connection.prepare(
             "SELECT key, entries FROM trace WHERE key BETWEEN ?1 AND ?2 ORDER BY key"
         )
-        leaves.bind(1, number << TraceTerm.prefixBits)
-        leaves.bind(2, (number + 1) << TraceTerm.prefixBits - 1)
+        leaves.bind(1, number << IndexTerm.prefixBits)
+        leaves.bind(2, (number + 1) << IndexTerm.prefixBits - 1)
         while try leaves.step() {
             try walk.step("journal's index", of: 0)
-            let prefix = leaves.unsigned(0) & (1 << TraceTerm.prefixBits - 1)
-            var found: [TraceEntry] = []
-            do throws(StoreError) {
-                try leaves.withBytes(1) { bytes throws(StoreError) in
-                    try TraceLeaf.forEach(bytes, base: base) { found.append($0) }
+            let prefix = leaves.unsigned(0) & (1 << IndexTerm.prefixBits - 1)
+            var found: [JournalIndexEntry] = []
+            do throws(DatabaseError) {
+                try leaves.withBytes(1) { bytes throws(DatabaseError) in
+                    try JournalIndexLeaf.forEach(bytes, base: base) { found.append($0) }
                 }
             } catch {
                 let what = "leaf \(prefix) of segment \(number) of the journal's index"
@@ -184,18 +184,20 @@ struct IndexCheck {
     }
 
     /// What waits for the next segment, which is bounded.
-    private func pendingTraces(_ check: inout some StoreCheckVisitor) throws(StoreError) {
-        var waiting: [TraceEntry] = []
+    private func pendingTraces(_ check: inout some VerifyVisitor) throws(DatabaseError) {
+        var waiting: [JournalIndexEntry] = []
         let rows = try connection.prepare("SELECT first, entries FROM trace_pending ORDER BY first")
         while try rows.step() {
             let first = rows.unsigned(0)
-            var found: [TraceEntry] = []
-            do throws(StoreError) {
-                try rows.withBytes(1) { bytes throws(StoreError) in
-                    try TraceBlock.forEach(bytes, first: first) { term, sequence in
-                        found.append(TraceEntry(term: term, sequence: sequence))
+            var found: [JournalIndexEntry] = []
+            do throws(DatabaseError) {
+                try rows.withBytes(1) { bytes throws(DatabaseError) in
+                    try JournalIndexBlock.forEach(bytes, first: first) { term, sequence in
+                        found.append(JournalIndexEntry(term: term, sequence: sequence))
                         guard let location = term.location else { return }
-                        found.append(TraceEntry(term: TraceTerm(location), sequence: sequence))
+                        found.append(
+                            JournalIndexEntry(term: IndexTerm(location), sequence: sequence)
+                        )
                     }
                 }
             } catch {
@@ -204,7 +206,7 @@ struct IndexCheck {
             waiting += found
         }
         IndexSort.sort(&waiting)
-        var last: TraceEntry?
+        var last: JournalIndexEntry?
         for entry in waiting where entry != last && entry.sequence > walk.cut {
             check.visit(entry)
             last = entry

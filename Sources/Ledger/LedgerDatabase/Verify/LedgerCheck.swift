@@ -15,7 +15,7 @@ import Ledger
 /// identities 8       each name that must be found is in the index, and nothing else is
 /// traces     10      the journal's index names each row under all that it concerns
 /// ```
-struct LedgerCheck: StoreCheckVisitor {
+struct LedgerCheck: VerifyVisitor {
     private(set) var report = VerifyReport()
     private var digester = LedgerDigester()
 
@@ -33,7 +33,7 @@ struct LedgerCheck: StoreCheckVisitor {
     /// What is before it is checked while it is here, and is no part of the digest.
     private let horizon: LogTime
     private let describe: (LevelKey) -> String
-    private let tracer: TraceTerms
+    private let tracer: IndexTermExtractor
 
     private var settings = LevelSettings()
     private var stores = StoreRecordCheck()
@@ -50,7 +50,7 @@ struct LedgerCheck: StoreCheckVisitor {
         forgotten: UInt64,
         horizon: LogTime,
         describe: @escaping (LevelKey) -> String,
-        tracer: TraceTerms
+        tracer: IndexTermExtractor
     ) {
         self.header = header
         self.hasher = hasher
@@ -167,7 +167,7 @@ struct LedgerCheck: StoreCheckVisitor {
         }
     }
 
-    mutating func visit(_ row: JournalRow, bytes: RawSpan) throws(StoreError) {
+    mutating func visit(_ row: JournalRow, bytes: RawSpan) throws(DatabaseError) {
         report.journalRows += 1
         if row.logTime >= horizon { digester.visit(encodedRow: bytes) }
         checkOrder(row)
@@ -264,7 +264,7 @@ struct LedgerCheck: StoreCheckVisitor {
         )
     }
 
-    mutating func visit(_ trace: TraceEntry) {
+    mutating func visit(_ trace: JournalIndexEntry) {
         traces.take(
             BalanceHash.of(trace.term.rawValue, trace.sequence),
             SlotHash.of(trace.term.rawValue)
@@ -308,7 +308,7 @@ struct LedgerCheck: StoreCheckVisitor {
                 fault(7, "\(reservation.id): \(line)")
             }
             guard reservation.isOpen, line.open != 0 else { continue }
-            let names = StoreCheckWalk.names(line.sku, line.location)
+            let names = VerifyWalk.names(line.sku, line.location)
             let bucket =
                 reservation.owner.kind == .store ? Bucket.allotted : Bucket.reserved
             promised.add(quantity: -line.open, BalanceHash.of(names, bucket))
@@ -338,7 +338,7 @@ struct LedgerCheck: StoreCheckVisitor {
                 fault(5, "\(transfer.id), \(transfer.state): \(line)")
             }
             guard line.inTransit != 0 else { continue }
-            let names = StoreCheckWalk.names(line.sku, transfer.to)
+            let names = VerifyWalk.names(line.sku, transfer.to)
             promised.add(quantity: -line.inTransit, BalanceHash.of(names, Bucket.incoming))
         }
     }

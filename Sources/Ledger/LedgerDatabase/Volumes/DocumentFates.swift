@@ -17,14 +17,14 @@ struct DocumentFates {
     /// Of those that were met here and go on.
     private var keys: [Document.Name: UInt64] = [:]
 
-    init(_ rows: RowReader) throws(StoreError) {
+    init(_ rows: RowReader) throws(DatabaseError) {
         self.rows = rows
         firstKept = try rows.connection.prepare(
             "SELECT min(sequence) FROM kept WHERE document = ?1"
         )
     }
 
-    mutating func follow(_ row: JournalRow) throws(StoreError) -> Fate {
+    mutating func follow(_ row: JournalRow) throws(DatabaseError) -> Fate {
         guard let carried = row.carried else { return .none }
         let key = row.makesDocument ? row.sequence : try key(of: carried.name)
         guard let last = try end(of: carried, in: row.sequence, key: key), !last.isOpen else {
@@ -35,12 +35,12 @@ struct DocumentFates {
         return .ends(last, key: key)
     }
 
-    private func key(of name: Document.Name) throws(StoreError) -> UInt64 {
+    private func key(of name: Document.Name) throws(DatabaseError) -> UInt64 {
         if let key = keys[name] { return key }
         firstKept.bind(1, name.text)
         defer { firstKept.reset() }
         guard try firstKept.step(), !firstKept.isNull(0) else {
-            throw StoreError(.corrupt, "the row that made \(name.text) is missing")
+            throw DatabaseError(.corrupt, "the row that made \(name.text) is missing")
         }
         return firstKept.unsigned(0)
     }
@@ -50,7 +50,7 @@ struct DocumentFates {
         of carried: Document,
         in sequence: UInt64,
         key: UInt64
-    ) throws(StoreError) -> Document? {
+    ) throws(DatabaseError) -> Document? {
         guard case .reservation = carried else {
             return try rows.documentCarrier(key) ?? key == sequence ? carried : nil
         }

@@ -2,13 +2,13 @@ import Ledger
 
 /// Takes the rows of sealed volumes out of the database, on the writer's connection and within its transaction.
 struct JournalCutter {
-    private let reader: StoreReader
+    private let reader: DatabaseReader
     private var connection: Connection { reader.rows.connection }
 
-    init(_ reader: StoreReader) { self.reader = reader }
+    init(_ reader: DatabaseReader) { self.reader = reader }
 
     /// Lists a volume that is durable, or dropped.
-    func record(_ sealed: SealedVolume) throws(StoreError) {
+    func record(_ sealed: SealedVolume) throws(DatabaseError) {
         let end = try reader.rows.volumes?.last()?.end.sequence ?? 0
         precondition(sealed.volume.rows.lowerBound == end + 1, "volumes have no gaps")
         let insert = try connection.prepare("INSERT INTO volume VALUES (?1, ?2, ?3, ?4, ?5)")
@@ -20,7 +20,7 @@ struct JournalCutter {
     }
 
     /// Moves the cut towards the last volume's end, by whole entries.
-    func cut() throws(StoreError) {
+    func cut() throws(DatabaseError) {
         let cut = try reader.rows.cut().sequence
         guard let sealed = try reader.rows.volumes?.last()?.end.sequence, cut < sealed else {
             return
@@ -34,7 +34,7 @@ struct JournalCutter {
             "INSERT OR REPLACE INTO journal_cut VALUES (1, ?1, ?2, ?3)"
         )
         Self.bind(
-            JournalPlace(sequence: last, position: about.position, logTime: about.logTime),
+            JournalPoint(sequence: last, position: about.position, logTime: about.logTime),
             move
         )
         try move.run()
@@ -42,7 +42,7 @@ struct JournalCutter {
     }
 
     /// Brings what the books open with up to the end of the rows.
-    private func open(with rows: [JournalRow]) throws(StoreError) {
+    private func open(with rows: [JournalRow]) throws(DatabaseError) {
         let edit = try connection.prepare(
             "INSERT INTO opening_edit VALUES (?1, ?2, 1) ON CONFLICT DO UPDATE SET count = count + 1"
         )
@@ -64,7 +64,7 @@ struct JournalCutter {
         }
     }
 
-    private func remove(_ rows: [JournalRow]) throws(StoreError) {
+    private func remove(_ rows: [JournalRow]) throws(DatabaseError) {
         let keep = try connection.prepare("INSERT INTO kept VALUES (?1, ?2)")
         let removeRow = try connection.prepare("DELETE FROM journal WHERE sequence = ?1")
         let byName = [
@@ -104,7 +104,7 @@ struct JournalCutter {
     }
 
     /// Whole segments of the journal's index; the newest stays, since the next one goes on from it.
-    private func removeTraces(through sequence: UInt64) throws(StoreError) {
+    private func removeTraces(through sequence: UInt64) throws(DatabaseError) {
         let last = try connection.integer(
             """
             SELECT coalesce(max(number), 0) FROM trace_segment
@@ -113,13 +113,13 @@ struct JournalCutter {
         )
         try connection.execute(
             """
-            DELETE FROM trace WHERE key < \((last + 1) << TraceTerm.prefixBits);
+            DELETE FROM trace WHERE key < \((last + 1) << IndexTerm.prefixBits);
             DELETE FROM trace_segment WHERE number <= \(last);
             """
         )
     }
 
-    private static func bind(_ place: JournalPlace, _ statement: Statement) {
+    private static func bind(_ place: JournalPoint, _ statement: Statement) {
         statement.bind(1, place.sequence)
         statement.bind(2, place.position.rawValue)
         statement.bind(3, place.logTime.microseconds)

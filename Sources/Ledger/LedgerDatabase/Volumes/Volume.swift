@@ -22,7 +22,7 @@ package struct Volume: Equatable, Sendable {
 }
 
 /// A row of the journal, and where it stands in the log and in time.
-package struct JournalPlace: Equatable, Sendable {
+package struct JournalPoint: Equatable, Sendable {
     package var sequence: UInt64 = 0
     package var position = Position(0)
     package var logTime = LogTime(microseconds: 0)
@@ -44,13 +44,13 @@ package struct JournalPlace: Equatable, Sendable {
 }
 
 extension JournalRow {
-    var place: JournalPlace {
-        JournalPlace(sequence: sequence, position: position, logTime: logTime)
+    var place: JournalPoint {
+        JournalPoint(sequence: sequence, position: position, logTime: logTime)
     }
 }
 
 /// A volume as the database lists it.
 package struct SealedVolume: Equatable, Sendable {
     package var volume: Volume
-    package var end: JournalPlace
+    package var end: JournalPoint
 }

@@ -4,16 +4,16 @@ import Threads
 
 /// A volume's file while it is written; it is removed unless it is shelved.
 package final class VolumeDraft {
-    private let shelf: VolumeShelf
-    private let file: ShelfFile
+    private let shelf: VolumeArchive
+    private let file: VolumeDescriptor
     package private(set) var byteCount = 0
     private var entries: [VolumeFormat.Entry] = []
 
-    package init(on shelf: VolumeShelf) throws(StoreError) {
+    package init(on shelf: VolumeArchive) throws(DatabaseError) {
         try shelf.prepare()
-        file = try shelf.writing.call { [path = shelf.draft] () throws(StoreError) in
-            guard let file = ShelfFile(path, O_WRONLY | O_CREAT | O_TRUNC, by: shelf.writing)
-            else { throw Directory.failure("open", path) }
+        file = try shelf.writing.call { [path = shelf.draft] () throws(DatabaseError) in
+            guard let file = VolumeDescriptor(path, O_WRONLY | O_CREAT | O_TRUNC, by: shelf.writing)
+            else { throw FileOperations.failure("open", path) }
             return file
         }
         self.shelf = shelf
@@ -21,14 +21,14 @@ package final class VolumeDraft {
 
     deinit { shelf.remove(shelf.draft) }
 
-    package func write(_ bytes: [UInt8]) throws(StoreError) {
-        try shelf.writing.call { [file, shelf] () throws(StoreError) in
+    package func write(_ bytes: [UInt8]) throws(DatabaseError) {
+        try shelf.writing.call { [file, shelf] () throws(DatabaseError) in
             var done = 0
             while done < bytes.count {
                 let count = bytes[done...].withUnsafeBytes {
                     Glibc.write(file.descriptor, $0.baseAddress, $0.count)
                 }
-                guard count > 0 else { throw Directory.failure("write", shelf.draft) }
+                guard count > 0 else { throw FileOperations.failure("write", shelf.draft) }
                 done += count
             }
             SharedDisk.beginWriteback(file.descriptor)
@@ -37,7 +37,11 @@ package final class VolumeDraft {
     }
 
     /// Packs and writes a part.
-    func add(_ plain: [UInt8], key: UInt64, end: JournalPlace = JournalPlace()) throws(StoreError) {
+    func add(
+        _ plain: [UInt8],
+        key: UInt64,
+        end: JournalPoint = JournalPoint()
+    ) throws(DatabaseError) {
         let packed = VolumeFormat.pack(plain)
         entries.append(
             VolumeFormat.Entry(
@@ -54,7 +58,7 @@ package final class VolumeDraft {
     }
 
     /// Ends the file with the directory of the parts that were added.
-    func finish(as volume: Volume) throws(StoreError) {
+    func finish(as volume: Volume) throws(DatabaseError) {
         var bytes: [UInt8] = []
         for (index, entry) in entries.sorted(by: { $0.key < $1.key }).enumerated() {
             bytes += entry.encoded(seed: VolumeFormat.seed(volume, entry: index, of: entries.count))
@@ -64,7 +68,7 @@ package final class VolumeDraft {
     }
 
     /// Reads it back, and gives it its name: the rows may leave the database after this.
-    package func shelve(as volume: Volume) throws(StoreError) {
+    package func shelve(as volume: Volume) throws(DatabaseError) {
         try VolumeFile(volume, at: shelf.draft, by: shelf.writing).check()
         try shelf.shelve(volume)
     }

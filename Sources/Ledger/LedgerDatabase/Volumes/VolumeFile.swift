@@ -10,16 +10,16 @@ final class VolumeFile {
 
     let volume: Volume
     private let path: String
-    private let way: ShelfWay
-    private let file: ShelfFile
+    private let way: VolumeIO
+    private let file: VolumeDescriptor
     private var directory = 0
     private var count = 0
     /// The block of rows that was read last.
     private var block: [JournalRow] = []
 
-    init(_ volume: Volume, at path: String, by way: ShelfWay) throws(StoreError) {
-        let (file, length) = try way.call { () throws(StoreError) in
-            guard let file = ShelfFile(path, O_RDONLY, by: way) else {
+    init(_ volume: Volume, at path: String, by way: VolumeIO) throws(DatabaseError) {
+        let (file, length) = try way.call { () throws(DatabaseError) in
+            guard let file = VolumeDescriptor(path, O_RDONLY, by: way) else {
                 throw Self.missing(path, String(cString: strerror(errno)))
             }
             // A disk that fails says nothing of the file's length.
@@ -42,11 +42,11 @@ final class VolumeFile {
     }
 
     /// Holds every byte against its checksum.
-    func check() throws(StoreError) {
+    func check() throws(DatabaseError) {
         for index in 0..<count { _ = try packed(try entry(index)) }
     }
 
-    func row(_ sequence: UInt64) throws(StoreError) -> JournalRow {
+    func row(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         if let first = block.first?.sequence,
             (first..<first + UInt64(block.count)).contains(sequence)
         {
@@ -56,8 +56,10 @@ final class VolumeFile {
     }
 
     /// The first row that is at a place or behind it, of which there is one.
-    func firstRow(_ scale: JournalPlace.Scale, from value: UInt64) throws(StoreError) -> JournalRow
-    {
+    func firstRow(
+        _ scale: JournalPoint.Scale,
+        from value: UInt64
+    ) throws(DatabaseError) -> JournalRow {
         let entry = try entry(try firstEntry { $0.section != .rows || $0.end[scale] >= value })
         block = try records(entry) { (bytes) throws(LedgerCodecError) in
             try JournalRow.decode(bytes)
@@ -68,16 +70,16 @@ final class VolumeFile {
 
     /// The rows within bounds that concern something, in their order.
     func sequences(
-        _ range: TraceRange,
+        _ range: IndexTermRange,
         in bounds: ClosedRange<UInt64>
-    ) throws(StoreError) -> [UInt64] {
+    ) throws(DatabaseError) -> [UInt64] {
         let key = VolumeFormat.Section.leaves.key(range.terms.lowerBound.prefix)
         let leaf = try entry(try firstEntry { $0.key > key } - 1)
         guard leaf.section == .leaves else { return [] }
         var found: [UInt64] = []
         let plain = try plain(leaf)
-        try plain.span.bytes.withUnsafeBytes { bytes throws(StoreError) in
-            try TraceLeaf.find(
+        try plain.span.bytes.withUnsafeBytes { bytes throws(DatabaseError) in
+            try JournalIndexLeaf.find(
                 range,
                 in: bytes,
                 base: volume.rows.lowerBound,
@@ -89,8 +91,10 @@ final class VolumeFile {
     }
 
     /// A block of the documents that end in it; nil behind the last.
-    func documents(_ section: VolumeFormat.Section, block: UInt64) throws(StoreError) -> [Document]?
-    {
+    func documents(
+        _ section: VolumeFormat.Section,
+        block: UInt64
+    ) throws(DatabaseError) -> [Document]? {
         let index = try firstEntry { $0.key >= section.key(block) }
         guard index < count else { return nil }
         let entry = try entry(index)
@@ -102,7 +106,7 @@ final class VolumeFile {
     // MARK: Parts
 
     /// By halves; `count` when it is so of none.
-    private func firstEntry(where isSo: (Entry) -> Bool) throws(StoreError) -> Int {
+    private func firstEntry(where isSo: (Entry) -> Bool) throws(DatabaseError) -> Int {
         var (low, high) = (0, count)
         while low < high {
             let middle = (low + high) / 2
@@ -111,7 +115,7 @@ final class VolumeFile {
         return low
     }
 
-    private func entry(_ index: Int) throws(StoreError) -> Entry {
+    private func entry(_ index: Int) throws(DatabaseError) -> Entry {
         guard (0..<count).contains(index),
             let entry = Entry(
                 try read(at: directory + index * Entry.bytes, Entry.bytes),
@@ -121,13 +125,13 @@ final class VolumeFile {
         return entry
     }
 
-    private func packed(_ entry: Entry) throws(StoreError) -> [UInt8] {
+    private func packed(_ entry: Entry) throws(DatabaseError) -> [UInt8] {
         let packed = try read(at: Int(entry.offset), Int(entry.packedBytes))
         guard CRC.of(packed) == entry.checksum else { throw damaged() }
         return packed
     }
 
-    private func plain(_ entry: Entry) throws(StoreError) -> [UInt8] {
+    private func plain(_ entry: Entry) throws(DatabaseError) -> [UInt8] {
         guard let plain = VolumeFormat.unpack(try packed(entry), to: Int(entry.plainBytes))
         else { throw damaged() }
         return plain
@@ -136,7 +140,7 @@ final class VolumeFile {
     private func records<Record>(
         _ entry: Entry,
         _ decode: (RawSpan) throws(LedgerCodecError) -> Record
-    ) throws(StoreError) -> [Record] {
+    ) throws(DatabaseError) -> [Record] {
         var reader = ByteReader(try plain(entry))
         var records: [Record] = []
         while !reader.isAtEnd {
@@ -151,8 +155,8 @@ final class VolumeFile {
         return records
     }
 
-    private func read(at offset: Int, _ count: Int) throws(StoreError) -> [UInt8] {
-        let (bytes, found) = try way.call { [file, path] () throws(StoreError) in
+    private func read(at offset: Int, _ count: Int) throws(DatabaseError) -> [UInt8] {
+        let (bytes, found) = try way.call { [file, path] () throws(DatabaseError) in
             var bytes = [UInt8](repeating: 0, count: count)
             let found = pread(file.descriptor, &bytes, count, off_t(offset))
             guard found >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
@@ -162,12 +166,12 @@ final class VolumeFile {
         return bytes
     }
 
-    private func damaged() -> StoreError {
+    private func damaged() -> DatabaseError {
         if path.hasSuffix(volume.name) { way.later { [path] in rename(path, path + ".damaged") } }
         return Self.missing(path, "it is damaged")
     }
 
-    private static func missing(_ path: String, _ reason: String) -> StoreError {
-        StoreError(.volumeMissing, "\(path): \(reason)")
+    private static func missing(_ path: String, _ reason: String) -> DatabaseError {
+        DatabaseError(.volumeMissing, "\(path): \(reason)")
     }
 }

@@ -19,7 +19,7 @@ enum VolumeFormat {
     enum Section: UInt64 {
         /// Rows of the journal, under the last one's sequence.
         case rows = 1
-        /// ``TraceLeaf``s, under their prefix.
+        /// ``JournalIndexLeaf``s, under their prefix.
         case leaves = 2
         /// Those that end in the volume, as they last were, in blocks that are numbered from 0.
         case reservations = 3
@@ -42,8 +42,8 @@ enum VolumeFormat {
 
         var number: UInt64 { key & (1 << 56 - 1) }
         var section: Section? { Section(rawValue: key >> 56) }
-        var end: JournalPlace {
-            JournalPlace(
+        var end: JournalPoint {
+            JournalPoint(
                 sequence: number,
                 position: Position(position),
                 logTime: LogTime(microseconds: time)

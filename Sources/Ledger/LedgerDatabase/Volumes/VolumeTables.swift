@@ -56,7 +56,7 @@ final class VolumeTables {
     private let reopening: Statement
 
     /// Nil in an earlier program's file that is only looked at.
-    init?(_ connection: Connection) throws(StoreError) {
+    init?(_ connection: Connection) throws(DatabaseError) {
         guard
             try connection.integer("SELECT count(*) FROM sqlite_schema WHERE name = 'reopened'")
                 == 1
@@ -73,46 +73,49 @@ final class VolumeTables {
         )
     }
 
-    func cut() throws(StoreError) -> JournalPlace {
+    func cut() throws(DatabaseError) -> JournalPoint {
         defer { cutRow.reset() }
-        return try cutRow.step() ? Self.place(cutRow) : JournalPlace()
+        return try cutRow.step() ? Self.place(cutRow) : JournalPoint()
     }
 
     /// The volume that has a row; nil when it is behind them all.
-    func volume(with sequence: UInt64) throws(StoreError) -> SealedVolume? {
+    func volume(with sequence: UInt64) throws(DatabaseError) -> SealedVolume? {
         next.bind(1, sequence)
         defer { next.reset() }
         return try next.step() ? Self.volume(next) : nil
     }
 
-    func last() throws(StoreError) -> SealedVolume? {
+    func last() throws(DatabaseError) -> SealedVolume? {
         defer { previous.reset() }
         return try previous.step() ? Self.volume(previous) : nil
     }
 
-    func all() throws(StoreError) -> [SealedVolume] {
+    func all() throws(DatabaseError) -> [SealedVolume] {
         let rows = try connection.prepare("SELECT * FROM volume ORDER BY last")
         var all: [SealedVolume] = []
         while try rows.step() { all.append(Self.volume(rows)) }
         return all
     }
 
-    func openingLevel(_ key: LevelKey) throws(StoreError) -> StockLevel? {
+    func openingLevel(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
         opening.bind(1, key.rawValue)
         defer { opening.reset() }
         return try opening.step() ? LevelColumns.level(opening) : nil
     }
 
     /// Whether the reservation was made anew behind a row.
-    func isReopened(_ reservation: Reservation, after sequence: UInt64) throws(StoreError) -> Bool {
+    func isReopened(
+        _ reservation: Reservation,
+        after sequence: UInt64
+    ) throws(DatabaseError) -> Bool {
         reopening.bind(1, reservation.id.text)
         reopening.bind(2, reservation.takenAt.microseconds)
         defer { reopening.reset() }
         return try reopening.step() && reopening.unsigned(0) > sequence
     }
 
-    private static func place(_ row: Statement) -> JournalPlace {
-        JournalPlace(
+    private static func place(_ row: Statement) -> JournalPoint {
+        JournalPoint(
             sequence: row.unsigned(0),
             position: Position(row.unsigned(1)),
             logTime: LogTime(microseconds: row.unsigned(2))
@@ -131,15 +134,15 @@ final class VolumeTables {
 
 extension RowReader {
     /// The last row that has left the database, or is there only for its document; all zeros when none has.
-    func cut() throws(StoreError) -> JournalPlace { try volumes?.cut() ?? JournalPlace() }
+    func cut() throws(DatabaseError) -> JournalPoint { try volumes?.cut() ?? JournalPoint() }
 
     /// Whether a row is still in the database.
-    func has(_ sequence: UInt64, cut: UInt64) throws(StoreError) -> Bool {
+    func has(_ sequence: UInt64, cut: UInt64) throws(DatabaseError) -> Bool {
         if sequence > cut { return true }
         return try journalKind(sequence) != nil
     }
 
-    func retention() throws(StoreError) -> Retention {
+    func retention() throws(DatabaseError) -> Retention {
         guard case .retention(let found)? = try storeRecord(.retention) else { return Retention() }
         return found
     }

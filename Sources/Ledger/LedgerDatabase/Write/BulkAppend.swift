@@ -11,7 +11,7 @@ final class BulkAppend {
     private let others: BulkInsert
 
     /// `columns` are the names of those behind the key.
-    init(_ connection: Connection, to table: String, columns: String) throws(StoreError) {
+    init(_ connection: Connection, to table: String, columns: String) throws(DatabaseError) {
         let count = columns.split(separator: ",").count
         self.connection = connection
         self.table = table
@@ -30,7 +30,7 @@ final class BulkAppend {
     func run(
         _ keys: Range<UInt64>,
         bind: (_ index: Int, _ statement: Statement, _ first: Int32) -> Void
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         guard let key = keys.first else { return }
         first.bind(1, key)
         bind(0, first, 2)
@@ -38,7 +38,7 @@ final class BulkAppend {
         try others.run(keys.count - 1) { bind($0 + 1, $1, $2) }
         // Behind a stray row the others would have got keys that aren't theirs.
         guard sqlite3_last_insert_rowid(connection.handle) == keys.upperBound - 1 else {
-            throw StoreError(.corrupt, "\(table) has rows beyond \(key), where it should end")
+            throw DatabaseError(.corrupt, "\(table) has rows beyond \(key), where it should end")
         }
     }
 }

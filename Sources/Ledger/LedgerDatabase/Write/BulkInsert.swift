@@ -13,7 +13,7 @@ final class BulkInsert {
         columns: Int,
         rowsMax: Int = 16,
         onConflict conflict: String = ""
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         let row = "(" + repeatElement("?", count: columns).joined(separator: ", ") + ")"
         let rows = repeatElement(row, count: rowsMax).joined(separator: ", ")
         // Else SQLite copies pages for each statement, to take back that one alone; a failure ends the transaction anyway.
@@ -27,7 +27,7 @@ final class BulkInsert {
     func run(
         _ count: Int,
         bind: (_ index: Int, _ statement: Statement, _ first: Int32) -> Void
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         var next = 0
         while count - next >= rowsMax {
             var first: Int32 = 1

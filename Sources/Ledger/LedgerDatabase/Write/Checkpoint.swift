@@ -36,12 +36,12 @@ final class Checkpoint {
 
     private let holder: Connection
     let copier: Connection
-    private let file: StoreFile
-    private var note: CheckpointNote?
+    private let file: DatabaseFile
+    private var note: CheckpointMarker?
     /// SQLite's number for what the file held when all of the log was in it; it changes with each commit.
     private var copiedVersion: Int64?
 
-    init(_ file: StoreFile) throws(StoreError) {
+    init(_ file: DatabaseFile) throws(DatabaseError) {
         self.file = file
         holder = try file.openForWriting(user: "checkpoint")
         copier = try file.openForWriting(user: "checkpoint")
@@ -54,11 +54,11 @@ final class Checkpoint {
     /// Copies what is committed; the first time the writer is held in any case.
     ///
     /// - Throws: `.busy` when the writer, or another process, doesn't end its transaction in time.
-    func copy(holding hold: Hold) throws(StoreError) -> Extent {
+    func copy(holding hold: Hold) throws(DatabaseError) -> Extent {
         let hold = isFirst ? .writer : hold
-        return try holder.transaction(hold.rawValue) { () throws(StoreError) in
+        return try holder.transaction(hold.rawValue) { () throws(DatabaseError) in
             // The snapshot is taken by the first read, not by BEGIN.
-            let position = try StoreHeader.read(holder).ledger.position
+            let position = try DatabaseHeader.read(holder).ledger.position
             let version = try holder.integer("PRAGMA data_version")
             if version != copiedVersion {
                 guard try copyLog(through: position) else {
@@ -76,16 +76,16 @@ final class Checkpoint {
     }
 
     /// Copies pages; true when all of them are in the file.
-    private func copyLog(through position: Position) throws(StoreError) -> Bool {
-        let log = try LogBeginning(of: file.logPath)
+    private func copyLog(through position: Position) throws(DatabaseError) -> Bool {
+        let log = try WALPrefix(of: file.logPath)
         if isFirst, try log?.hasTransaction() != true { return true }
         guard let log else {
-            throw StoreError(.io, "\(file.logPath) was removed while the database is in use")
+            throw DatabaseError(.io, "\(file.logPath) was removed while the database is in use")
         }
         // Before the note, which promises that the log has all this. And so what is durable doesn't depend on
         // readers that keep pages from being copied.
         try holder.syncLog()
-        let note = CheckpointNote(salts: log.salts ?? 0, position: position, isWhole: false)
+        let note = CheckpointMarker(salts: log.salts ?? 0, position: position, isWhole: false)
         try note.write(to: file.notePath)
         self.note = note
         var frames: Int32 = 0
@@ -98,13 +98,13 @@ final class Checkpoint {
             &copied
         )
         guard code == SQLITE_OK else {
-            throw StoreError(sqlite: code, on: copier.handle, doing: "checkpoint")
+            throw DatabaseError(sqlite: code, on: copier.handle, doing: "checkpoint")
         }
         return frames == copied
     }
 
     /// Copies everything, and removes the log once this is gone, unless somebody else has the file open.
-    func removeLog() throws(StoreError) {
+    func removeLog() throws(DatabaseError) {
         guard try copy(holding: .writer).isComplete else { return }
         // SQLite does it with the last one.
         for connection in [holder, copier] { connection.removeLogOnClose() }

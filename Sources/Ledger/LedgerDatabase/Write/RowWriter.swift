@@ -21,7 +21,7 @@ final class RowWriter {
     private let holdDelete: Statement
     private let reopenedReplace: Statement
 
-    init(_ connection: Connection) throws(StoreError) {
+    init(_ connection: Connection) throws(DatabaseError) {
         journalAppend = try BulkAppend(
             connection,
             to: "journal",
@@ -96,8 +96,8 @@ final class RowWriter {
         )
     }
 
-    func write(_ journal: JournalArena) throws(StoreError) {
-        try journal.bytes.span.bytes.withUnsafeBytes { bytes throws(StoreError) in
+    func write(_ journal: JournalArena) throws(DatabaseError) {
+        try journal.bytes.span.bytes.withUnsafeBytes { bytes throws(DatabaseError) in
             try journalAppend.run(journal.sequences) { index, statement, first in
                 let row = journal.rows[index]
                 statement.bind(first, row.position.rawValue)
@@ -119,7 +119,7 @@ final class RowWriter {
         }
     }
 
-    func write(_ levels: [Generation.LevelRow]) throws(StoreError) {
+    func write(_ levels: [WriteBatch.LevelRow]) throws(DatabaseError) {
         try levelUpsert.run(levels.count) { index, statement, first in
             let row = levels[index]
             statement.bind(first, row.key.rawValue)
@@ -129,7 +129,7 @@ final class RowWriter {
     }
 
     /// Appends changes of levels, with numbers from `number` on.
-    func append(_ changes: [Generation.LevelRow], from number: UInt64) throws(StoreError) {
+    func append(_ changes: [WriteBatch.LevelRow], from number: UInt64) throws(DatabaseError) {
         try levelAppend.run(number..<number + UInt64(changes.count)) { index, statement, first in
             statement.bind(first, changes[index].key.rawValue)
             LevelColumns.bind(changes[index].level, statement, from: first + 1)
@@ -137,12 +137,12 @@ final class RowWriter {
     }
 
     /// Drops changes that the levels' own rows have.
-    func dropLevels(through number: UInt64) throws(StoreError) {
+    func dropLevels(through number: UInt64) throws(DatabaseError) {
         levelsDrop.bind(1, number)
         try levelsDrop.run()
     }
 
-    func write(_ items: [Generation.ItemRow]) throws(StoreError) {
+    func write(_ items: [WriteBatch.ItemRow]) throws(DatabaseError) {
         try itemUpsert.run(items.count) { index, statement, first in
             statement.bind(first, items[index].key.rawValue)
             ItemColumns.bind(items[index].item, statement, from: first + 1)
@@ -151,7 +151,7 @@ final class RowWriter {
     }
 
     /// What of an item has tables of its own.
-    private func writeParts(of row: Generation.ItemRow) throws(StoreError) {
+    private func writeParts(of row: WriteBatch.ItemRow) throws(DatabaseError) {
         try laterFields?.write(row.item, row.key)
         attributesDelete.bind(1, row.key.rawValue)
         try attributesDelete.run()
@@ -163,14 +163,14 @@ final class RowWriter {
         }
     }
 
-    func write(_ row: Generation.LocationRow) throws(StoreError) {
+    func write(_ row: WriteBatch.LocationRow) throws(DatabaseError) {
         locationUpsert.bind(1, row.key.rawValue)
         LocationColumns.bind(row.location, locationUpsert)
         try locationUpsert.run()
         try locationFields?.write(row.location)
     }
 
-    func write(_ row: Generation.ReservationRow) throws(StoreError) {
+    func write(_ row: WriteBatch.ReservationRow) throws(DatabaseError) {
         reservationReplace.bind(1, row.key)
         reservationReplace.bind(2, Int64(row.state.rawValue))
         switch row.place {
@@ -186,13 +186,13 @@ final class RowWriter {
         try reservationReplace.run()
     }
 
-    func write(_ row: Generation.DocumentRow) throws(StoreError) {
+    func write(_ row: WriteBatch.DocumentRow) throws(DatabaseError) {
         documentReplace.bind(1, row.key)
         documentReplace.bind(2, row.carrier)
         try documentReplace.run()
     }
 
-    func write(_ row: Generation.OfferRow) throws(StoreError) {
+    func write(_ row: WriteBatch.OfferRow) throws(DatabaseError) {
         var body: [UInt8] = []
         row.offer.encode(into: &body)
         offerReplace.bind(1, row.key.rawValue)
@@ -201,7 +201,7 @@ final class RowWriter {
     }
 
     /// No two have the same key.
-    func write(_ records: [Generation.StoreRecordRow]) throws(StoreError) {
+    func write(_ records: [WriteBatch.StoreRecordRow]) throws(DatabaseError) {
         try delete(records.compactMap { $0.record == nil ? $0.key : nil })
         let kept = records.indices.filter { records[$0].record != nil }
         var body: [UInt8] = []
@@ -214,7 +214,7 @@ final class RowWriter {
     }
 
     /// Those that follow each other go with one statement: each fact lets an old link go.
-    private func delete(_ keys: [StoreRecordKey]) throws(StoreError) {
+    private func delete(_ keys: [StoreRecordKey]) throws(DatabaseError) {
         var first = 0
         for last in keys.indices where last + 1 == keys.count || !keys[last + 1].follows(keys[last])
         {
@@ -225,7 +225,7 @@ final class RowWriter {
         }
     }
 
-    func write(_ row: Generation.HoldRow) throws(StoreError) {
+    func write(_ row: WriteBatch.HoldRow) throws(DatabaseError) {
         let statement = row.bytes.isEmpty ? holdDelete : holdReplace
         statement.bind(1, row.chunk)
         if !row.bytes.isEmpty { statement.bind(2, row.bytes) }

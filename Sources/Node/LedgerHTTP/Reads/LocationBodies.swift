@@ -23,7 +23,7 @@ extension ByteBuffer {
     }
 
     /// `{"locations":[…],"nextPageToken":…}`; null behind the last page.
-    mutating func writeLocations(_ list: BookList) {
+    mutating func writeLocations(_ list: LedgerTablePage) {
         guard case .locations(let locations) = list.rows else {
             preconditionFailure("locations were asked for")
         }

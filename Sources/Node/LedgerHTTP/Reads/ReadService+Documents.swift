@@ -78,7 +78,9 @@ extension ReadService {
             let done = Self.page(finish) { (body, page: ItemPage) in body.writeItems(page) }
             books.searchItems(query, minPosition: position, deadline: deadline, completion: done)
         case .locations(let size, let token):
-            let done = Self.page(finish) { (body, list: BookList) in body.writeLocations(list) }
+            let done = Self.page(finish) { (body, list: LedgerTablePage) in
+                body.writeLocations(list)
+            }
             books.list(
                 .locations,
                 pageSize: size,

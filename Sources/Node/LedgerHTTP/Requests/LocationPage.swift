@@ -25,7 +25,7 @@ struct LocationPage: Equatable, Sendable {
     }
 
     private static func fingerprint(_ sku: SKU) -> UInt64 {
-        var hash = QuestionHash(kind: 4)
+        var hash = QueryFingerprint(kind: 4)
         hash.add(sku.text)
         return hash.value
     }

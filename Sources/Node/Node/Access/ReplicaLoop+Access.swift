@@ -11,7 +11,7 @@ extension ReplicaLoop {
     /// Lets the edges know what the state has there now.
     func publishAccess(_ key: StoreRecordKey) {
         guard !isStateAway else { return }
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             shared.access.take(try core.state.storeRecord(key), of: Int(key.place))
         } catch {
             stateFailed(error)

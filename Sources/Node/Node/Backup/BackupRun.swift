@@ -48,7 +48,7 @@ package final class BackupRun: Sendable {
 
     /// The copy is there.
     func start(
-        _ copy: StoreFile,
+        _ copy: DatabaseFile,
         _ description: SnapshotDescription,
         _ fileSystem: any FileSystem,
         _ limits: SnapshotLimits
@@ -70,7 +70,7 @@ package final class BackupRun: Sendable {
                     )
                 )
                 try read(file, description, limits)
-            } catch let error as StoreError where error.code == .cancelled {
+            } catch let error as DatabaseError where error.code == .cancelled {
                 fail(.cancelled)
             } catch {
                 fail(.store("\(error)"))
@@ -95,7 +95,7 @@ package final class BackupRun: Sendable {
                 state.wanted -= 1
                 return false
             }
-            guard !isCancelled else { throw StoreError(.cancelled, "the backup was cancelled") }
+            guard !isCancelled else { throw DatabaseError(.cancelled, "the backup was cancelled") }
             let chunk = SnapshotChunk.read(
                 file,
                 of: description,
@@ -103,7 +103,7 @@ package final class BackupRun: Sendable {
                 bytesMax: limits.pieceBytes
             )
             guard let chunk else {
-                throw StoreError(.io, "\(file.path) can't be read at byte \(offset)")
+                throw DatabaseError(.io, "\(file.path) can't be read at byte \(offset)")
             }
             offset = chunk.end
             tell(.piece(chunk.bytes, isLast: offset == description.byteCount))

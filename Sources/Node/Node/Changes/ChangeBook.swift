@@ -73,7 +73,7 @@ struct ChangeBook: Sendable {
     }
 
     /// Takes in what is new; gives the answers that are due.
-    mutating func take(_ news: News, now: NIODeadline, _ reader: StoreReader) -> [Answer] {
+    mutating func take(_ news: News, now: NIODeadline, _ reader: DatabaseReader) -> [Answer] {
         var asked = news.questions
         if let header = news.beginning {
             tail = ChangeTail(at: header, bytesKept: bytesKept)
@@ -113,10 +113,10 @@ struct ChangeBook: Sendable {
 
     // MARK: - Whom it concerns
 
-    private mutating func woken(_ reader: StoreReader) -> [ChangeQuestion] {
+    private mutating func woken(_ reader: DatabaseReader) -> [ChangeQuestion] {
         var woken = waiters.take(nil)
         guard waiters.followLocations else { return woken }
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             let concerned = try route(reader)
             if concerned.contains(nil) { return woken + waiters.takeAll() }
             for location in concerned { woken += waiters.take(location) }
@@ -129,7 +129,8 @@ struct ChangeBook: Sendable {
 
     /// Learns whom the newest rows concern; nobody asks as long as nobody follows a location.
     @discardableResult
-    private mutating func route(_ reader: StoreReader) throws(StoreError) -> Set<LocationID?> {
+    private mutating func route(_ reader: DatabaseReader) throws(DatabaseError) -> Set<LocationID?>
+    {
         // Nil is everybody.
         var concerned = Set<LocationID?>()
         while routed < tail.last {
@@ -145,9 +146,9 @@ struct ChangeBook: Sendable {
     private mutating func route(
         _ sequence: UInt64,
         of turn: AppendedRows,
-        _ reader: StoreReader,
+        _ reader: DatabaseReader,
         adding concerned: inout Set<LocationID?>
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         func concerns(_ location: LocationID?) {
             rows.add(sequence, at: location)
             concerned.insert(location)
@@ -167,8 +168,8 @@ struct ChangeBook: Sendable {
 
     private mutating func change(
         _ sequence: UInt64,
-        _ reader: StoreReader
-    ) throws(StoreError) -> SharedChange {
+        _ reader: DatabaseReader
+    ) throws(DatabaseError) -> SharedChange {
         steps += 1
         if let change = recent[sequence] { return change }
         let row = try tail.turn(of: sequence).row(sequence)
@@ -185,7 +186,7 @@ struct ChangeBook: Sendable {
     private mutating func consider(
         _ question: ChangeQuestion,
         _ now: NIODeadline,
-        _ reader: StoreReader
+        _ reader: DatabaseReader
     ) {
         steps += 1
         let isAhead: Bool
@@ -200,7 +201,7 @@ struct ChangeBook: Sendable {
         }
         guard !isAhead else { return fail(question, .ahead(applied: applied)) }
         guard let sequence = known, sequence >= tail.floor else { return distant.append(question) }
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             let (changes, isAll) = try changes(after: sequence, question, reader)
             if changes.isEmpty, question.deadline > now {
                 var waiting = question
@@ -220,11 +221,11 @@ struct ChangeBook: Sendable {
     private mutating func changes(
         after sequence: UInt64,
         _ question: ChangeQuestion,
-        _ reader: StoreReader
-    ) throws(StoreError) -> ([SharedChange], isAll: Bool) {
+        _ reader: DatabaseReader
+    ) throws(DatabaseError) -> ([SharedChange], isAll: Bool) {
         if question.location != nil { try route(reader) }
         var found: [SharedChange] = []
-        var room = JournalRoom(rows: question.limit)
+        var room = JournalPageBudget(rows: question.limit)
         var sequence = sequence
         while true {
             if let location = question.location {
@@ -249,9 +250,9 @@ struct ChangeBook: Sendable {
     private mutating func readStored(
         _ question: ChangeQuestion,
         _ now: NIODeadline,
-        _ reader: StoreReader
+        _ reader: DatabaseReader
     ) {
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             let sequence =
                 switch question.cursor {
                 case .sequence(let sequence): sequence
@@ -261,7 +262,7 @@ struct ChangeBook: Sendable {
             steps += entries.count
             guard let last = entries.last?.row else {
                 // Memory lets go only of what is committed, so there is something to read.
-                throw StoreError(.corrupt, "the journal ends before row \(sequence + 1)")
+                throw DatabaseError(.corrupt, "the journal ends before row \(sequence + 1)")
             }
             let told = entries.filter { entry in
                 question.location.map { entry.reach.includes($0) } ?? true

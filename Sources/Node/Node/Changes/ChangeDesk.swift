@@ -183,7 +183,7 @@ final class ChangeDesk: Sendable {
         if !isQueued { sendAway(.read(.notReady)) }
     }
 
-    private func work(_ reader: StoreReader) {
+    private func work(_ reader: DatabaseReader) {
         let (news, hasEnded) = inbox.withLock { inbox in
             let news = inbox.news
             inbox.news = ChangeBook.News(applied: news.applied, stored: news.stored)

@@ -52,9 +52,9 @@ package struct NewCluster: Sendable {
         after term: Term = 0,
         limits: LogLimits = LogLimits()
     ) throws -> Position {
-        let file = StoreFile(path: directory.database, cluster: id.description)
+        let file = DatabaseFile(path: directory.database, cluster: id.description)
         var install: SnapshotInstall?
-        try file.adopt { (header) throws(StoreError) in
+        try file.adopt { (header) throws(DatabaseError) in
             let found = try beginning(after: header, term)
             header.ledger.position = Position(found.last.index.rawValue)
             header.term = found.last.term.rawValue
@@ -83,9 +83,9 @@ package struct NewCluster: Sendable {
 
     /// Where the log begins, with this node as the only member.
     private func beginning(
-        after header: StoreHeader,
+        after header: DatabaseHeader,
         _ term: Term
-    ) throws(StoreError) -> SnapshotInstall {
+    ) throws(DatabaseError) -> SnapshotInstall {
         // It is still the same ledger, so it keeps its identity and its feature version.
         let old = Membership.decode(header.membership)?.configuration ?? .empty
         guard let place = MemberAddress(id: node, text: address.description),
@@ -95,7 +95,7 @@ package struct NewCluster: Sendable {
                 level: old.level,
                 ledger: old.ledger
             )
-        else { throw StoreError(.notAStore, "\(address) is too long for an address") }
+        else { throw DatabaseError(.unrecognizedFile, "\(address) is too long for an address") }
         let last = LogPosition(
             index: LogIndex(header.ledger.position.rawValue + Self.positionsSkipped),
             term: Term(max(header.term, term.rawValue) + 1)

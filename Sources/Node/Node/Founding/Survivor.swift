@@ -78,11 +78,11 @@ package final class Survivor {
     }
 
     private func copyDatabase(to path: String) throws {
-        let end = Monitor<Result<StoreHeader, StoreError>?>(nil)
-        let copy = StoreCopy(
+        let end = Monitor<Result<DatabaseHeader, DatabaseError>?>(nil)
+        let copy = SnapshotBuilder(
             of: found.storeFile,
             to: path,
-            progress: StoreProgress(found.header)
+            progress: DatabaseProgress(found.header)
         ) { result in end.update { $0 = result } }
         defer { copy.cancel() }
         _ = try end.wait { $0 }.get()
@@ -94,7 +94,7 @@ package final class Survivor {
     /// of it nobody was told of: such requests were without an answer, and are known by their ids.
     package func copyLedger(to path: String) throws {
         try copyDatabase(to: path)
-        let file = StoreFile(path: path, cluster: cluster)
+        let file = DatabaseFile(path: path, cluster: cluster)
         try file.apply {
             try log.reader.entries(from: $0, through: log.lastIndex, payloadBytesMax: 4 << 20)
         }
@@ -109,7 +109,9 @@ package final class Survivor {
         let checksum = try SnapshotDescription.checksum(of: file, byteCount: byteCount)
         return BackupDescription(
             position: lastPosition,
-            digest: try StoreFile(path: path, cluster: cluster).openWholeReader().digest { false },
+            digest: try DatabaseFile(path: path, cluster: cluster).openWholeReader().digest {
+                false
+            },
             byteCount: byteCount,
             checksum: UInt32(truncatingIfNeeded: checksum)
         )
@@ -127,7 +129,7 @@ package final class Survivor {
         )
         let replaced = "\(directory.path)/replaced-by-\(identity?.cluster.description ?? "unknown")"
         try fileSystem.createDirectory(replaced)
-        let companions = StoreFile.companions(of: directory.database)
+        let companions = DatabaseFile.companions(of: directory.database)
         let beside =
             [
                 directory.peers, directory.marks, directory.archived, directory.incoming,

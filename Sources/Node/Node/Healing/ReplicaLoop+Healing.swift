@@ -7,7 +7,7 @@ extension ReplicaLoop {
     var isStateAway: Bool { exchange != nil || isDamaged }
 
     /// Reading or writing the database has failed.
-    func stateFailed(_ error: StoreError) {
+    func stateFailed(_ error: DatabaseError) {
         guard !isStopped, !isDamaged else { return }
         guard error.isDamage else { return stopAfter(ReplicaHalt(error)) }
         step(.stateDamaged((store.damage ?? error).message))

@@ -22,13 +22,13 @@ package final class IncomingSnapshot {
     /// What is asked of the disk beside ``FileSystem``.
     package struct Inspection {
         /// Verifies the file as a store of this cluster.
-        package var verify: (_ path: String) throws(StoreError) -> StoreHeader
+        package var verify: (_ path: String) throws(DatabaseError) -> DatabaseHeader
         /// The room that the disk has.
-        package var freeBytes: () throws(StoreError) -> Int
+        package var freeBytes: () throws(DatabaseError) -> Int
 
         package init(
-            verify: @escaping (_ path: String) throws(StoreError) -> StoreHeader,
-            freeBytes: @escaping () throws(StoreError) -> Int
+            verify: @escaping (_ path: String) throws(DatabaseError) -> DatabaseHeader,
+            freeBytes: @escaping () throws(DatabaseError) -> Int
         ) {
             self.verify = verify
             self.freeBytes = freeBytes

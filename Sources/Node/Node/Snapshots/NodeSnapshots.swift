@@ -12,13 +12,13 @@ final class NodeSnapshots: Sendable {
     private let directory: DataDirectory
     private let worker: NIOThreadPool
     private let incoming: Mutex<IncomingSnapshot>
-    private let storeFile: StoreFile
+    private let storeFile: DatabaseFile
     private let limits: SnapshotLimits
 
     init(
         fileSystem: any FileSystem,
         directory: DataDirectory,
-        storeFile: StoreFile,
+        storeFile: DatabaseFile,
         limits: SnapshotLimits
     ) {
         self.fileSystem = fileSystem
@@ -27,7 +27,7 @@ final class NodeSnapshots: Sendable {
         self.limits = limits
         worker = NIOThreadPool(numberOfThreads: 1)
         worker.start()
-        let arrived = StoreFile(
+        let arrived = DatabaseFile(
             path: directory.incoming,
             cluster: storeFile.cluster,
             limits: storeFile.limits
@@ -38,8 +38,8 @@ final class NodeSnapshots: Sendable {
                 directory: directory,
                 limits: limits,
                 inspection: IncomingSnapshot.Inspection(
-                    verify: { (_) throws(StoreError) in try arrived.verifyImmutable() },
-                    freeBytes: { () throws(StoreError) in try arrived.freeBytes() }
+                    verify: { (_) throws(DatabaseError) in try arrived.verifyImmutable() },
+                    freeBytes: { () throws(DatabaseError) in try arrived.freeBytes() }
                 )
             )
         )
@@ -64,12 +64,12 @@ final class NodeSnapshots: Sendable {
     /// What a copy is that was just made; to be called where blocking is allowed.
     func describe(
         _ path: String,
-        _ header: StoreHeader
+        _ header: DatabaseHeader
     ) throws -> (SnapshotDescription, LoggedConfiguration) {
         let file = try fileSystem.open(path, create: false)
         let byteCount = UInt64(try file.size())
         guard let configuration = Membership.decode(header.membership) else {
-            throw StoreError(.corrupt, "the membership beside the position can't be read")
+            throw DatabaseError(.corrupt, "the membership beside the position can't be read")
         }
         let description = SnapshotDescription(
             last: LogPosition(
@@ -101,7 +101,11 @@ final class NodeSnapshots: Sendable {
 
     /// Lets a backup begin to read a copy.
     func start(_ backup: BackupRun, _ copy: SnapshotShelf.Copy) {
-        let file = StoreFile(path: copy.path, cluster: storeFile.cluster, limits: storeFile.limits)
+        let file = DatabaseFile(
+            path: copy.path,
+            cluster: storeFile.cluster,
+            limits: storeFile.limits
+        )
         backup.start(file, copy.description, fileSystem, limits)
     }
 

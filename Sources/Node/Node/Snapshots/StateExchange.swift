@@ -94,7 +94,7 @@ package final class StateExchange: SnapshotExchange {
             try fileSystem.rename(directory.incoming, to: directory.database)
             try fileSystem.syncDirectory(directory.path)
         }
-        for path in StoreFile.companions(of: directory.database) + [directory.progress]
+        for path in DatabaseFile.companions(of: directory.database) + [directory.progress]
         where try fileSystem.exists(path) {
             try fileSystem.remove(path)
         }
@@ -119,7 +119,7 @@ extension StateExchange {
         _ directory: DataDirectory,
         _ fileSystem: any FileSystem,
         _ log: LogStore,
-        verify: (_ path: String) throws(StoreError) -> StoreHeader
+        verify: (_ path: String) throws(DatabaseError) -> DatabaseHeader
     ) throws -> Completion {
         let draft = DataDirectory.draft(of: directory.marker)
         if try fileSystem.exists(draft) { try fileSystem.remove(draft) }

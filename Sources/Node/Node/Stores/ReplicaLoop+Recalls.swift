@@ -23,7 +23,7 @@ extension ReplicaLoop {
             expiry ?? begun + min(timeout, .nanoseconds((deadline - begun).nanoseconds / 4 * 3))
         // A follower may get the answer before or after it has applied the entry itself.
         whenReadable(.session(minPosition: answer.position), deadline: expiry) { [self] failure in
-            let found = stamped { () throws(StoreError) in try unchanged(answer.levelsToRecall) }
+            let found = stamped { () throws(DatabaseError) in try unchanged(answer.levelsToRecall) }
             guard !isStopped, case .success(let levels) = found else {
                 return completion(.noLeader)
             }
@@ -68,7 +68,7 @@ extension ReplicaLoop {
     /// The levels that are no newer here than in the answer.
     ///
     /// A node that is behind may not know their names yet.
-    private func unchanged(_ views: [LevelView]) throws(StoreError) -> [LevelKey: LevelView] {
+    private func unchanged(_ views: [LevelView]) throws(DatabaseError) -> [LevelKey: LevelView] {
         var levels: [LevelKey: LevelView] = [:]
         for view in views {
             guard let location = try core.state.locationKey(view.location),

@@ -20,7 +20,7 @@ extension ReplicaLoop {
     func loadStoreLinks() {
         guard !isStateAway else { return }
         (links.epochs, links.connected) = ([:], [])
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             for number in stride(from: 1, through: core.state.header.lastLocationKey, by: 1) {
                 _ = try noteLink(of: LocationKey(number))
             }
@@ -32,7 +32,7 @@ extension ReplicaLoop {
     /// Takes up a store's agent as it is now.
     ///
     /// Returns true if its allotments were frozen by a new epoch.
-    func noteLink(of store: LocationKey) throws(StoreError) -> Bool {
+    func noteLink(of store: LocationKey) throws(DatabaseError) -> Bool {
         guard let agent = try agent(of: store) else { return false }
         if agent.link.isConnected {
             links.connected.insert(store)
@@ -44,7 +44,7 @@ extension ReplicaLoop {
             ?? false
     }
 
-    func agent(of store: LocationKey) throws(StoreError) -> StoreAgent? {
+    func agent(of store: LocationKey) throws(DatabaseError) -> StoreAgent? {
         guard case .agent(let agent)? = try core.state.storeRecord(.agent(store)) else {
             return nil
         }
@@ -95,7 +95,7 @@ extension ReplicaLoop {
     /// Nil if the state can't be read.
     private func lastKnownAgent(of store: LocationKey) -> StoreAgent? {
         guard !isStateAway else { return nil }
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             return try agent(of: store).map {
                 shared.contacts.refreshed($0, asOf: core.state.header.position)
             }

@@ -93,7 +93,7 @@ extension SharedNodeState {
     }
 
     /// The list with what is known beyond the log.
-    func refreshed(_ list: BookList) -> BookList {
+    func refreshed(_ list: LedgerTablePage) -> LedgerTablePage {
         guard !list.seen.isEmpty else { return list }
         var list = list
         list.logTime = now(atLeast: list.logTime)

@@ -8,10 +8,10 @@ import RaftTransport
 /// What the loop knows of the keeper of volumes.
 struct VolumeWatch {
     var standing = RetentionReport()
-    var failure: StoreError?
+    var failure: DatabaseError?
     /// The keeper asks for one piece at a time.
     var asked:
-        (question: VolumeFrame, peer: NodeID, answer: @Sendable (VolumeKeeper.Piece) -> Void)?
+        (question: VolumeFrame, peer: NodeID, answer: @Sendable (VolumeManager.Piece) -> Void)?
 
     var samples: [NodeMetrics.Sample] {
         [
@@ -39,7 +39,7 @@ struct VolumeWatch {
 
 /// Volumes between nodes: a copy of the state has none, so a new node serves at once and fetches them afterwards.
 extension ReplicaLoop {
-    func volumesStand(_ standing: RetentionReport?, _ failure: StoreError?) {
+    func volumesStand(_ standing: RetentionReport?, _ failure: DatabaseError?) {
         if let failure, failure != volumes.failure {
             logger.error("volumes can't be kept", metadata: ["store.error": "\(failure)"])
         }
@@ -59,7 +59,7 @@ extension ReplicaLoop {
         of volume: Volume,
         at offset: Int,
         node: Int,
-        _ answer: @escaping @Sendable (VolumeKeeper.Piece) -> Void
+        _ answer: @escaping @Sendable (VolumeManager.Piece) -> Void
     ) {
         let raft = core.raftStatus
         let others = raft.configuration.configuration.members.filter { $0 != raft.id }.sorted()

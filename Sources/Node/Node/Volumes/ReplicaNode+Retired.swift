@@ -14,7 +14,7 @@ extension ReplicaNode {
     ) {
         onLoop { [self] loop in
             var requests = requests
-            let found = loop.stamped { () throws(StoreError) in
+            let found = loop.stamped { () throws(DatabaseError) in
                 try loop.addCopiesAtHand(to: &requests)
             }
             guard case .success(let read) = found else { return then(loop, .failure(.notReady)) }
@@ -34,7 +34,7 @@ extension ReplicaNode {
         _ wanted: [(request: Int, name: Document.Name)],
         for requests: [Request],
         _ horizon: LogTime,
-        _ reader: StoreReader
+        _ reader: DatabaseReader
     ) -> Result<[Request], ReadFailure> {
         var requests = requests
         for (index, name) in wanted {
@@ -62,7 +62,8 @@ extension ReplicaNode {
         onReader(
             deadline,
             then: { [eventLoop] reader in
-                let result = Result { () throws(StoreError) in try reader.retired(name, by: horizon)
+                let result = Result { () throws(DatabaseError) in
+                    try reader.retired(name, by: horizon)
                 }
                 .map { $0?.document.value as? Row }
                 .mapError { BookFailure(.store($0)).ofRead }
@@ -82,7 +83,7 @@ extension ReplicaLoop {
     /// Gives what has to be searched for.
     fileprivate func addCopiesAtHand(
         to requests: inout [Request]
-    ) throws(StoreError) -> [(request: Int, name: Document.Name)] {
+    ) throws(DatabaseError) -> [(request: Int, name: Document.Name)] {
         var wanted: [(request: Int, name: Document.Name)] = []
         for index in requests.indices {
             var seen: Set<Document.Name> = []

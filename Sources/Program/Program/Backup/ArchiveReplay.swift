@@ -47,7 +47,7 @@ struct ArchiveReplay {
 
     /// Fails rather than stop short of the goal unnoticed.
     mutating func apply(
-        to file: StoreFile,
+        to file: DatabaseFile,
         until goal: Goal,
         answered: (LogIndex, Answer) -> Void = { _, _ in }
     ) throws {

@@ -102,7 +102,7 @@ struct BackupCreate: AsyncParsableCommand {
                 "the books of \(label.node) are wrong; ask another node, and see: estoque backup verify \(draft)"
             )
         }
-        var shelf = VolumeShelf(beside: draft)
+        var shelf = VolumeArchive(beside: draft)
         shelf.owner = "backup of \(label.node)"
         let volumes = BackupVolumes(sealed, of: label, on: shelf)
         try await copyNewVolumes(volumes)

@@ -27,7 +27,7 @@ struct BackupVerify: AsyncParsableCommand {
     func run() async throws {
         let backup = try BackupFile(file)
         let (report, sealed) = try backup.check()
-        let volumes = BackupVolumes(sealed, of: backup.label, on: VolumeShelf(beside: file))
+        let volumes = BackupVolumes(sealed, of: backup.label, on: VolumeArchive(beside: file))
         let inventory = volumes.inventory(volumes.shelf.isSound)
         let isSame = report.digest.description == backup.label.digest
         let isWell = isSame && report.violationCount == 0
@@ -67,9 +67,9 @@ extension BackupFile {
     func check() throws -> (report: VerifyReport, volumes: [Volume]) {
         let directory = try WorkDirectory.forCopy()
         defer { directory.removeIfTemporary() }
-        let file = StoreFile(path: "\(directory.path)/ledger.sqlite", cluster: label.cluster)
+        let file = DatabaseFile(path: "\(directory.path)/ledger.sqlite", cluster: label.cluster)
         try unpack(to: file.path)
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             _ = try file.verifyImmutable()
             let reader = try file.openWholeReader()
             return (try reader.verify(), try reader.sealedVolumes())

@@ -4,12 +4,12 @@ import LedgerDatabase
 ///
 /// Volumes never change, so all backups in a directory share one copy of each, in its folder `volumes`.
 struct BackupVolumes {
-    let shelf: VolumeShelf
+    let shelf: VolumeArchive
     /// Every volume that the database has sealed, oldest first.
     let sealed: [Volume]
     private let droppedThrough: UInt64
 
-    init(_ sealed: [Volume], of label: BackupLabel, on shelf: VolumeShelf) {
+    init(_ sealed: [Volume], of label: BackupLabel, on shelf: VolumeArchive) {
         self.sealed = sealed
         self.shelf = shelf
         droppedThrough = label.droppedThrough
@@ -65,13 +65,13 @@ struct BackupVolumes {
     func wasDropped(_ volume: Volume) -> Bool { volume.rows.upperBound <= droppedThrough }
 }
 
-extension VolumeShelf {
+extension VolumeArchive {
     private static let chunkBytes = 1 << 20
 
     /// Copies a volume from another directory.
     ///
     /// - Returns: False if that directory has no sound copy.
-    func copy(_ volume: Volume, from source: VolumeShelf) async throws -> Bool {
+    func copy(_ volume: Volume, from source: VolumeArchive) async throws -> Bool {
         try await add(volume) { source.piece(of: volume, at: $0, count: Self.chunkBytes) }
     }
 
@@ -86,7 +86,7 @@ extension VolumeShelf {
             guard let next = try await read(draft.byteCount) else { return false }
             chunk = next
         }
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             try draft.shelve(as: volume)
             return true
         } catch {

@@ -39,7 +39,7 @@ extension LeftOutRequest {
     /// Writes a line for each request that a replay has not applied, and returns their number.
     static func write(
         _ replay: ArchiveReplay,
-        after database: StoreFile,
+        after database: DatabaseFile,
         to path: String
     ) throws -> Int {
         guard replay.hasMore else { return 0 }
@@ -69,12 +69,12 @@ extension LeftOutRequest {
     /// succeed if it were sent again without the mistake before it.
     private static func refusals(
         in replay: ArchiveReplay,
-        after database: StoreFile
+        after database: DatabaseFile
     ) throws -> Set<UInt64> {
         try database.adopt { _ in }
-        let scratch = StoreFile(path: database.path + ".scratch", cluster: database.cluster)
+        let scratch = DatabaseFile(path: database.path + ".scratch", cluster: database.cluster)
         defer {
-            for path in [scratch.path] + StoreFile.companions(of: scratch.path) { unlink(path) }
+            for path in [scratch.path] + DatabaseFile.companions(of: scratch.path) { unlink(path) }
         }
         var refused: Set<UInt64> = []
         var rest = replay

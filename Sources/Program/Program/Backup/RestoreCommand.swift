@@ -112,7 +112,7 @@ struct RestoreCommand: AsyncParsableCommand {
     ) async throws -> Report {
         let label = backup.label
         try backup.unpack(to: directory.database)
-        let database = StoreFile(path: directory.database, cluster: label.cluster)
+        let database = DatabaseFile(path: directory.database, cluster: label.cluster)
         let replay = try replay(after: label, into: database)
         let list = "\(data)/left-out.jsonl"
         let leftOut =
@@ -120,16 +120,16 @@ struct RestoreCommand: AsyncParsableCommand {
         let kept = replay?.reached.rawValue ?? label.position
         let position = try cluster.found(in: directory)
 
-        let reader = try StoreFile(path: directory.database, cluster: cluster.id.description)
+        let reader = try DatabaseFile(path: directory.database, cluster: cluster.id.description)
             .openWholeReader()
         let time = try reader.header().ledger.logTime.text
         let source = BackupVolumes(
             try reader.sealedVolumes(),
             of: label,
-            on: VolumeShelf(beside: path)
+            on: VolumeArchive(beside: path)
         )
         let shelf =
-            volumes.map(VolumeShelf.init(directory:)) ?? VolumeShelf(beside: directory.database)
+            volumes.map(VolumeArchive.init(directory:)) ?? VolumeArchive(beside: directory.database)
         let inventory = try await restore(source, of: label, to: shelf)
 
         var notes = [
@@ -176,7 +176,7 @@ struct RestoreCommand: AsyncParsableCommand {
     private func restore(
         _ source: BackupVolumes,
         of label: BackupLabel,
-        to shelf: VolumeShelf
+        to shelf: VolumeArchive
     ) async throws -> BackupVolumes.Inventory {
         shelf.assign(to: label.ledger)
         var names = try shelf.names()
@@ -221,8 +221,10 @@ struct RestoreCommand: AsyncParsableCommand {
     }
 
     /// Applies the archived entries up to the goal; nil if there is no archive.
-    private func replay(after label: BackupLabel, into database: StoreFile) throws -> ArchiveReplay?
-    {
+    private func replay(
+        after label: BackupLabel,
+        into database: DatabaseFile
+    ) throws -> ArchiveReplay? {
         guard let archived else { return nil }
         let isTooLate =
             switch goal {

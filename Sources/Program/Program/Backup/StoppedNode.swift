@@ -20,12 +20,12 @@ struct StoppedNode {
     private static let logger = Logger(label: "estoque") { _ in TextLogHandler(level: .error) }
 
     /// The directory that `--volumes` last named, or else the one in the data directory.
-    var shelf: VolumeShelf {
+    var shelf: VolumeArchive {
         let directory = DataDirectory(path: data)
         guard let named = try? String(contentsOfFile: directory.shelf, encoding: .utf8) else {
-            return VolumeShelf(beside: directory.database)
+            return VolumeArchive(beside: directory.database)
         }
-        return VolumeShelf(directory: named)
+        return VolumeArchive(directory: named)
     }
 
     /// Writes a backup, and returns its label and the number of volumes that belong to it.
@@ -34,7 +34,7 @@ struct StoppedNode {
         defer { work.removeIfTemporary() }
         let path = DataDirectory(path: work.path).database
         var label = try withFiles { BackupLabel(try $0.backUp(to: path), of: $0) }
-        let reader = try StoreFile(path: path, cluster: label.cluster).openWholeReader()
+        let reader = try DatabaseFile(path: path, cluster: label.cluster).openWholeReader()
         label.ledger = LedgerID(of: try reader.header()) ?? .legacy
         let shelf = shelf
         shelf.assign(to: label.ledger)
@@ -94,7 +94,7 @@ struct StoppedNode {
             clusterName: "copy"
         )
         settings.clusterID = cluster.id
-        settings.shelf = VolumeShelf(beside: DataDirectory(path: data).database)
+        settings.shelf = VolumeArchive(beside: DataDirectory(path: data).database)
         settings.shelf.isReadOnly = true
         // It never leads, so nothing is written and no hold expires.
         settings.limits.electionTicks = 1 << 30

@@ -144,9 +144,9 @@ struct NodeConfiguration {
             volumes = try VolumesDirectory(
                 directory,
                 of: DataDirectory(path: node.dataDirectory),
-                patience: node.limits.store.shelfReadPatience
+                patience: node.limits.store.volumeReadTimeout
             )
-            node.shelf = VolumeShelf(directory: directory)
+            node.shelf = VolumeArchive(directory: directory)
         }
         node.shelf.days = try settings.number("volumesDays", in: 0...36_500, flag: "--volumes-days")
             .map(UInt32.init)

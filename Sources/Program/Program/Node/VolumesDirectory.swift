@@ -17,7 +17,7 @@ struct VolumesDirectory {
 
     init(_ path: String, of data: DataDirectory, patience: Duration) throws {
         (self.path, self.data) = (path, data)
-        isWritable = Courier(name: "shelf-check", patience: patience)
+        isWritable = IOWorker(name: "shelf-check", patience: patience)
             .call { FileManager.default.isWritableFile(atPath: path + "/.") }
         guard isWritable != false || wasUsed else {
             throw ValidationError(

@@ -145,7 +145,7 @@ struct StoreProcess {
 
     /// Before anything else: a second agent is to touch nothing.
     private func takeDirectory() throws -> HeldDirectory {
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             return try AgentDirectory(configuration.data).take()
         } catch {
             throw CommandFailure("the agent can't start: \(error)")
@@ -157,7 +157,7 @@ struct StoreProcess {
         _ binding: LedgerBinding,
         _ directory: HeldDirectory
     ) throws -> AgentService<ProtobufFactCodec> {
-        do throws(StoreError) {
+        do throws(DatabaseError) {
             let rows = try directory.open(configuration.location)
             if try rows.head().cluster == nil { binding.reset() }
             return try AgentService(

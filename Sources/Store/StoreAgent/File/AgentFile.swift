@@ -61,13 +61,13 @@ package enum AgentFile {
         instance: Reference,
         busyMilliseconds: Int32 = 5_000,
         isToBeWhole: Bool = true
-    ) throws(StoreError) -> SQLiteAgentRows {
+    ) throws(DatabaseError) -> SQLiteAgentRows {
         guard instance.text.utf8.count <= 32 else {
-            throw StoreError(.sqlite, "the name of an agent's database has at most 32 bytes")
+            throw DatabaseError(.sqlite, "the name of an agent's database has at most 32 bytes")
         }
         // Before SQLite has it open, which would put a new log in the place of the damaged one.
         if isToBeWhole, try WriteAheadLog.hasLostTransactions(of: path) {
-            throw StoreError(.corrupt, "the write-ahead log of \(path) is damaged; \(remedy)")
+            throw DatabaseError(.corrupt, "the write-ahead log of \(path) is damaged; \(remedy)")
         }
         let connection = try Connection(
             path: path,
@@ -82,11 +82,11 @@ package enum AgentFile {
         let tables = try connection.integer("SELECT count(*) FROM sqlite_schema")
         let isNew = application == 0 && version == 0 && tables == 0
         guard isNew || application == applicationID else {
-            throw StoreError(.notAStore, "\(path) is not a store agent's database")
+            throw DatabaseError(.unrecognizedFile, "\(path) is not a store agent's database")
         }
         guard isNew || version == schemaVersion else {
-            throw StoreError(
-                .notAStore,
+            throw DatabaseError(
+                .unrecognizedFile,
                 "\(path) has schema \(version); this program knows \(schemaVersion)"
             )
         }
@@ -102,7 +102,10 @@ package enum AgentFile {
         let rows = try SQLiteAgentRows(connection, path)
         let head = try rows.head()
         guard head.location == location else {
-            throw StoreError(.notAStore, "\(path) is of \(head.location), not of \(location)")
+            throw DatabaseError(
+                .unrecognizedFile,
+                "\(path) is of \(head.location), not of \(location)"
+            )
         }
         if isToBeWhole {
             try check(head, rows: rows, path)
@@ -119,8 +122,8 @@ package enum AgentFile {
         _ instance: Reference,
         on connection: Connection,
         _ path: String
-    ) throws(StoreError) {
-        try connection.transaction { () throws(StoreError) in
+    ) throws(DatabaseError) {
+        try connection.transaction { () throws(DatabaseError) in
             try connection.execute(schema)
             try connection.execute("PRAGMA application_id = \(applicationID)")
             try connection.execute("PRAGMA user_version = \(schemaVersion)")
@@ -133,10 +136,10 @@ package enum AgentFile {
     }
 
     /// A damaged file is not sold from.
-    private static func check(_ connection: Connection, _ path: String) throws(StoreError) {
+    private static func check(_ connection: Connection, _ path: String) throws(DatabaseError) {
         let check = try connection.prepare("PRAGMA integrity_check(1)")
         guard try check.step(), check.text(0) == "ok" else {
-            throw StoreError(
+            throw DatabaseError(
                 .corrupt,
                 "\(path) is damaged (\(check.text(0))); \(remedy)"
             )
@@ -152,7 +155,7 @@ package enum AgentFile {
         _ head: AgentHead,
         rows: SQLiteAgentRows,
         _ path: String
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         let span = try rows.span()
         let isWhole =
             head.sequence < head.firstKept
@@ -161,11 +164,11 @@ package enum AgentFile {
                 && span.count == head.sequence - head.firstKept + 1
         let last = try rows.fact(head.sequence)
         guard isWhole, last == nil || last?.hash == head.hash else {
-            throw StoreError(.corrupt, "the outbox in \(path) is not what its head says")
+            throw DatabaseError(.corrupt, "the outbox in \(path) is not what its head says")
         }
         let written = rows.writtenThrough(head)
         guard written <= head.sequence else {
-            throw StoreError(
+            throw DatabaseError(
                 .corrupt,
                 "\(path) ends at fact \(head.sequence), and tills were told of \(written): its "
                     + "write-ahead log is damaged, or it is an old copy; \(remedy)"

@@ -5,7 +5,7 @@ package import LedgerDatabase
 /// The rows of an agent in a SQLite file; used by one thread at a time.
 package struct SQLiteAgentRows: AgentRows {
     /// What the disk or SQLite says.
-    package typealias Failure = StoreError
+    package typealias Failure = DatabaseError
 
     private let connection: Connection
     private let path: String
@@ -13,7 +13,7 @@ package struct SQLiteAgentRows: AgentRows {
     private let mark: WrittenMark?
     private let codes = CodeIndex()
 
-    init(_ connection: Connection, _ path: String) throws(StoreError) {
+    init(_ connection: Connection, _ path: String) throws(DatabaseError) {
         self.connection = connection
         self.path = path
         statements = try Statements(connection)
@@ -21,19 +21,19 @@ package struct SQLiteAgentRows: AgentRows {
     }
 
     /// The rows of a file as they are, without a look at what they say.
-    package init(unchecked path: String) throws(StoreError) {
+    package init(unchecked path: String) throws(DatabaseError) {
         try self.init(Connection(path: path, mode: .write, busyMilliseconds: 0), path)
     }
 
     /// Who the agent is, and how far it has come.
-    package func head() throws(StoreError) -> AgentHead {
+    package func head() throws(DatabaseError) -> AgentHead {
         guard case .head(let head)? = try record(.head) else {
-            throw StoreError(.corrupt, "\(path) doesn't say whose it is")
+            throw DatabaseError(.corrupt, "\(path) doesn't say whose it is")
         }
         return head
     }
 
-    package func record(_ key: AgentKey) throws(StoreError) -> AgentRecord? {
+    package func record(_ key: AgentKey) throws(DatabaseError) -> AgentRecord? {
         let statement = statements.record
         defer { statement.reset() }
         statement.bind(1, Int64(key.kind.rawValue))
@@ -45,11 +45,11 @@ package struct SQLiteAgentRows: AgentRows {
     private static func record(
         _ kind: AgentKey.Kind,
         _ bytes: [UInt8]
-    ) throws(StoreError) -> AgentRecord {
+    ) throws(DatabaseError) -> AgentRecord {
         do throws(AgentCodecError) {
             return try AgentRecord(kind, bytes)
         } catch {
-            throw StoreError(.corrupt, error.what)
+            throw DatabaseError(.corrupt, error.what)
         }
     }
 
@@ -58,7 +58,7 @@ package struct SQLiteAgentRows: AgentRows {
         _ kind: AgentKey.Kind,
         after name: String?,
         limit: Int
-    ) throws(StoreError) -> [AgentEntry] {
+    ) throws(DatabaseError) -> [AgentEntry] {
         let statement = statements.records
         defer { statement.reset() }
         statement.bind(1, Int64(kind.rawValue))
@@ -73,7 +73,7 @@ package struct SQLiteAgentRows: AgentRows {
         return entries
     }
 
-    package func item(withCode code: ItemCode) throws(StoreError) -> Item? {
+    package func item(withCode code: ItemCode) throws(DatabaseError) -> Item? {
         for name in codes.names(of: code) {
             if case .item(let item)? = try record(AgentKey(.item, name)), item.has(code) {
                 return item
@@ -83,7 +83,7 @@ package struct SQLiteAgentRows: AgentRows {
     }
 
     /// Learns the codes of the items that the file had when it was opened.
-    package func readCodes() throws(StoreError) {
+    package func readCodes() throws(DatabaseError) {
         let statement = try connection.prepare(
             "SELECT name, label FROM record WHERE kind IN (?, ?) AND instr(label, char(10))"
         )
@@ -98,7 +98,7 @@ package struct SQLiteAgentRows: AgentRows {
         after name: String?,
         among count: Int,
         limit: Int
-    ) throws(StoreError) -> AgentSearch.Found {
+    ) throws(DatabaseError) -> AgentSearch.Found {
         let words = AgentSearch.words(text)
         let isInTitle = words.indices.map {
             " AND instr(label, ?\($0 + 4)) BETWEEN 1 AND instr(label || char(10), char(10))"
@@ -125,7 +125,7 @@ package struct SQLiteAgentRows: AgentRows {
         return AgentSearch.Found(items: items, last: statement.text(0))
     }
 
-    package func fact(_ sequence: UInt64) throws(StoreError) -> OutboxRow? {
+    package func fact(_ sequence: UInt64) throws(DatabaseError) -> OutboxRow? {
         let statement = statements.fact
         defer { statement.reset() }
         statement.bind(1, sequence)
@@ -133,7 +133,7 @@ package struct SQLiteAgentRows: AgentRows {
     }
 
     /// Facts in their order.
-    package func facts(after sequence: UInt64, limit: Int) throws(StoreError) -> [OutboxRow] {
+    package func facts(after sequence: UInt64, limit: Int) throws(DatabaseError) -> [OutboxRow] {
         let statement = statements.facts
         defer { statement.reset() }
         statement.bind(1, sequence)
@@ -144,35 +144,35 @@ package struct SQLiteAgentRows: AgentRows {
     }
 
     /// The fact that a request was answered with.
-    package func fact(answering request: RequestID) throws(StoreError) -> OutboxRow? {
+    package func fact(answering request: RequestID) throws(DatabaseError) -> OutboxRow? {
         try fact(statements.factOfRequest, request.text)
     }
 
     /// The fact that tells of a sale.
-    package func fact(selling sale: SaleID) throws(StoreError) -> OutboxRow? {
+    package func fact(selling sale: SaleID) throws(DatabaseError) -> OutboxRow? {
         try fact(statements.factOfSale, sale.text)
     }
 
-    private func fact(_ statement: Statement, _ name: String) throws(StoreError) -> OutboxRow? {
+    private func fact(_ statement: Statement, _ name: String) throws(DatabaseError) -> OutboxRow? {
         defer { statement.reset() }
         statement.bind(1, name)
         return try statement.step() ? try OutboxRow(statement) : nil
     }
 
     /// The first and the last fact that are kept, and how many.
-    func span() throws(StoreError) -> (first: UInt64, last: UInt64, count: UInt64) {
+    func span() throws(DatabaseError) -> (first: UInt64, last: UInt64, count: UInt64) {
         let statement = try connection.prepare(
             "SELECT ifnull(min(sequence), 0), ifnull(max(sequence), 0), count(*) FROM outbox"
         )
-        guard try statement.step() else { throw StoreError(.corrupt, "no row of sums") }
+        guard try statement.step() else { throw DatabaseError(.corrupt, "no row of sums") }
         return (statement.unsigned(0), statement.unsigned(1), statement.unsigned(2))
     }
 
     /// Changes the rows in one transaction, which is on the disk when it returns.
     ///
     /// On a full disk the write-ahead log may still have room of its own, once the database has all of it.
-    package func commit(_ writes: AgentWrites) throws(StoreError) {
-        do throws(StoreError) {
+    package func commit(_ writes: AgentWrites) throws(DatabaseError) {
+        do throws(DatabaseError) {
             try write(writes)
         } catch {
             guard error.code == .full, (try? connection.execute(Self.emptyLog)) != nil else {
@@ -189,13 +189,13 @@ package struct SQLiteAgentRows: AgentRows {
     private static let emptyLog = "PRAGMA wal_checkpoint(RESTART)"
 
     /// The directory of the file, if its disk is full.
-    package func fullDisk(behind failure: StoreError) -> String? {
+    package func fullDisk(behind failure: DatabaseError) -> String? {
         guard failure.code == .full else { return nil }
         return path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
     }
 
-    private func write(_ writes: AgentWrites) throws(StoreError) {
-        try connection.transaction { () throws(StoreError) in
+    private func write(_ writes: AgentWrites) throws(DatabaseError) {
+        try connection.transaction { () throws(DatabaseError) in
             for kind in writes.cleared.sorted(by: { $0.rawValue < $1.rawValue }) {
                 try clear(kind)
             }
@@ -217,7 +217,7 @@ package struct SQLiteAgentRows: AgentRows {
         }
     }
 
-    func put(_ record: AgentRecord, _ key: AgentKey) throws(StoreError) {
+    func put(_ record: AgentRecord, _ key: AgentKey) throws(DatabaseError) {
         let statement = statements.put
         statement.bind(1, Int64(key.kind.rawValue))
         statement.bind(2, key.name)
@@ -229,7 +229,7 @@ package struct SQLiteAgentRows: AgentRows {
         try statement.run()
     }
 
-    private func put(_ row: OutboxRow) throws(StoreError) {
+    private func put(_ row: OutboxRow) throws(DatabaseError) {
         let statement = statements.putFact
         statement.bind(1, row.sequence)
         statement.bind(2, row.epoch)
@@ -250,12 +250,12 @@ package struct SQLiteAgentRows: AgentRows {
         try statement.run()
     }
 
-    private func clear(_ kind: AgentKey.Kind) throws(StoreError) {
+    private func clear(_ kind: AgentKey.Kind) throws(DatabaseError) {
         statements.clear.bind(1, Int64(kind.rawValue))
         try statements.clear.run()
     }
 
-    private func promote() throws(StoreError) {
+    private func promote() throws(DatabaseError) {
         for kind in AgentKey.Kind.next {
             guard let promoted = kind.promoted else { continue }
             statements.promote.bind(1, Int64(promoted.rawValue))
@@ -267,19 +267,19 @@ package struct SQLiteAgentRows: AgentRows {
 
 extension OutboxRow {
     /// The row that a statement stands on.
-    fileprivate init(_ statement: Statement) throws(StoreError) {
+    fileprivate init(_ statement: Statement) throws(DatabaseError) {
         guard let previous = FactHash(bytes: statement.bytes(2)),
             let hash = FactHash(bytes: statement.bytes(3)),
             let epoch = UInt32(exactly: statement.integer(1)),
             let kind = UInt32(exactly: statement.integer(4)),
             let version = UInt32(exactly: statement.integer(5))
-        else { throw StoreError(.corrupt, "a bad fact in the outbox") }
+        else { throw DatabaseError(.corrupt, "a bad fact in the outbox") }
         var till: AnsweredTill?
         if !statement.isNull(8) {
             do throws(AgentCodecError) {
                 till = try AnsweredTill(statement.bytes(8))
             } catch {
-                throw StoreError(.corrupt, error.what)
+                throw DatabaseError(.corrupt, error.what)
             }
         }
         self.init(

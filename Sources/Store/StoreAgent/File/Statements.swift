@@ -18,7 +18,7 @@ final class Statements {
     let putFact: Statement
     let forget: Statement
 
-    init(_ connection: Connection) throws(StoreError) {
+    init(_ connection: Connection) throws(DatabaseError) {
         let columns = Self.columns
         record = try connection.prepare(
             "SELECT value FROM record WHERE kind = ? AND name = ?"

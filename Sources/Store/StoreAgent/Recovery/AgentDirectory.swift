@@ -21,14 +21,14 @@ package struct AgentDirectory: Sendable {
     /// It also completes a database swap that was interrupted, so that the caller never sees half of one.
     ///
     /// - Throws: Who has it, or why it can't be made.
-    package func take() throws(StoreError) -> HeldDirectory {
+    package func take() throws(DatabaseError) -> HeldDirectory {
         let held = try lock()
         try translated { () throws(FileSystemError) in try DatabaseSwap(in: self).finish() }
         return held
     }
 
     /// Makes the directory if it isn't there, locks it, and closes it to other users.
-    func lock() throws(StoreError) -> HeldDirectory {
+    func lock() throws(DatabaseError) -> HeldDirectory {
         try translated { () throws(FileSystemError) in try files.createDirectory(path) }
         let held = try HeldDirectory(self, files)
         // Earlier releases left the database readable. Files of another owner fail to open right afterwards.
@@ -37,34 +37,34 @@ package struct AgentDirectory: Sendable {
     }
 
     /// Takes a directory that must have a database.
-    package func takeExisting() throws(StoreError) -> HeldDirectory {
+    package func takeExisting() throws(DatabaseError) -> HeldDirectory {
         let isSwapping = try translated { () throws(FileSystemError) in
             try DatabaseSwap(in: self).hasBegun()
         }
         guard !isSwapping else {
-            throw StoreError(
-                .notAStore,
+            throw DatabaseError(
+                .unrecognizedFile,
                 "the reprovisioning of \(path) was interrupted; run 'estoque store reprovision' again, "
                     + "and it names the directory of the old database"
             )
         }
         guard try exists(database) else {
-            throw StoreError(.notAStore, "there is no agent's database in \(path)")
+            throw DatabaseError(.unrecognizedFile, "there is no agent's database in \(path)")
         }
         return try HeldDirectory(self, files)
     }
 
-    private func exists(_ path: String) throws(StoreError) -> Bool {
+    private func exists(_ path: String) throws(DatabaseError) -> Bool {
         try translated { () throws(FileSystemError) in try files.exists(path) }
     }
 }
 
 /// Does something with files; what is wrong with them is the store's to say.
 @discardableResult
-func translated<Value>(_ body: () throws(FileSystemError) -> Value) throws(StoreError) -> Value {
+func translated<Value>(_ body: () throws(FileSystemError) -> Value) throws(DatabaseError) -> Value {
     do throws(FileSystemError) {
         return try body()
     } catch {
-        throw StoreError(error.reason == .noSpace ? .full : .io, error.description)
+        throw DatabaseError(error.reason == .noSpace ? .full : .io, error.description)
     }
 }

@@ -8,7 +8,7 @@ package struct HeldDirectory: Sendable {
     private let directory: AgentDirectory
     private let lock: any FileLock
 
-    init(_ directory: AgentDirectory, _ files: PosixFileSystem) throws(StoreError) {
+    init(_ directory: AgentDirectory, _ files: PosixFileSystem) throws(DatabaseError) {
         self.directory = directory
         let path = directory.path + "/lock"
         let lock = try translated { () throws(FileSystemError) in try files.lock(path) }
@@ -37,7 +37,7 @@ package struct HeldDirectory: Sendable {
         _ location: LocationID,
         instance: Reference? = nil,
         isToBeWhole: Bool = true
-    ) throws(StoreError) -> SQLiteAgentRows {
+    ) throws(DatabaseError) -> SQLiteAgentRows {
         var random = SystemRandomNumberGenerator()
         return try AgentFile.open(
             directory.database,
@@ -50,9 +50,9 @@ package struct HeldDirectory: Sendable {
     /// Gives the directory back; the database must be closed by then.
     package func release() { lock.release() }
 
-    private static func inUse(_ directory: AgentDirectory, by process: String?) -> StoreError {
+    private static func inUse(_ directory: AgentDirectory, by process: String?) -> DatabaseError {
         let process = process.flatMap { Int($0) }.map { "process \($0)" } ?? "another process"
-        return StoreError(
+        return DatabaseError(
             .busy,
             "\(directory.path) is in use by \(process): a store's directory has one agent at a time; "
                 + "stop that one first, or name another directory"

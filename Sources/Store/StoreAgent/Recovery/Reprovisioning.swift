@@ -58,7 +58,7 @@ package struct Reprovisioning: Sendable {
             try swap.begin()
             return Report(agent: agent, aside: try swap.finish())
         } catch {
-            throw StoreError(
+            throw DatabaseError(
                 .io,
                 "\(error). The ledger has started epoch \(agent.epoch) for the new database; "
                     + "fix the cause, and run the same command again"
@@ -69,7 +69,7 @@ package struct Reprovisioning: Sendable {
     /// Makes the new database, and checks everything that can be checked before the takeover.
     ///
     /// - Returns: The instance name of the new database.
-    private func prepareDatabase(for swap: DatabaseSwap) throws(StoreError) -> Reference {
+    private func prepareDatabase(for swap: DatabaseSwap) throws(DatabaseError) -> Reference {
         let next = try swap.next.lock()
         defer { next.release() }
         try translated(swap.checkPermissions)
@@ -84,7 +84,7 @@ package struct Reprovisioning: Sendable {
     ///
     /// Those releases prepared it beside the agent's directory, and the ledger may have that name already.
     /// A database on which an agent has run since may hold sales, and is left alone.
-    private func unusedInstance(in sibling: AgentDirectory) throws(StoreError) -> Reference? {
+    private func unusedInstance(in sibling: AgentDirectory) throws(DatabaseError) -> Reference? {
         guard access(sibling.path, W_OK) == 0, access(sibling.database, W_OK) == 0 else {
             return nil
         }
@@ -95,7 +95,7 @@ package struct Reprovisioning: Sendable {
     }
 
     /// Removes the empty database durably, so that no later run gives its name to another database.
-    private func remove(_ sibling: AgentDirectory) throws(StoreError) {
+    private func remove(_ sibling: AgentDirectory) throws(DatabaseError) {
         let files = PosixFileSystem()
         try translated { () throws(FileSystemError) in
             for path in [sibling.database, sibling.database + "-facts", sibling.path + "/lock"]

@@ -42,7 +42,7 @@ package struct Salvage: Sendable {
                 try rows.facts(after: sequence, limit: LedgerLimits.factsMax)
             )
             guard let first = facts.first, let last = facts.last, first.previous == previous else {
-                throw StoreError(.corrupt, "the chain breaks behind fact \(sequence)")
+                throw DatabaseError(.corrupt, "the chain breaks behind fact \(sequence)")
             }
             _ = try await client.submitFacts(submission(facts, first))
             report.told += UInt64(facts.count)

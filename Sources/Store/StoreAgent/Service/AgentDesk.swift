@@ -80,26 +80,26 @@ package struct AgentDesk<Codec: FactCodec>: StoreDesk {
 
     /// A sale that was made here.
     package func sale(_ id: SaleID) async throws(DeskClosed) -> Sale? {
-        try await look { core throws(StoreError) in try core.sale(id) }
+        try await look { core throws(DatabaseError) in try core.sale(id) }
     }
 
     /// An open reservation of the store.
     package func pickUp(_ id: ReservationID) async throws(DeskClosed) -> Reservation? {
-        try await look { core throws(StoreError) in try core.pickUp(id) }
+        try await look { core throws(DatabaseError) in try core.pickUp(id) }
     }
 
     /// An open transfer from or to the store.
     package func transfer(_ id: TransferID) async throws(DeskClosed) -> Transfer? {
-        try await look { core throws(StoreError) in try core.movedTransfer(id) }
+        try await look { core throws(DatabaseError) in try core.movedTransfer(id) }
     }
 
     /// What is different about an item at the store.
     package func offer(_ sku: SKU) async throws(DeskClosed) -> Offer? {
-        try await look { core throws(StoreError) in try core.ownOffer(sku) }
+        try await look { core throws(DatabaseError) in try core.ownOffer(sku) }
     }
 
     package func receipt(named name: SaleID) async throws(DeskClosed) -> TillReceipt? {
-        try await look { core throws(StoreError) in try core.receipt(named: name) }
+        try await look { core throws(DatabaseError) in try core.receipt(named: name) }
     }
 
     package func takings(of day: String) async throws(DeskClosed) -> Takings {
@@ -110,11 +110,12 @@ package struct AgentDesk<Codec: FactCodec>: StoreDesk {
         after name: String?,
         limit: Int
     ) async throws(DeskClosed) -> [OpenCountLine] {
-        try await look { core throws(StoreError) in try core.openCount(after: name, limit: limit) }
+        try await look { core throws(DatabaseError) in try core.openCount(after: name, limit: limit)
+        }
     }
 
     private func look<Value: Sendable>(
-        _ body: @escaping @Sendable (inout AgentService<Codec>.Core) throws(StoreError) -> Value
+        _ body: @escaping @Sendable (inout AgentService<Codec>.Core) throws(DatabaseError) -> Value
     ) async throws(DeskClosed) -> Value {
         do { return try await service.look(body) } catch { throw DeskClosed() }
     }

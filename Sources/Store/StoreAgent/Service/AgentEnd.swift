@@ -5,7 +5,7 @@ package enum AgentEnd: Error, Equatable, Sendable, CustomStringConvertible {
     /// It was asked to.
     case stopped
     /// The disk failed: what was told is on it, and nothing more is told.
-    case failed(StoreError)
+    case failed(DatabaseError)
 
     package var description: String {
         switch self {

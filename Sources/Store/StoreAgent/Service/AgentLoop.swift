@@ -11,7 +11,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
 
     /// A look at the core, or the news that there is none any more.
     struct Look: Sendable {
-        let run: @Sendable (inout Core) throws(StoreError) -> Void
+        let run: @Sendable (inout Core) throws(DatabaseError) -> Void
         let fail: @Sendable (AgentEnd) -> Void
     }
 
@@ -111,7 +111,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
                 inbox.looks = []
                 return taken
             }
-            do throws(StoreError) {
+            do throws(DatabaseError) {
                 looks = taken?.looks ?? []
                 try turn(&core, taken?.inputs ?? [], &wake)
                 while let look = looks.first {
@@ -139,7 +139,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         _ core: inout Core,
         _ inputs: [AgentInput],
         _ wake: inout Milliseconds?
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         var effects: [AgentEffect] = []
         try core.handle(inputs.isEmpty ? [.tick] : inputs, at: readClock(), into: &effects)
         wake = nil

@@ -9,7 +9,7 @@ extension AgentService {
 
     /// What there is of an item; nil: it isn't in the catalogue, as far as it is known here.
     package func stock(_ sku: SKU) async throws(AgentEnd) -> AgentStock? {
-        try await look { core throws(StoreError) in try core.stock(sku) }
+        try await look { core throws(DatabaseError) in try core.stock(sku) }
     }
 
     /// Items by words of their titles, or the beginning of their SKU.
@@ -18,19 +18,19 @@ extension AgentService {
         limit: Int = 50
     ) async throws(AgentEnd) -> [AgentStock] {
         let limit = max(1, min(limit, Self.rowsMax))
-        return try await walk(from: []) { core, walk throws(StoreError) in
+        return try await walk(from: []) { core, walk throws(DatabaseError) in
             try core.findItems(matching: text, limit: limit, &walk)
         }
     }
 
     /// Units that may be sold without asking, of all items.
     package func openUnits() async throws(AgentEnd) -> Quantity {
-        try await walk(from: 0) { core, walk throws(StoreError) in try core.addOpenUnits(&walk) }
+        try await walk(from: 0) { core, walk throws(DatabaseError) in try core.addOpenUnits(&walk) }
     }
 
     /// What the receipts of a day, YYMMDD, add up to.
     package func takings(of day: String) async throws(AgentEnd) -> Takings {
-        try await walk(from: Takings()) { core, walk throws(StoreError) in
+        try await walk(from: Takings()) { core, walk throws(DatabaseError) in
             try core.addTakings(of: day, &walk)
         }
     }
@@ -41,7 +41,7 @@ extension AgentService {
         limit: Int = 100
     ) async throws(AgentEnd) -> [Reservation] {
         let limit = max(1, min(limit, Self.rowsMax))
-        return try await look { core throws(StoreError) in
+        return try await look { core throws(DatabaseError) in
             try core.pickUps(after: id?.text, limit: limit)
         }
     }
@@ -52,14 +52,14 @@ extension AgentService {
         limit: Int = 100
     ) async throws(AgentEnd) -> [Transfer] {
         let limit = max(1, min(limit, Self.rowsMax))
-        return try await look { core throws(StoreError) in
+        return try await look { core throws(DatabaseError) in
             try core.transfers(after: id?.text, limit: limit)
         }
     }
 
     /// How it stands with the agent.
     package func status() async throws(AgentEnd) -> AgentStatus {
-        var status = try await look { core throws(StoreError) in try core.status() }
+        var status = try await look { core throws(DatabaseError) in try core.status() }
         status.callFailure = centre.lastFailure
         return status
     }

@@ -37,7 +37,7 @@ package final class AgentService<Codec: FactCodec>: Sendable {
         settings: AgentSettings,
         takesOver: Bool = false,
         findEvery: Duration = .seconds(5)
-    ) throws(StoreError) {
+    ) throws(DatabaseError) {
         var random = SystemRandomNumberGenerator()
         let core = try Core(
             rows: rows,
@@ -175,14 +175,14 @@ package final class AgentService<Codec: FactCodec>: Sendable {
 
     /// Looks at the core, between two commits.
     func look<Value: Sendable>(
-        _ body: @escaping @Sendable (inout Core) throws(StoreError) -> Value
+        _ body: @escaping @Sendable (inout Core) throws(DatabaseError) -> Value
     ) async throws(AgentEnd) -> Value {
         let result = await withCheckedContinuation {
             (continuation: CheckedContinuation<Result<Value, AgentEnd>, Never>) in
             loop.post(
                 AgentLoop<Codec>.Look(
-                    run: { core throws(StoreError) in
-                        do throws(StoreError) {
+                    run: { core throws(DatabaseError) in
+                        do throws(DatabaseError) {
                             continuation.resume(returning: .success(try body(&core)))
                         } catch {
                             continuation.resume(returning: .failure(.failed(error)))
@@ -199,11 +199,12 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     /// Takes a look for each step, so that whatever has come meanwhile goes between them.
     func walk<Value>(
         from value: Value,
-        by step: @escaping @Sendable (inout Core, inout AgentWalk<Value>) throws(StoreError) -> Void
+        by step:
+            @escaping @Sendable (inout Core, inout AgentWalk<Value>) throws(DatabaseError) -> Void
     ) async throws(AgentEnd) -> Value {
         var walk = AgentWalk(from: value)
         while !walk.isDone {
-            walk = try await look { [walk] core throws(StoreError) in
+            walk = try await look { [walk] core throws(DatabaseError) in
                 var walk = walk
                 try step(&core, &walk)
                 return walk

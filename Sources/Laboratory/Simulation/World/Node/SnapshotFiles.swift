@@ -68,19 +68,19 @@ extension StateFile {
     static func read(
         _ fileSystem: FaultyFileSystem,
         _ path: String
-    ) throws(StoreError) -> StateFile? {
+    ) throws(DatabaseError) -> StateFile? {
         do {
             guard try fileSystem.exists(path) else { return nil }
             let file = try fileSystem.open(path, create: false)
             let bytes = try file.read(at: 0, count: try file.size())
             guard let found = StateFile(bytes) else {
-                throw StoreError(.corrupt, "\(path) is no simulated state")
+                throw DatabaseError(.corrupt, "\(path) is no simulated state")
             }
             return found
-        } catch let error as StoreError {
+        } catch let error as DatabaseError {
             throw error
         } catch {
-            throw StoreError(.io, "\(error)")
+            throw DatabaseError(.io, "\(error)")
         }
     }
 
@@ -88,13 +88,13 @@ extension StateFile {
     static func verify(
         _ fileSystem: FaultyFileSystem,
         _ path: String
-    ) throws(StoreError) -> StoreHeader {
+    ) throws(DatabaseError) -> DatabaseHeader {
         guard let found = try read(fileSystem, path) else {
-            throw StoreError(.notAStore, "\(path) is missing")
+            throw DatabaseError(.unrecognizedFile, "\(path) is missing")
         }
         var ledger = LedgerHeader()
         ledger.position = found.point.position
-        return StoreHeader(
+        return DatabaseHeader(
             ledger: ledger,
             term: found.point.term,
             membership: found.point.membership

@@ -28,7 +28,7 @@ struct StoreDataOptions: ParsableArguments {
     ) async throws -> Value {
         do {
             return try await connection.withClient(actor: CommandLineActor.current(), body)
-        } catch let error as StoreError {
+        } catch let error as DatabaseError {
             throw CommandFailure("failed: \(error)")
         }
     }

@@ -1,0 +1,104 @@
+import Glibc
+import Synchronization
+
+/// Numbers of 32 bits in a file, each beside its complement: one that is damaged, or was never written, is unknown.
+///
+/// Any thread may read, and one at a time writes.
+final class ChecksumFile: Sendable {
+    /// Neighbouring numbers that the file doesn't have yet, as they will be stored.
+    private struct Run {
+        var first = 0
+        var numbers: [UInt64] = []
+
+        var places: Range<Int> { first..<first + numbers.count }
+    }
+
+    private static let runMax = 512
+
+    private let descriptor: Int32
+    private let path: String
+    private let noted = Mutex(Run())
+
+    init(_ path: String) throws(DatabaseError) {
+        let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o640)
+        guard descriptor >= 0 else { throw FileOperations.failure("open", path) }
+        self.descriptor = descriptor
+        self.path = path
+    }
+
+    deinit { close(descriptor) }
+
+    /// Whether nothing was ever stored in the file.
+    var isEmpty: Bool { lseek(descriptor, 0, SEEK_END) == 0 }
+
+    subscript(place: Int) -> UInt32? {
+        let known = noted.withLock { $0.places ~= place ? $0.numbers[place - $0.first] : nil }
+        var stored = known ?? 0
+        guard known != nil || pread(descriptor, &stored, 8, 8 * place) == 8 else { return nil }
+        let number = UInt32(truncatingIfNeeded: UInt64(littleEndian: stored))
+        return stored == Self.stored(number) ? number : nil
+    }
+
+    /// The number is read from here on, and written with its neighbours: at the latest by the next `set`.
+    ///
+    /// It can't fail for the place that was noted last.
+    func note(_ place: Int, as number: UInt32?) throws(DatabaseError) {
+        let stored = number.map(Self.stored) ?? 0
+        let isTaken = noted.withLock { run in
+            if run.places ~= place {
+                run.numbers[place - run.first] = stored
+            } else {
+                guard place == run.places.upperBound, run.numbers.count < Self.runMax
+                else { return false }
+                run.numbers.append(stored)
+            }
+            return true
+        }
+        guard !isTaken else { return }
+        try writeNoted()
+        noted.withLock { $0 = Run(first: place, numbers: [stored]) }
+    }
+
+    /// Writes a number, after all that were noted.
+    func set(_ place: Int, to number: UInt32?) throws(DatabaseError) {
+        try writeNoted()
+        try write(Run(first: place, numbers: [number.map(Self.stored) ?? 0]))
+    }
+
+    /// Outside of the lock, so that no reader waits for it.
+    private func writeNoted() throws(DatabaseError) {
+        try write(noted.withLock { $0 })
+        noted.withLock { $0.numbers = [] }
+    }
+
+    private func write(_ run: Run) throws(DatabaseError) {
+        var done = 0
+        // A disk that fills takes a part, and says why only when it is given the rest.
+        while done < 8 * run.numbers.count {
+            let taken = run.numbers.withUnsafeBytes {
+                pwrite(
+                    descriptor,
+                    $0.baseAddress?.advanced(by: done),
+                    $0.count - done,
+                    8 * run.first + done
+                )
+            }
+            guard taken > 0 else { throw FileOperations.failure("write", path) }
+            done += taken
+        }
+    }
+
+    func removeAll() throws(DatabaseError) {
+        noted.withLock { $0.numbers = [] }
+        guard ftruncate(descriptor, 0) == 0 else { throw FileOperations.failure("truncate", path) }
+        try sync()
+    }
+
+    func sync() throws(DatabaseError) {
+        guard fdatasync(descriptor) == 0 else { throw FileOperations.failure("fsync", path) }
+    }
+
+    private static func stored(_ number: UInt32) -> UInt64 {
+        (UInt64(~number) << 32 | UInt64(number)).littleEndian
+    }
+}

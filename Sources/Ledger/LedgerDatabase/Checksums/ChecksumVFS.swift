@@ -1,0 +1,81 @@
+import CSQLite
+import Glibc
+import Synchronization
+import Threads
+
+/// Stands between SQLite and the files of one database, as a VFS: pages are summed as they are written, and checked
+/// as they are read.
+package final class ChecksumVFS: @unchecked Sendable {
+    // Proof for @unchecked Sendable: what `vfs` points at is changed by SQLite alone, under its own lock.
+    private let vfs = UnsafeMutablePointer<sqlite3_vfs>.allocate(capacity: 1)
+    private let current = Mutex<PageChecksums?>(nil)
+
+    /// By which a connection asks for it.
+    var name: UnsafePointer<CChar> { vfs.pointee.zName }
+
+    /// Those of the file that is the database now; a connection keeps the ones that it began with.
+    var sums: PageChecksums? {
+        get { current.withLock { $0 } }
+        set { current.withLock { $0 = newValue } }
+    }
+
+    package init() {
+        SQLiteLibrary.configure()
+        vfs.initialize(to: sqlite3_vfs_find(nil).pointee)
+        vfs.pointee.zName = UnsafePointer(strdup("estoque-\(vfs)"))
+        vfs.pointee.pAppData = Unmanaged.passUnretained(self).toOpaque()
+        vfs.pointee.xOpen = { vfs, name, file, flags, granted in
+            guard let vfs, let file, let plain = sqlite3_vfs_find(nil) else { return SQLITE_MISUSE }
+            let code = plain.pointee.xOpen(plain, name, file, flags, granted)
+            let owner = Unmanaged<ChecksumVFS>.fromOpaque(vfs.pointee.pAppData)
+                .takeUnretainedValue()
+            let hasPages = flags & (SQLITE_OPEN_MAIN_DB | SQLITE_OPEN_WAL) != 0
+            if code == SQLITE_OK, hasPages, let sums = owner.sums {
+                ChecksummedFile.wrap(file, sums, isLog: flags & SQLITE_OPEN_WAL != 0)
+            }
+            return code
+        }
+        sqlite3_vfs_register(vfs, 0)
+    }
+
+    deinit {
+        sqlite3_vfs_unregister(vfs)
+        free(UnsafeMutablePointer(mutating: name))
+        vfs.deallocate()
+    }
+}
+
+/// Why the pages of a database are accepted as they are, without checksums to verify them.
+package enum ChecksumGap: Equatable, Sendable {
+    /// The database has none yet. They are computed in the background.
+    case missing
+    /// They belonged to another state of the database. They are computed again in the background.
+    case dropped
+    /// Their file could not be created, so the database has none until it is opened again.
+    case noSpace
+}
+
+extension DatabaseFile {
+    /// Lets its guard check the file that is there now, which nobody has open.
+    ///
+    /// `report` is called before checksums are dropped, so that a later failure can't hide the loss.
+    package func beginChecking(report: (ChecksumGap) -> Void) throws(DatabaseError) {
+        guard let checksumVFS else { return }
+        checksumVFS.sums = nil
+        let sums: ChecksumFile
+        do throws(DatabaseError) {
+            sums = try ChecksumFile(Self.checksumsPath(of: path))
+        } catch {
+            guard error.code == .full else { throw error }
+            // A node starts on a full disk too; the next start sums its pages.
+            return report(.noSpace)
+        }
+        checksumVFS.sums = try PageChecksums(of: self, in: sums, report: report)
+    }
+
+    /// The first page that was found damaged, by whatever connection.
+    package var damage: DatabaseError? { checksumVFS?.sums?.damage.current }
+
+    /// Writes that the file and its write-ahead log have taken since ``beginChecking(report:)``.
+    package var writes: Int { checksumVFS?.sums?.writes.load(ordering: .relaxed) ?? 0 }
+}

@@ -1,0 +1,205 @@
+import CLinux
+import CSQLite
+import Glibc
+import Synchronization
+
+/// An open file of SQLite's with some of its methods replaced.
+struct ChecksummedFile {
+    typealias Handle = UnsafeMutablePointer<sqlite3_file>
+
+    /// What a write-ahead log can be told; SQLite leaves the numbers above 100 to others.
+    enum Control: Int32 {
+        case beginGathering = 1_000
+        case endGathering
+    }
+
+    /// The file points at these, and so leads to the rest.
+    private var methods: sqlite3_io_methods
+    private let plain: UnsafePointer<sqlite3_io_methods>
+    private let file: Handle
+    private let sums: PageChecksums
+    private let isLog: Bool
+    private var unsyncedBytes = 0
+    /// During a commit.
+    private var gathered: FrameBuffer?
+
+    /// A disk takes writes in turn, so each sync of Raft's log would wait for a whole checkpoint, tens of
+    /// milliseconds, were that left to the sync at its end.
+    private static let unsyncedBytesMax = 256 << 10
+
+    /// These two are from https://www.sqlite.org/walformat.html.
+    private static let firstReadMarkSlot: Int32 = 3
+    private static let indexRegionBytes: Int32 = 32 << 10
+
+    static func wrap(_ file: Handle, _ sums: PageChecksums, isLog: Bool) {
+        precondition(MemoryLayout<Self>.offset(of: \.methods) == 0, "the methods come first")
+        let plain: UnsafePointer<sqlite3_io_methods> = file.pointee.pMethods
+        var methods = plain.pointee
+        methods.xRead = {
+            ChecksummedFile.of($0).pointee.read(.init(start: $1, count: Int($2)), at: Int($3))
+        }
+        methods.xWrite = {
+            ChecksummedFile.of($0).pointee.write(.init(start: $1, count: Int($2)), at: Int($3))
+        }
+        methods.xSync = { ChecksummedFile.of($0).pointee.sync($1) }
+        methods.xFileControl = { ChecksummedFile.of($0).pointee.control($1, $2) }
+        methods.xShmLock = { ChecksummedFile.of($0).pointee.lockIndex($1, count: $2, flags: $3) }
+        // Where SQLite was built to map databases, pages would bypass `read`. This makes it fall back to reading.
+        methods.xFetch = { _, _, _, page in
+            page?.pointee = nil
+            return SQLITE_OK
+        }
+        methods.xClose = {
+            let guarded = ChecksummedFile.of($0)
+            defer { guarded.deinitialize(count: 1).deallocate() }
+            return guarded.pointee.plain.pointee.xClose($0)
+        }
+        let guarded = UnsafeMutablePointer<Self>.allocate(capacity: 1)
+        guarded.initialize(
+            to: Self(methods: methods, plain: plain, file: file, sums: sums, isLog: isLog)
+        )
+        file.pointee.pMethods = UnsafePointer(guarded).pointer(to: \.methods)
+    }
+
+    static func of(_ file: Handle?) -> UnsafeMutablePointer<ChecksummedFile> {
+        guard let methods = file?.pointee.pMethods else { preconditionFailure("the file is open") }
+        return UnsafeMutableRawPointer(mutating: methods).assumingMemoryBound(to: Self.self)
+    }
+
+    var byteCount: Int {
+        var count: sqlite3_int64 = 0
+        return plain.pointee.xFileSize(file, &count) == SQLITE_OK ? Int(count) : 0
+    }
+
+    func readUnchecked(_ bytes: UnsafeMutableRawBufferPointer, at offset: Int) -> Int32 {
+        plain.pointee.xRead(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))
+    }
+
+    mutating func read(_ bytes: UnsafeMutableRawBufferPointer, at offset: Int) -> Int32 {
+        if gathered?.extent.overlaps(offset..<offset + bytes.count) == true {
+            let code = flush()
+            guard code == SQLITE_OK else { return code }
+        }
+        // SQLite reads the database's header before it knows the page size, and reads page 1 whole afterwards.
+        if !isLog, bytes.count != sums.pageBytes, offset >= sums.pageBytes {
+            return readFromWholePages(bytes, at: offset)
+        }
+        var code = readUnchecked(bytes, at: offset)
+        // All else is a header. A page that can't be read is no more sound than one that has changed.
+        guard bytes.count == sums.pageBytes else { return code }
+        let page = UnsafeRawBufferPointer(bytes)
+        let isSound =
+            isLog
+            ? sums.isSoundFrame(page, at: offset)
+            : sums.isSound(page, at: offset) { code = readUnchecked(bytes, at: offset) }
+        return isSound ? code : SQLITE_CORRUPT
+    }
+
+    /// Serves a read of part of a page from the whole page, which is verified.
+    ///
+    /// From 3.45 on SQLite reads only the used bytes of a long row's last overflow page.
+    private mutating func readFromWholePages(
+        _ bytes: UnsafeMutableRawBufferPointer,
+        at offset: Int
+    ) -> Int32 {
+        withUnsafeTemporaryAllocation(byteCount: sums.pageBytes, alignment: 8) { page in
+            var (done, result) = (0, SQLITE_OK)
+            while done < bytes.count {
+                let start = (offset + done) % page.count
+                let count = min(page.count - start, bytes.count - done)
+                let code = read(page, at: offset + done - start)
+                // SQLite expects a read beyond the end to fill the buffer with zeros, so the loop goes on.
+                if result == SQLITE_OK { result = code }
+                bytes[done..<done + count].copyBytes(from: page[start..<start + count])
+                done += count
+            }
+            return result
+        }
+    }
+
+    /// Locks slots of the write-ahead log's index, and reports the read marks as busy while the index can't be written.
+    ///
+    /// SQLite locks a read mark exclusively in order to change the index. On a full copy-on-write file system that
+    /// would block the thread until there is space. If the mark is busy instead, a reader shares an older one, and
+    /// a writer appends to the log, where it gets an ordinary error.
+    private func lockIndex(_ slot: Int32, count: Int32, flags: Int32) -> Int32 {
+        if slot >= Self.firstReadMarkSlot, flags == SQLITE_SHM_LOCK | SQLITE_SHM_EXCLUSIVE {
+            var header: UnsafeMutableRawPointer?
+            _ = plain.pointee.xShmMap(file, 0, Self.indexRegionBytes, 0, &header)
+            if let header, !estoque_can_write_mapped_page(header) { return SQLITE_BUSY }
+        }
+        return plain.pointee.xShmLock(file, slot, count, flags)
+    }
+
+    private mutating func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
+        let code = isLog ? writeToLog(bytes, at: offset) : writePage(bytes, at: offset)
+        guard code == SQLITE_OK else { return code }
+        sums.writes.wrappingAdd(1, ordering: .relaxed)
+        unsyncedBytes += bytes.count
+        guard unsyncedBytes >= Self.unsyncedBytesMax else { return code }
+        unsyncedBytes = 0
+        // No more than the kernel may do at any time: for the sums the checkpoint goes on.
+        return plain.pointee.xSync(file, SQLITE_SYNC_NORMAL | SQLITE_SYNC_DATAONLY)
+    }
+
+    private mutating func writeToLog(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
+        let code =
+            gathered?.take(bytes, at: offset) { [plain, file] in plain.write($0, to: file, at: $1) }
+            ?? plain.write(bytes, to: file, at: offset)
+        if code == SQLITE_OK, bytes.count == sums.pageBytes { sums.wroteFrame(bytes, at: offset) }
+        return code
+    }
+
+    private mutating func flush() -> Int32 {
+        gathered?.flush { [plain, file] in plain.write($0, to: file, at: $1) } ?? SQLITE_OK
+    }
+
+    private func writePage(_ page: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
+        var code = SQLITE_OK
+        do throws(DatabaseError) {
+            try sums.writing(page, at: offset) {
+                code = plain.write(page, to: file, at: offset)
+                return code == SQLITE_OK
+            }
+            return code
+        } catch {
+            return switch error.code {
+            case .full: SQLITE_FULL
+            case .fullAtSync: DatabaseError.syncCodes[0]
+            case .tooManyFiles: SQLITE_CANTOPEN
+            default: SQLITE_IOERR
+            }
+        }
+    }
+
+    private mutating func control(_ number: Int32, _ argument: UnsafeMutableRawPointer?) -> Int32 {
+        switch Control(rawValue: number) {
+        case .beginGathering: gathered = FrameBuffer(pageBytes: sums.pageBytes)
+        case .endGathering: gathered = nil
+        case nil: return plain.pointee.xFileControl(file, number, argument)
+        }
+        return SQLITE_OK
+    }
+
+    private mutating func sync(_ flags: Int32) -> Int32 {
+        var code = flush()
+        if code == SQLITE_OK { code = plain.pointee.xSync(file, flags) }
+        guard code == SQLITE_OK, !isLog else { return code }
+        do throws(DatabaseError) {
+            try sums.synced()
+            return code
+        } catch {
+            return error.code == .full ? SQLITE_FULL : DatabaseError.syncCodes[0]
+        }
+    }
+}
+
+extension UnsafePointer<sqlite3_io_methods> {
+    fileprivate func write(
+        _ bytes: UnsafeRawBufferPointer,
+        to file: ChecksummedFile.Handle,
+        at offset: Int
+    ) -> Int32 {
+        pointee.xWrite(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))
+    }
+}

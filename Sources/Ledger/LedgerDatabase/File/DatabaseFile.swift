@@ -1,0 +1,241 @@
+import Ledger
+
+/// A store's database file: where it is, whose it is, and how it is opened.
+package struct DatabaseFile: Sendable {
+    /// The file; others are beside it, see ``companions(of:)``.
+    package let path: String
+    /// The name of the cluster that the store belongs to.
+    package let cluster: String
+    package let limits: DatabaseLimits
+    /// Checks its pages, from ``beginChecking(report:)`` on; files that pass through have a checksum of the whole instead.
+    let checksumVFS: ChecksumVFS?
+    /// Where the rows are that have left it.
+    package let shelf: VolumeArchive
+    /// Shared by the writer and the readers that this value and its copies open.
+    let itemEdits = ItemEdits()
+
+    package init(
+        path: String,
+        cluster: String,
+        limits: DatabaseLimits = DatabaseLimits(),
+        checksumVFS: ChecksumVFS? = nil,
+        shelf: VolumeArchive? = nil
+    ) {
+        self.shelf = shelf?.opened(limits) ?? VolumeArchive(beside: path)
+        self.path = path
+        self.cluster = cluster
+        self.limits = limits
+        self.checksumVFS = checksumVFS
+    }
+
+    /// Creates the file if it isn't there, and checks that it is this cluster's store.
+    ///
+    /// With `verifying`, SQLite looks through the whole file for damage first. Gives the header: the
+    /// log is replayed from behind its position.
+    @discardableResult
+    package func prepare(verifying: Bool = false) throws(DatabaseError) -> DatabaseHeader {
+        let connection = try openForWriting(user: "preparation")
+        try check(connection)
+        if verifying { try quickCheck(connection) }
+        return try DatabaseHeader.read(connection)
+    }
+
+    /// Opens the state as of the last committed generation, for the replica's thread.
+    package func openState() throws(DatabaseError) -> SQLiteLedgerState {
+        try prepare()
+        let connection = try openForReading(cacheBytes: limits.readCacheBytes, user: "state")
+        return SQLiteLedgerState(loading: try LoadedState(connection, limits), limits: limits)
+    }
+
+    /// Opens the one writer, for a thread of its own.
+    package func openWriter() throws(DatabaseError) -> TransactionWriter {
+        let connection = try openForWriting(user: "writer")
+        try check(connection)
+        return try TransactionWriter(connection, to: self)
+    }
+
+    /// Opens a reader, for any other thread.
+    package func openReader() throws(DatabaseError) -> DatabaseReader {
+        let connection = try openForReading(cacheBytes: limits.readCacheBytes)
+        try check(connection, mayMigrate: false)
+        return try DatabaseReader(connection, to: self)
+    }
+
+    // MARK: Connections
+
+    func openForWriting(user: String = "writing") throws(DatabaseError) -> Connection {
+        let connection = try Connection(
+            path: path,
+            mode: .write,
+            busyMilliseconds: limits.busyMilliseconds,
+            user: user,
+            checksumVFS: checksumVFS
+        )
+        // The page size counts only before the file's first page is written; a log's mode stays.
+        try connection.execute(
+            """
+            PRAGMA page_size = \(limits.pageBytes);
+            PRAGMA journal_mode = WAL;
+            PRAGMA synchronous = NORMAL;
+            PRAGMA journal_size_limit = \(limits.walPagesRetained * limits.pageBytes);
+            PRAGMA secure_delete = OFF;
+            PRAGMA temp_store = MEMORY;
+            PRAGMA cache_size = -\(limits.writeCacheBytes / 1_024);
+            """
+        )
+        connection.leaveLogAlone()
+        if limits.pagesMax > 0 {
+            try connection.execute("PRAGMA max_page_count = \(limits.pagesMax)")
+        }
+        return connection
+    }
+
+    func openForReading(
+        cacheBytes: Int,
+        user: String = "reading"
+    ) throws(DatabaseError) -> Connection {
+        let connection = try Connection(
+            path: path,
+            mode: .read,
+            busyMilliseconds: limits.busyMilliseconds,
+            user: user,
+            checksumVFS: checksumVFS
+        )
+        connection.leaveLogAlone()
+        try connection.execute("PRAGMA cache_size = -\(cacheBytes / 1_024)")
+        return connection
+    }
+
+    /// Creates the tables in an empty file, brings those of an earlier version up to date, and refuses
+    /// what is not this cluster's store.
+    func check(
+        _ connection: Connection,
+        mayMigrate: Bool = true
+    ) throws(DatabaseError) {
+        try requireSearch(connection)
+        let application = try connection.integer("PRAGMA application_id")
+        let version = try connection.integer("PRAGMA user_version")
+        if application == 0, version == 0,
+            try connection.integer("SELECT count(*) FROM sqlite_schema") == 0
+        {
+            return try create(connection)
+        }
+        try requireStore(connection)
+        try requireOwner(try DatabaseHeader.readWithOwner(connection).cluster)
+        if version < Schema.version {
+            guard mayMigrate else { throw unknown(schema: version) }
+            try migrate(connection)
+        }
+        if mayMigrate { try connection.execute(Schema.additions) }
+    }
+
+    /// Brings the tables of an earlier version up to date, as a whole or not at all.
+    private func migrate(_ connection: Connection) throws(DatabaseError) {
+        try connection.transaction { () throws(DatabaseError) in
+            // Another thread may have done it since this one looked.
+            let version = try connection.integer("PRAGMA user_version")
+            guard version < Schema.version else { return }
+            if version < 4 { try connection.execute(Schema.storeRecords) }
+            try connection.execute(Schema.levelPending)
+            for name in Schema.viewNames {
+                try connection.execute("DROP VIEW IF EXISTS \(name)")
+            }
+            try connection.execute(Schema.views)
+            try connection.execute("PRAGMA user_version = \(Schema.version)")
+        }
+    }
+
+    /// Refuses a SQLite that was built without what the search of items needs.
+    private func requireSearch(_ connection: Connection) throws(DatabaseError) {
+        let count = try connection.integer(
+            "SELECT count(*) FROM pragma_module_list WHERE name = 'fts5'"
+        )
+        guard count == 0 else { return }
+        throw DatabaseError(
+            .sqlite,
+            "this SQLite was built without FTS5, by which items are searched: use one that has it, "
+                + "such as Debian's libsqlite3"
+        )
+    }
+
+    /// Refuses what is no store, or one of another version.
+    func requireStore(_ connection: Connection) throws(DatabaseError) {
+        let application = try connection.integer("PRAGMA application_id")
+        guard application == Schema.applicationID else {
+            throw DatabaseError(.unrecognizedFile, "\(path) is another program's database")
+        }
+        let version = try connection.integer("PRAGMA user_version")
+        guard (Schema.oldestVersion...Schema.versionWithVolumes).contains(version) else {
+            throw unknown(schema: version)
+        }
+    }
+
+    private func unknown(schema version: Int64) -> DatabaseError {
+        DatabaseError(
+            .unknownSchema,
+            "\(path) has schema \(version), this version knows \(Schema.versionWithVolumes)"
+        )
+    }
+
+    /// Refuses another cluster's store.
+    func requireOwner(_ owner: String) throws(DatabaseError) {
+        guard owner == cluster else {
+            throw DatabaseError(
+                .foreignCluster,
+                "\(path) belongs to the cluster '\(owner)', not to '\(cluster)'"
+            )
+        }
+    }
+
+    /// Looks through the whole file for damage that SQLite can see.
+    func quickCheck(_ connection: Connection) throws(DatabaseError) {
+        // SQLite 3.44.0 to 3.45.0 try to write while they check the search index, and list the refusal as a finding.
+        // That can happen once, so a second finding is always damage.
+        let statement = try connection.prepare("PRAGMA quick_check(2)")
+        while try statement.step() {
+            let finding = statement.text(0)
+            guard finding == "ok" || finding.hasSuffix("attempt to write a readonly database")
+            else { throw DatabaseError(.corrupt, "\(path): \(finding)") }
+        }
+    }
+
+    private func create(_ connection: Connection) throws(DatabaseError) {
+        try createTables(connection)
+        // Without its log the file is an empty store, and not nothing.
+        _ = try Checkpoint(self).copy(holding: .writer)
+        try FileOperations.sync(containing: path)
+    }
+
+    fileprivate func createTables(_ connection: Connection) throws(DatabaseError) {
+        try connection.transaction { () throws(DatabaseError) in
+            try connection.execute(Schema.tables)
+            try connection.execute(Schema.additions)
+            try connection.execute(Schema.views)
+            let statement = try connection.prepare(DatabaseHeader.insertion)
+            DatabaseHeader().bind(to: statement, cluster: cluster)
+            try statement.run()
+            // These are pages of the file too, and so within the transaction: a crash leaves an
+            // empty file or a whole store.
+            try connection.execute(
+                """
+                PRAGMA application_id = \(Schema.applicationID);
+                PRAGMA user_version = \(Schema.version);
+                """
+            )
+        }
+    }
+}
+
+extension SQLiteLedgerState {
+    /// A state of nothing that holds no file: it stands where a state was while that one's file is
+    /// exchanged for another.
+    package static func placeholder() throws(DatabaseError) -> SQLiteLedgerState {
+        let file = DatabaseFile(path: ":memory:", cluster: "")
+        let connection = try file.openForWriting()
+        try file.createTables(connection)
+        return SQLiteLedgerState(
+            loading: try LoadedState(connection, file.limits),
+            limits: file.limits
+        )
+    }
+}

@@ -1,0 +1,40 @@
+package import Ledger
+
+/// What one portion of the feed, or a page of history, has room for: so many rows, and fewer where they are long.
+///
+/// gRPC's clients take 4 MiB in a message unless they are told otherwise, and one that is refused comes again and again.
+package struct JournalPageBudget {
+    /// With the longest names a line comes to some 500 bytes, its movement included.
+    private static let linesMax = 4_096
+
+    private var rows: Int
+    private var lines = linesMax
+
+    package init(rows: Int) { self.rows = rows }
+
+    package var isFull: Bool { rows <= 0 || lines <= 0 }
+
+    package mutating func take(_ row: JournalRow) {
+        rows -= 1
+        lines -= max(row.movements.count, row.outcome?.lineCount ?? 0)
+    }
+}
+
+extension Outcome {
+    /// Lines that it may have though nothing has moved.
+    fileprivate var lineCount: Int {
+        switch self {
+        case .levels(let levels): levels.count
+        case .counted(let applied, let outdated): applied.count + outdated.count
+        case .sale(let sale): sale.lines.count
+        case .transfer(let transfer): transfer.lines.count
+        case .allotments(_, let allotments): allotments.count
+        // The longest property is as long as two lines.
+        case .offer(let offer): 2 * offer.attributes.count
+        case .reservation(let reservation): reservation.lines.count
+        case .refused(.insufficientStock(let shortages)): shortages.count
+        case .batch(let outcomes): outcomes.reduce(0) { $0 + $1.lineCount }
+        case .version, .store, .facts, .done, .refused: 0
+        }
+    }
+}

@@ -1,0 +1,107 @@
+import Ledger
+
+/// Searches that a ``CatalogueIndex`` answers, within a read transaction at `position`.
+extension DatabaseReader {
+    func refinedPage(
+        _ query: ItemSearch,
+        _ words: [String],
+        at position: Position
+    ) throws -> ItemPage {
+        let after = try query.pageToken.map { try PageToken.number($0, query.fingerprint) } ?? 0
+        let found = try find(query, words, after: Int(clamping: after), at: position)
+        var page = PageRows<Item>(query.pageSize, limits)
+        for key in found.keys where !page.isFull {
+            guard let item = try item(ItemKey(UInt32(key))) else {
+                throw DatabaseError(.corrupt, "the item \(key) is gone")
+            }
+            page.append(item)
+        }
+        var result = ItemPage(items: page.rows, nextPageToken: nil)
+        if page.rows.count < found.keys.count {
+            let last = UInt64(found.keys[page.rows.count - 1])
+            result.nextPageToken = PageToken(fingerprint: query.fingerprint, number: last).text
+        }
+        if query.wantsFacets { result.facets = found.facets }
+        return result
+    }
+
+    /// The facets of a search whose page comes from elsewhere.
+    func facets(
+        _ query: ItemSearch,
+        _ words: [String],
+        at position: Position
+    ) throws(DatabaseError) -> [Attribute] {
+        try find(query, words, after: 0, at: position).facets
+    }
+
+    private func find(
+        _ query: ItemSearch,
+        _ words: [String],
+        after: Int,
+        at position: Position
+    ) throws(DatabaseError) -> (keys: [Int], facets: [Attribute]) {
+        var index = try takeCatalogue(at: position)
+        defer { catalogue = index }
+        let question = query.question(after: after)
+        let finding: Finding
+        if let kept = index.findings[question] {
+            finding = kept
+        } else {
+            // Damage may leave a title without its item.
+            let candidates =
+                try candidates(query, words)?.filter(index.rows.indices.contains) ?? index.keys
+            finding = index.find(query, among: candidates, after: after)
+            index.findings.keep(finding, for: question)
+        }
+        return (finding.keys, finding.facets.map(index.numbers.attribute))
+    }
+
+    /// Taken out, so that changing it copies nothing, and one that an error has left half changed is gone.
+    private func takeCatalogue(at position: Position) throws(DatabaseError) -> CatalogueIndex {
+        if catalogue?.isWorn == true { catalogue = nil }
+        guard var index = catalogue.take() else { return try CatalogueIndex(self, at: position) }
+        try index.advance(to: position, by: itemEdits)
+        return index
+    }
+
+    /// The keys of what the words and the beginning of the SKU find, in their order; nil where neither is asked for.
+    private func candidates(_ query: ItemSearch, _ words: [String]) throws(DatabaseError) -> [Int]?
+    {
+        var bySKU: [Int]?
+        if let prefix = query.skuPrefix, !prefix.isEmpty { bySKU = try keys(fromSKU: prefix) }
+        guard !words.isEmpty else { return bySKU.map(Self.ordered) }
+        let match = try TextMatch(words, isForgiving: query.isForgiving, in: self)
+        let titles = try prepare(
+            "SELECT rowid FROM item_search WHERE item_search MATCH ?1 ORDER BY rowid"
+        )
+        titles.bind(1, match.expression)
+        var found = try titles.integers()
+        if !match.prefixes.isEmpty {
+            for prefix in match.prefixes { found += try keys(fromSKU: prefix) }
+            found = Self.ordered(found)
+        }
+        return bySKU.map { found.filter(Set($0).contains) } ?? found
+    }
+
+    private func keys(fromSKU prefix: String) throws(DatabaseError) -> [Int] {
+        let statement = try prepare("SELECT key FROM item WHERE sku >= ?1 AND sku < ?2")
+        statement.bindPrefix(prefix, 1, 2)
+        return try statement.integers()
+    }
+
+    /// Each key once; one letter may begin all SKUs, which are slow to sort.
+    private static func ordered(_ keys: [Int]) -> [Int] {
+        var isThere = [Bool](repeating: false, count: (keys.max() ?? 0) + 1)
+        for key in keys { isThere[key] = true }
+        return isThere.indices.filter { isThere[$0] }
+    }
+}
+
+extension Statement {
+    /// The first column of all rows.
+    fileprivate func integers() throws(DatabaseError) -> [Int] {
+        var found: [Int] = []
+        while try step() { found.append(Int(integer(0))) }
+        return found
+    }
+}

@@ -1,0 +1,23 @@
+extension DatabaseFile {
+    /// Makes a store that nobody has open this cluster's, with another header; leaves one file, and it is durable.
+    package func adopt(
+        _ change: (inout DatabaseHeader) throws(DatabaseError) -> Void
+    ) throws(DatabaseError) {
+        try rewriteHeader(change)
+        try settle()
+        try FileOperations.syncContents(of: path)
+        try FileOperations.sync(containing: path)
+    }
+
+    private func rewriteHeader(
+        _ change: (inout DatabaseHeader) throws(DatabaseError) -> Void
+    ) throws(DatabaseError) {
+        let connection = try openForWriting(user: "adoption")
+        try requireStore(connection)
+        var header = try DatabaseHeader.read(connection)
+        try change(&header)
+        let statement = try connection.prepare(DatabaseHeader.update)
+        header.bind(to: statement, cluster: cluster)
+        try statement.run()
+    }
+}

@@ -1,0 +1,133 @@
+import Ledger
+
+/// Making a volume of the oldest rows. They never change, so no read transaction has to last.
+extension DatabaseReader {
+    private static let rowsPerLook = 1_024
+
+    /// Writes the next volume, if one is due, and unless the shelf would drop it at once; the database doesn't know of
+    /// it yet.
+    ///
+    /// `pause` is called between pieces of the work, and ends it with false.
+    ///
+    /// - Precondition: the cut has reached the end of the last volume.
+    package func sealVolume(pause: () -> Bool = { true }) throws(DatabaseError) -> SealedVolume? {
+        let horizon = try rows.retention().horizon
+        guard let (range, end) = try nextVolume(before: horizon) else { return nil }
+        var sealer = try VolumeSealer(
+            self,
+            shelf.wants(end.logTime, horizon: horizon) ? try VolumeDraft(on: shelf) : nil
+        )
+        var next = range.lowerBound
+        while next <= range.upperBound {
+            try snapshot { (reader) throws(DatabaseError) in
+                let found = try reader.journal(next...range.upperBound, limit: Self.rowsPerLook)
+                guard found.first?.sequence == next, let last = found.last,
+                    last.sequence - next == found.count - 1
+                else {
+                    throw DatabaseError(.corrupt, "rows of the journal from \(next) on are missing")
+                }
+                for row in found { try sealer.add(row) }
+                next = last.sequence + 1
+            }
+            // Not within the snapshot: the shelf may take long.
+            try sealer.writeFullBlocks()
+            guard pause() else { throw DatabaseError(.cancelled, "the volume was given up") }
+        }
+        let volume = try sealer.finish(range)
+        if sealer.draft == nil { try shelf.drop(through: range.upperBound) }
+        return SealedVolume(volume: volume, end: end)
+    }
+
+    /// Where it ends hangs on the rows alone, so every node makes the same volumes.
+    private func nextVolume(
+        before horizon: LogTime
+    ) throws(DatabaseError) -> (ClosedRange<UInt64>, JournalPoint)? {
+        try snapshot { (reader) throws(DatabaseError) in
+            let first = try rows.cut().sequence + 1
+            let last = try reader.header().ledger.journalSequence
+            guard first <= last else { return nil }
+            let day = try reader.place(of: first).logTime.midnight
+            guard day < horizon else { return nil }
+            let tomorrow = day.advanced(by: .days(1)).microseconds
+            let ofDay = try reader.firstRow(.time, from: tomorrow, through: last) - 1
+            let full = try reader.place(of: min(ofDay, first + limits.volumeRows - 1))
+            let end = try reader.firstRow(after: full.position, through: last) - 1
+            return (first...end, try reader.place(of: end))
+        }
+    }
+}
+
+/// Takes the rows of one volume.
+private struct VolumeSealer {
+    /// Nil: only the checksum is wanted.
+    let draft: VolumeDraft?
+    private let limits: DatabaseLimits
+    private let tracer: IndexTermExtractor
+    private var fates: DocumentFates
+    private var checksum: UInt32 = 0
+    private var traces: [JournalIndexEntry] = []
+    private var end = JournalPoint()
+    private var blocks: [VolumeFormat.Section: (bytes: [UInt8], number: UInt64)] = [:]
+    private var full: [(bytes: [UInt8], key: UInt64, end: JournalPoint)] = []
+
+    init(_ reader: DatabaseReader, _ draft: VolumeDraft?) throws(DatabaseError) {
+        self.draft = draft
+        limits = reader.limits
+        tracer = IndexTermExtractor(reader.hasher, reader.rows)
+        fates = try DocumentFates(reader.rows)
+    }
+
+    mutating func add(_ row: JournalRow) throws(DatabaseError) {
+        var bytes: [UInt8] = []
+        row.encode(into: &bytes)
+        checksum = CRC.of(bytes, after: checksum)
+        guard draft != nil else { return }
+        end = row.place
+        add(bytes, to: .rows)
+        for term in try tracer.terms(of: row) {
+            traces.append(JournalIndexEntry(term: term, sequence: row.sequence))
+        }
+        guard case .ends(let document, key: _) = try fates.follow(row) else { return }
+        bytes = []
+        document.outcome.encode(into: &bytes)
+        switch document {
+        case .reservation: add(bytes, to: .reservations)
+        case .transfer: add(bytes, to: .transfers)
+        // No table lists sales.
+        case .sale: break
+        }
+    }
+
+    mutating func finish(_ rows: ClosedRange<UInt64>) throws(DatabaseError) -> Volume {
+        let volume = Volume(rows: rows, checksum: checksum)
+        guard let draft else { return volume }
+        for section in [.rows, .reservations, .transfers] as [VolumeFormat.Section] {
+            closeBlock(of: section)
+        }
+        try writeFullBlocks()
+        IndexSort.sort(&traces)
+        try JournalIndexLeaf.pack(traces, base: rows.lowerBound, bytesMax: limits.pageBytes) {
+            (prefix, leaf) throws(DatabaseError) in
+            try draft.add(leaf, key: VolumeFormat.Section.leaves.key(prefix))
+        }
+        try draft.finish(as: volume)
+        try draft.shelve(as: volume)
+        return volume
+    }
+
+    mutating func writeFullBlocks() throws(DatabaseError) {
+        for block in full { try draft?.add(block.bytes, key: block.key, end: block.end) }
+        full = []
+    }
+
+    private mutating func add(_ record: [UInt8], to section: VolumeFormat.Section) {
+        blocks[section, default: ([], 0)].bytes.append(record: record)
+        if blocks[section]?.bytes.count ?? 0 >= limits.volumeBlockBytes { closeBlock(of: section) }
+    }
+
+    private mutating func closeBlock(of section: VolumeFormat.Section) {
+        guard let (bytes, number) = blocks[section], !bytes.isEmpty else { return }
+        full.append((bytes, section.key(section == .rows ? end.sequence : number), end))
+        blocks[section] = ([], number + 1)
+    }
+}

@@ -1,0 +1,67 @@
+import CChecksum
+import Ledger
+
+/// How much of its write-ahead log a database file has, noted beside the two.
+///
+/// SQLite drops what is behind the first damaged frame of a log, and reads the rest over the file. That is
+/// right as long as nothing of what it drops had been copied already; else pages of two times are mixed. This
+/// note tells the one from the other: it is there before a checkpoint copies the first page.
+struct CheckpointMarker: Equatable {
+    /// The log's own, so that a note isn't taken for one of another log.
+    var salts: UInt64
+    /// What has been copied is of this position at the latest.
+    var position: Position
+    /// The file alone is the store as of that position.
+    var isWhole: Bool
+
+    private static let magic: UInt32 = 0x4B43_5145  // "EQCK"
+    private static let version: UInt32 = 1
+
+    init(salts: UInt64, position: Position, isWhole: Bool) {
+        self.salts = salts
+        self.position = position
+        self.isWhole = isWhole
+    }
+
+    /// Replaces what is there, durably.
+    func write(to path: String) throws(DatabaseError) {
+        try FileOperations.write(encoded(), to: path)
+    }
+
+    /// The note that is there; nil for none, or one that isn't whole: then nothing is known.
+    static func read(_ path: String) throws(DatabaseError) -> CheckpointMarker? {
+        try FileOperations.read(path, at: 0, count: 64).flatMap { CheckpointMarker(decoding: $0) }
+    }
+
+    private func encoded() -> [UInt8] {
+        var bytes: [UInt8] = []
+        func append<Number: FixedWidthInteger>(_ number: Number) {
+            withUnsafeBytes(of: number.littleEndian) { bytes.append(contentsOf: $0) }
+        }
+        append(Self.magic)
+        append(Self.version)
+        append(salts)
+        append(position.rawValue)
+        append(isWhole ? 1 : 0 as UInt32)
+        append(bytes.withUnsafeBytes { estoque_crc32c(0, $0.baseAddress, $0.count) })
+        return bytes
+    }
+
+    private init?(decoding bytes: [UInt8]) {
+        guard bytes.count == 32 else { return nil }
+        let salts: UInt64 = Self.number(bytes, 8)
+        let position: UInt64 = Self.number(bytes, 16)
+        let isWhole: UInt32 = Self.number(bytes, 24)
+        self.init(salts: salts, position: Position(position), isWhole: isWhole == 1)
+        guard encoded() == bytes else { return nil }
+    }
+
+    private static func number<Number: FixedWidthInteger>(
+        _ bytes: [UInt8],
+        _ offset: Int
+    ) -> Number {
+        bytes.withUnsafeBytes {
+            Number(littleEndian: $0.loadUnaligned(fromByteOffset: offset, as: Number.self))
+        }
+    }
+}

@@ -1,0 +1,167 @@
+import CSQLite
+import Ledger
+
+/// Writes generations, each in one transaction with the position that it brings the store to.
+///
+/// Confined to one thread; it is the only writer of the file. After an error nothing of the
+/// generation is kept, and the same generation may be written again.
+package final class TransactionWriter {
+    let connection: Connection
+    private let rows: RowWriter
+    private let itemEdits: ItemEdits
+    private let identities: IdentityMerger
+    private let traces: JournalIndexWriter
+    private let cutter: JournalCutter
+    private let setHeader: Statement
+    private let cluster: String
+    private let begin: Statement
+    private let commit: Statement
+    private let rollback: Statement
+    package private(set) var header: DatabaseHeader
+
+    /// What is written beside the generations; it changes nothing that the rules can see.
+    package enum Chore: Sendable {
+        /// Lists a volume that was sealed.
+        case record(SealedVolume)
+        /// Takes some of the last volume's rows out.
+        case cut
+    }
+
+    init(_ connection: Connection, to file: DatabaseFile) throws(DatabaseError) {
+        let (reader, limits) = (try DatabaseReader(connection, to: file), file.limits)
+        itemEdits = file.itemEdits
+        cutter = JournalCutter(reader)
+        self.connection = connection
+        rows = try RowWriter(connection)
+        identities = try IdentityMerger(reader.rows, pageBytes: limits.pageBytes)
+        traces = try JournalIndexWriter(connection, limits)
+        setHeader = try connection.prepare(DatabaseHeader.update)
+        begin = try connection.prepare("BEGIN IMMEDIATE")
+        commit = try connection.prepare("COMMIT")
+        rollback = try connection.prepare("ROLLBACK")
+        (header, cluster) = try DatabaseHeader.readWithOwner(connection)
+        connection.countWalPages()
+        // Whoever writes tries again by itself, and looks meanwhile whether it is to end.
+        let patience = min(Int(limits.busyMilliseconds), limits.retryMilliseconds)
+        sqlite3_busy_timeout(connection.handle, Int32(patience))
+    }
+
+    /// Pages in the write-ahead log after the last generation.
+    package var walPages: Int { connection.walPages }
+
+    /// Commits generations in one transaction; durable once a checkpoint after it is complete.
+    ///
+    /// A row that several of them changed is written once, and pages that they share are too.
+    ///
+    /// - Precondition: they follow each other, and the last one that was written, in the order in
+    ///   which they were sealed.
+    package func write(_ generations: [WriteBatch]) throws(DatabaseError) {
+        guard let last = generations.last else { return }
+        let rowCount = generations.reduce(0) { $0 + $1.journal.rows.count }
+        precondition(
+            last.header.ledger.position >= header.ledger.position
+                && last.header.ledger.journalSequence
+                    == header.ledger.journalSequence + UInt64(rowCount),
+            "generations are written in order, and none is left out"
+        )
+        let tracesBefore = traces.mark
+        try begin.run()
+        do throws(DatabaseError) {
+            try writeRows(generations)
+            try write(last.header)
+            try connection.gatheringFrames(commit.run)
+        } catch {
+            // After some errors SQLite has rolled back already.
+            if connection.isInTransaction { try? rollback.run() }
+            traces.mark = tracesBefore
+            throw error
+        }
+        header = last.header
+    }
+
+    /// Does a chore in a transaction of its own.
+    package func perform(_ chore: Chore) throws(DatabaseError) {
+        try connection.transaction { () throws(DatabaseError) in
+            switch chore {
+            case .record(let sealed): try cutter.record(sealed)
+            case .cut: try cutter.cut()
+            }
+        }
+    }
+
+    private func writeRows(_ generations: [WriteBatch]) throws(DatabaseError) {
+        for generation in generations {
+            try rows.write(generation.journal)
+            try traces.note(generation)
+            try rows.write(generation.items)
+            itemEdits.note(generation.items, at: generation.header.ledger.position)
+            for row in generation.locations { try rows.write(row) }
+        }
+        try writeLevels(generations)
+        for row in Self.newest(generations.map(\.reservations), by: \.key) {
+            try rows.write(row)
+        }
+        for row in Self.newest(generations.map(\.documents), by: \.key) { try rows.write(row) }
+        for row in Self.newest(generations.map(\.offers), by: \.key.rawValue) {
+            try rows.write(row)
+        }
+        try rows.write(Self.newest(generations.map(\.storeRecords), by: \.key))
+        for row in Self.newest(generations.map(\.holds), by: \.chunk) { try rows.write(row) }
+        for generation in generations {
+            if !generation.identities.isEmpty {
+                try identities.note(generation.identities, row: generation.pendingRow)
+            }
+            if let slice = generation.merge {
+                try identities.merge(slice, forgotten: generation.forgottenRows)
+            }
+        }
+        if let last = generations.last {
+            try traces.settle(through: last.header.ledger.journalSequence)
+        }
+    }
+
+    /// Appends what changed, before any level's own row is written: what is dropped is in those rows.
+    private func writeLevels(_ generations: [WriteBatch]) throws(DatabaseError) {
+        var later = Set<LevelKey>()
+        var kept: [(changes: [WriteBatch.LevelRow], from: UInt64)] = []
+        for generation in generations.reversed() {
+            let changes = generation.levels.filter { !later.contains($0.key) }
+            // They move up to the last numbers of their generation: none is dropped sooner than it would have been.
+            let from = generation.firstLevelNumber + UInt64(generation.levels.count - changes.count)
+            kept.append((changes, from))
+            if kept.count < generations.count { later.formUnion(changes.lazy.map(\.key)) }
+        }
+        for (changes, from) in kept.reversed() { try rows.append(changes, from: from) }
+        let own = generations.flatMap { [$0.newLevels, $0.settledLevels] }
+        try rows.write(Self.newest(own, by: \.key.rawValue))
+        if let last = generations.last { try rows.dropLevels(through: last.settledLevelNumber) }
+    }
+
+    /// The newest row under each key, by key: neighbours share pages, so each page is visited once.
+    private static func newest<Row, Key: Comparable>(
+        _ parts: [[Row]],
+        by key: (Row) -> Key
+    ) -> [Row] {
+        // What is sorted is small; the rows themselves are not.
+        var order: [(key: Key, part: Int32, index: Int32)] = []
+        order.reserveCapacity(parts.reduce(0) { $0 + $1.count })
+        for (part, rows) in parts.enumerated() {
+            for (index, row) in rows.enumerated() {
+                order.append((key(row), Int32(part), Int32(index)))
+            }
+        }
+        order.sort { ($0.key, $0.part) < ($1.key, $1.part) }
+        var newest: [Row] = []
+        newest.reserveCapacity(order.count)
+        for (place, entry) in order.enumerated() {
+            let isLast = place + 1 == order.count || order[place + 1].key != entry.key
+            if isLast { newest.append(parts[Int(entry.part)][Int(entry.index)]) }
+        }
+        return newest
+    }
+
+    private func write(_ header: DatabaseHeader) throws(DatabaseError) {
+        header.bind(to: setHeader, cluster: cluster)
+        try setHeader.run()
+    }
+}

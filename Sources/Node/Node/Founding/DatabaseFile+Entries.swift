@@ -1,0 +1,48 @@
+package import Ledger
+package import LedgerDatabase
+package import Raft
+
+extension DatabaseFile {
+    /// Entries between two checkpoints, which closing the database makes.
+    private static let entriesAtOnce = 250_000
+
+    /// Applies entries to a database that no node has open.
+    ///
+    /// - Parameters:
+    ///   - entries: Gives some that begin at an index, and none at the end.
+    ///   - answered: Receives the ledger's answer to each request.
+    /// - Throws: What `entries` does, or why they can't be applied.
+    package func apply(
+        _ entries: (LogIndex) throws -> [Entry],
+        answered: (LogIndex, Answer) -> Void = { _, _ in }
+    ) throws {
+        while try applySome(entries, answered) {}
+    }
+
+    /// False at the end.
+    private func applySome(
+        _ entries: (LogIndex) throws -> [Entry],
+        _ answered: (LogIndex, Answer) -> Void
+    ) throws -> Bool {
+        var state = try openState()
+        let writer = try openWriter()
+        var changes = LedgerChanges()
+        var membership = writer.header.membership
+        var count = 0
+        while count < Self.entriesAtOnce {
+            let some = try entries(LogIndex(state.header.position.rawValue).next)
+            guard let last = some.last else { return false }
+            for entry in some {
+                let effect = try state.take(entry, changes: &changes)
+                if let answer = effect.answer { answered(entry.index, answer) }
+                if let members = effect.members { membership = Membership.encode(members) }
+            }
+            changes.removeAll()
+            let generation = state.seal(term: last.term.rawValue, membership: membership)
+            try writer.write([generation])
+            state.committed(through: generation.number)
+            count += some.count
+        }
+        return true
+    }
+}

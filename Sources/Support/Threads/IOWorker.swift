@@ -1,0 +1,47 @@
+/// A thread for calls that may never return, such as those to a disk that another machine shares.
+///
+/// Nothing gets a thread out of such a call, but whoever has sent this one can give up. Calls are made in their order,
+/// those that were given up too.
+package final class IOWorker: Sendable {
+    private struct State {
+        var waiting: [@Sendable () -> Void] = []
+        /// Of the call that is under way.
+        var begunAt: ContinuousClock.Instant?
+        var isDismissed = false
+    }
+
+    private let state = Monitor(State())
+    private let patience: Duration
+
+    package init(name: String, patience: Duration) {
+        self.patience = patience
+        PlatformThread(name: name) { [state] in
+            while let call = state.wait(Self.next) { call() }
+        }
+    }
+
+    deinit { state.update { $0.isDismissed = true } }
+
+    /// Nil when it takes too long; and at once, without the call, while an earlier one does.
+    package func call<R: Sendable>(_ body: @escaping @Sendable () -> R) -> R? {
+        if let begunAt = state.current.begunAt, begunAt + patience <= .now { return nil }
+        let answer = Monitor<R?>(nil)
+        later {
+            let value = body()
+            answer.update { $0 = value }
+        }
+        return answer.wait(timeout: patience) { $0 }
+    }
+
+    /// For a call that must be made however late, and that nobody waits for.
+    package func later(_ body: @escaping @Sendable () -> Void) {
+        state.update { $0.waiting.append(body) }
+    }
+
+    /// Something once there is a call, or none will come.
+    private static func next(_ state: inout State) -> (@Sendable () -> Void)?? {
+        state.begunAt = state.waiting.isEmpty ? nil : .now
+        if !state.waiting.isEmpty { return state.waiting.removeFirst() }
+        return state.isDismissed ? .some(nil) : nil
+    }
+}

@@ -1,0 +1,36 @@
+import TestSupport
+import Testing
+import Threads
+
+struct CourierTests {
+    @Test func `a call that hangs is given up, none is made behind it, and the order is kept`()
+        async throws
+    {
+        let courier = IOWorker(name: "test", patience: .milliseconds(20))
+        let (isLetGo, made) = (Monitor(false), Monitor<[String]>([]))
+        let hung: Void? = courier.call {
+            made.update { $0.append("hung") }
+            isLetGo.wait { $0 ? () : nil }
+        }
+        #expect(hung == nil)
+        try await eventually("the call has begun") { !made.current.isEmpty }
+        try await Task.sleep(for: .milliseconds(20))
+        let refused: Void? = courier.call { made.update { $0.append("refused") } }
+        #expect(refused == nil)
+        courier.later { made.update { $0.append("later") } }
+        isLetGo.update { $0 = true }
+        try await eventually("it answers again") { courier.call { 7 } == 7 }
+        #expect(made.current == ["hung", "later"])
+    }
+
+    @Test func `what was left for later is done when the courier is gone`() async throws {
+        let (isLetGo, isDone) = (Monitor(false), Monitor(false))
+        do {
+            let courier = IOWorker(name: "test", patience: .zero)
+            courier.later { isLetGo.wait { $0 ? () : nil } }
+            courier.later { isDone.update { $0 = true } }
+        }
+        isLetGo.update { $0 = true }
+        try await eventually("it is done") { isDone.current }
+    }
+}
