@@ -203,7 +203,10 @@ let testing: [Target] = [
         ]
     ),
     tests("LedgerTests", imports: ["Ledger", "TestSupport"]),
-    tests("NetSupportTests", imports: ["NetSupport", "TestSupport", .nioCore, .nioEmbedded]),
+    tests(
+        "NetSupportTests",
+        imports: ["NetSupport", "TestSupport", .nioCore, .nioEmbedded, .nioPosix]
+    ),
     tests(
         "NodeRPCTests",
         imports: [

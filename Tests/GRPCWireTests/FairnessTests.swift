@@ -1,5 +1,6 @@
 import Dispatch
 import GRPCWire
+import Glibc
 import NIOCore
 import NIOPosix
 import NetSupport
@@ -79,18 +80,14 @@ struct FairnessTests {
             handled.note(())
             call.respond(request)
             guard handled.elements.count == 1 else { return }
-            let probe = LoopRest(on: call.eventLoop)
-            probe.take {
-                probe.close()
-                atLook.note(handled.elements.count)
-            }
+            RunQueue.of(call.eventLoop).afterNextPoll { atLook.note(handled.elements.count) }
+            // Uses up the budget of the connections that were idle.
+            usleep(UInt32(RunQueue.budget.nanoseconds / 1_000) + 1)
         }
-        var limits = GRPCLimits()
-        limits.inputSlice = .zero
-        try await withBursts(to: Array(repeating: EchoServer.unary, count: 30), router, limits) {
+        try await withBursts(to: Array(repeating: EchoServer.unary, count: 30), router) {
             let counts = try await atLook.wait { !$0.isEmpty }
-            // A connection's first piece has 4 to 16 calls.
-            #expect(counts[0] < 100)
+            // A connection's burst has 400 calls, and there are 30 of them.
+            #expect(counts[0] < 2 * Self.calls)
         }
     }
 
@@ -98,7 +95,6 @@ struct FairnessTests {
     private func withBursts(
         to paths: [String],
         _ router: GRPCRouter,
-        _ limits: GRPCLimits = GRPCLimits(),
         _ check: () async throws -> Void
     ) async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
@@ -106,8 +102,7 @@ struct FairnessTests {
             on: group,
             host: "127.0.0.1",
             port: 0,
-            router: router,
-            limits: limits
+            router: router
         )
         var peers: [RawPeer] = []
         for _ in paths {

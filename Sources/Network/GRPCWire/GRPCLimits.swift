@@ -30,8 +30,6 @@ package struct GRPCLimits: Sendable {
     package var bufferBytesMax = BufferBudget.usualBytes
     /// A call is called unwritable while more than this waits on its stream.
     package var streamOutputHighWaterBytes = 256 * 1_024
-    /// So long a server's loop works on what its connections have received before it looks at its sockets again.
-    package var inputSlice = TimeAmount.milliseconds(2)
     /// Calls that wait in a client for a free stream.
     package var queuedCallsMax = 10_000
     /// The number of a client's first stream, an odd one; tests begin near the last, which a busy client reaches in a day.

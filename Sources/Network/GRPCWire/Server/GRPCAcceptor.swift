@@ -50,6 +50,5 @@ package struct GRPCAcceptor: Sendable {
     package func shutdown(within grace: TimeAmount) async {
         connections.drain(cutOffAfter: grace)
         await connections.waitUntilEmpty()
-        connections.closeTurns()
     }
 }

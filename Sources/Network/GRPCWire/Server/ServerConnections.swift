@@ -24,7 +24,7 @@ final class ServerConnections: Sendable {
         /// Beyond the places: they get one with a call, or are told so and closed.
         var turnedAway: Set<ObjectIdentifier> = []
         /// Of each loop that has had a connection.
-        var turns: [ObjectIdentifier: NIOLoopBound<InputTurns>] = [:]
+        var inputGroups: [ObjectIdentifier: NIOLoopBound<WaitingInput.Groups>] = [:]
         var nextNumber: UInt64 = 0
         var isDraining = false
         var waiters: [CheckedContinuation<Void, Never>] = []
@@ -74,7 +74,7 @@ final class ServerConnections: Sendable {
             try prepare?(channel)
             let door: [any ChannelHandler] = [
                 VisitorHandler(holding: wire.coalescer),
-                WaitingInput(taking: turns(on: channel.eventLoop, slice: limits.inputSlice)),
+                WaitingInput(in: inputGroups(on: channel.eventLoop)),
             ]
             try channel.pipeline.syncOperations.addHandlers(door + WirePipeline.handlers(for: wire))
             wire.owner = connection
@@ -84,11 +84,11 @@ final class ServerConnections: Sendable {
         }
     }
 
-    private func turns(on eventLoop: any EventLoop, slice: TimeAmount) -> InputTurns {
+    private func inputGroups(on eventLoop: any EventLoop) -> WaitingInput.Groups {
         let key = ObjectIdentifier(eventLoop)
-        if let known = state.withLock({ $0.turns[key] }) { return known.value }
-        let new = NIOLoopBound(InputTurns(on: eventLoop, slice: slice), eventLoop: eventLoop)
-        state.withLock { $0.turns[key] = new }
+        if let known = state.withLock({ $0.inputGroups[key] }) { return known.value }
+        let new = NIOLoopBound(WaitingInput.Groups(on: eventLoop), eventLoop: eventLoop)
+        state.withLock { $0.inputGroups[key] = new }
         return new.value
     }
 
@@ -146,15 +146,6 @@ final class ServerConnections: Sendable {
             }
             if isEmpty { continuation.resume() }
         }
-    }
-
-    /// Once no connection is left.
-    func closeTurns() {
-        let all = state.withLock { state in
-            defer { state.turns = [:] }
-            return Array(state.turns.values)
-        }
-        for turns in all { turns.eventLoop.execute { turns.value.close() } }
     }
 }
 

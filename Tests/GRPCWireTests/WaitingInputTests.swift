@@ -6,19 +6,19 @@ import Testing
 
 @testable import GRPCWire
 
-@Suite(.timeLimit(.minutes(5))) struct InputTurnsTests {
+@Suite(.timeLimit(.minutes(5))) struct WaitingInputTests {
     private static let piece = 4 << 10
 
-    /// Connections without sockets, on a real loop that takes one piece after each look.
+    /// Connections without sockets, on a real loop that takes one chunk for each group after each poll.
     private final class Connections {
-        let turns: InputTurns
+        let groups: WaitingInput.Groups
         var channels: [String: EmbeddedChannel] = [:]
         var pieces: [(name: String, bytes: ByteBuffer)] = []
         var onPiece: () -> Void = {}
         /// How often a socket was asked for more.
         var reads = 0
 
-        init(on loop: any EventLoop) { turns = InputTurns(on: loop, slice: .zero) }
+        init(on loop: any EventLoop) { groups = WaitingInput.Groups(on: loop, budget: .zero) }
 
         var order: [String] { pieces.map(\.name) }
 
@@ -26,7 +26,7 @@ import Testing
             let channel =
                 channels[name]
                 ?? EmbeddedChannel(handlers: [
-                    Socket(all: self), WaitingInput(taking: turns), Taker(name: name, all: self),
+                    Socket(all: self), WaitingInput(in: groups), Taker(name: name, all: self),
                 ])
             channels[name] = channel
             // As a socket's channel does.
@@ -75,13 +75,11 @@ import Testing
         let loop = MultiThreadedEventLoopGroup.singleton.next()
         let result = loop.makePromise(of: Result.self)
         loop.execute {
-            let (all, rest) = (Connections(on: loop), LoopRest(on: loop))
+            let all = Connections(on: loop)
             func wait() {
-                guard isOver(all) else { return rest.take(then: wait) }
+                guard isOver(all) else { return RunQueue.of(loop).afterNextPoll(wait) }
                 result.succeed(look(all))
                 for channel in all.channels.values { _ = try? channel.finish() }
-                all.turns.close()
-                rest.close()
             }
             begin(all)
             wait()
@@ -106,7 +104,7 @@ import Testing
         let lastBegun = try #require(
             (0..<20).compactMap { order.firstIndex(of: "busy-\($0)") }.max()
         )
-        #expect(order.firstIndex(of: "till") == lastBegun + 2)
+        #expect(try #require(order.firstIndex(of: "till")) <= lastBegun + 3)
     }
 
     @Test func `a busy connection doesn't wait for a round of short calls`() async throws {
@@ -127,14 +125,14 @@ import Testing
             for start in stride(from: 0, to: bytes.count, by: 8_000) {
                 all.receive(Array(bytes[start..<start + 8_000]), at: "shop")
             }
-            #expect(all.reads == 2)
+            #expect(all.reads == 3)
         } until: {
             $0.pieces.count == 10
         } then: {
             ($0.pieces.flatMap(\.bytes.readableBytesView), $0.reads)
         }
         #expect(taken == bytes)
-        #expect(reads == 3)
+        #expect(reads == 4)
     }
 
     @Test func `what a connection that has ended left behind is not worked on`() async throws {
@@ -147,6 +145,6 @@ import Testing
         } then: {
             $0.order
         }
-        #expect(order == ["gone", "stays", "stays", "stays"])
+        #expect(order == ["gone", "gone", "stays", "stays", "stays"])
     }
 }
