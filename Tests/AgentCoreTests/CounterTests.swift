@@ -36,23 +36,23 @@ import Testing
             shop.restart()
         }
         #expect(numbers == ["shop-261225-1", nil, nil, nil, "shop-261225-2", "shop-261226-1"])
-        let takings = AgentWalk.whole(from: Takings()) { shop.core.addTakings(of: "261225", &$0) }
+        let takings = AgentScan.whole(from: Takings()) { shop.core.addTakings(of: "261225", &$0) }
         #expect(takings.sales == 2 && takings.taken.map(\.amount) == [1_000])
-        shop.mend()
+        shop.reconnect()
         #expect(shop.level().onHand == 94)
         shop.expectAgreement()
     }
 
     @Test func `a receipt is found for a hundred days`() {
         var settings = AgentSettings()
-        settings.factsKept = 2
+        settings.retainedFactsMin = 2
         var shop = Shop(settings: settings)
-        shop.clock.wall = shop.core.head.heard
+        shop.clock.wall = shop.core.head.lastSeenTime
         let receipt = shop.ask(two) { $0.payment = cash(500) }.receipt
         #expect(receipt != nil)
         for kept in [receipt, nil] {
             for _ in 0..<9 {
-                shop.centre.pass(10 * 86_400_000)
+                shop.cluster.pass(10 * 86_400_000)
                 shop.sell(1)
             }
             #expect(shop.core.receipt(named: SaleID(unchecked: "261225-1")) == kept)
@@ -67,7 +67,7 @@ import Testing
         #expect(shop.ask(all).refusal?.reason == .insufficientStock)
         let receipt = shop.ask(all) { $0.isInHand = true }.receipt
         #expect(receipt?.lines.map(\.overdrawn) == [isCutOff ? 93 : 1])
-        shop.mend()
+        shop.reconnect()
         #expect(shop.level().onHand == -1)
     }
 
@@ -94,17 +94,17 @@ import Testing
         var shop = Shop()
         var edit = UpsertLocation(id: Shop.location, name: "Porto")
         edit.quantityBound = 50
-        shop.centre.apply(edit.command)
+        shop.cluster.apply(edit.command)
         shop.handle([.described(edit.edited(nil))])
         shop.cut()
         shop.restart()
         let much = Command.receive(Receive(lines: [Shop.line(51)]))
         let refusal = Refusal.quantityUnusual(Shop.tea, Shop.location, bound: 50)
-        #expect(shop.centre.apply(much) == .refused(refusal))
+        #expect(shop.cluster.apply(much) == .refused(refusal))
         #expect(shop.ask(much).refusal == refusal)
         shop.ask(.receive(Receive(lines: [Shop.line(50)])))
         shop.ask(.receive(Receive(lines: [Shop.line(51)], really: true)))
-        shop.mend()
+        shop.reconnect()
         #expect(shop.level().onHand == 201)
     }
 }

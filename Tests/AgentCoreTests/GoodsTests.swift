@@ -14,9 +14,9 @@ struct GoodsTests {
         shop.cut()
         #expect(shop.sell(9, Shop.cup).refusal != nil)
         #expect(shop.ask(.receive(Receive(lines: [Shop.line(5, Shop.cup)]))).receipt != nil)
-        #expect(shop.stock(Shop.cup).rights == 13)
+        #expect(shop.stock(Shop.cup).usableAllotment == 13)
         #expect(shop.sell(13, Shop.cup).receipt?.lines.map(\.overdrawn) == [0])
-        shop.mend()
+        shop.reconnect()
         #expect(shop.level(Shop.cup).onHand == 2)
         shop.expectAgreement()
     }
@@ -26,16 +26,19 @@ struct GoodsTests {
         var shop = Shop()
         shop.cut()
         shop.ask(.adjust(Adjust(lines: [Shop.line(-2)], reason: reason)))
-        #expect(shop.stock().rights == 6)
+        #expect(shop.stock().usableAllotment == 6)
         shop.ask(.markUnavailable(MarkUnavailable(lines: [Shop.line(3)], reason: reason)))
-        #expect(shop.stock().rights == 3)
+        #expect(shop.stock().usableAllotment == 3)
         #expect(shop.stock().unavailable == 3)
         shop.ask(.writeOff(WriteOff(lines: [Shop.line(2)], reason: reason)))
-        #expect(shop.stock().rights == 3, "what is written off had given its rights before")
+        #expect(
+            shop.stock().usableAllotment == 3,
+            "what is written off had given its rights before"
+        )
         #expect(shop.stock().onHand == 96)
         shop.ask(.adjust(Adjust(lines: [Shop.line(-20)], reason: reason)))
-        #expect(shop.stock().rights == 0)
-        shop.mend()
+        #expect(shop.stock().usableAllotment == 0)
+        shop.reconnect()
         #expect(shop.level().available >= 0)
         shop.expectAgreement()
     }
@@ -75,11 +78,11 @@ struct GoodsTests {
         let line = CountLine(sku: Shop.tea, location: Shop.location, counted: 95, book: 0)
         let command = Command.count(Count(lines: [line]))
         #expect(shop.ask(command, countsAgainstBook: true).receipt?.lines.map(\.onHand) == [95])
-        #expect(shop.stock().rights == 3, "the two that are missing are the agent's")
+        #expect(shop.stock().usableAllotment == 3, "the two that are missing are the agent's")
         let more = CountLine(sku: Shop.tea, location: Shop.location, counted: 99, book: 95)
         shop.ask(.count(Count(lines: [more])))
-        #expect(shop.stock().rights == 7)
-        shop.mend()
+        #expect(shop.stock().usableAllotment == 7)
+        shop.reconnect()
         #expect(shop.level().onHand == 99)
         shop.expectAgreement()
     }
@@ -105,19 +108,19 @@ struct GoodsTests {
             )
         }
         #expect(shop.ask(back(2, .restock)).receipt != nil)
-        #expect(shop.stock().rights == 6)
+        #expect(shop.stock().usableAllotment == 6)
         #expect(shop.ask(back(1, .damaged)).receipt != nil)
-        #expect(shop.stock().rights == 6)
+        #expect(shop.stock().usableAllotment == 6)
         #expect(shop.stock().unavailable == 1)
         guard case .exceedsSoldQuantity(let excess)? = shop.ask(back(2, .restock)).refusal else {
             Issue.record("taken back twice")
             return
         }
         #expect(excess.map(\.available) == [1])
-        shop.mend()
+        shop.reconnect()
         #expect(shop.level().onHand == 99)
         #expect(shop.level().unavailable == 1)
-        #expect(shop.centre.conflicts.isEmpty)
+        #expect(shop.cluster.conflicts.isEmpty)
         shop.expectAgreement()
     }
 
@@ -132,9 +135,9 @@ struct GoodsTests {
             )
         )
         #expect(shop.ask(command).receipt != nil)
-        shop.mend()
+        shop.reconnect()
         #expect(shop.level().onHand == 101)
-        #expect(shop.centre.conflicts.map(\.kind) == [.unmatched])
+        #expect(shop.cluster.conflicts.map(\.kind) == [.unmatched])
         #expect(shop.core.counts.conflicts == 1)
         shop.expectAgreement()
     }
@@ -143,7 +146,7 @@ struct GoodsTests {
     func handsOver() {
         var shop = Shop()
         let id = ReservationID(unchecked: "order-1")
-        shop.centre.apply(
+        shop.cluster.apply(
             .reserve(
                 Reserve(
                     reservation: id,
@@ -157,7 +160,7 @@ struct GoodsTests {
         #expect(shop.core.pickUps(limit: 9).map(\.id) == [id])
         shop.cut()
         #expect(shop.ask(.fulfill(Fulfill(reservation: id))).receipt != nil)
-        #expect(shop.stock().rights == 8, "a pick-up is promised to its customer already")
+        #expect(shop.stock().usableAllotment == 8, "a pick-up is promised to its customer already")
         #expect(shop.core.pickUps(limit: 9).first?.lines.map(\.open) == [0])
         #expect(shop.ask(.fulfill(Fulfill(reservation: id))).refusal != nil)
         let other = ReservationID(unchecked: "order-2")
@@ -165,7 +168,7 @@ struct GoodsTests {
             shop.ask(.fulfill(Fulfill(reservation: other))).refusal
                 == .reservationNotFound(other)
         )
-        shop.mend()
+        shop.reconnect()
         #expect(shop.core.pickUps(limit: 9).isEmpty)
         #expect(shop.level().reserved == 0)
         shop.expectAgreement()
@@ -176,7 +179,7 @@ struct GoodsTests {
         var shop = Shop()
         let out = TransferID(unchecked: "out")
         let back = TransferID(unchecked: "back")
-        shop.centre.apply(
+        shop.cluster.apply(
             .receive(
                 Receive(lines: [
                     StockLine(sku: Shop.tea, location: depot, quantity: 10)
@@ -184,7 +187,7 @@ struct GoodsTests {
             )
         )
         for (id, from, to) in [(out, Shop.location, depot), (back, depot, Shop.location)] {
-            shop.centre.apply(
+            shop.cluster.apply(
                 .createTransfer(
                     CreateTransfer(
                         transfer: id,
@@ -200,20 +203,20 @@ struct GoodsTests {
         let tooMuch = ShipTransfer(transfer: out, lines: [ItemLine(sku: Shop.tea, quantity: 4)])
         #expect(shop.ask(.shipTransfer(tooMuch)).refusal != nil)
         #expect(shop.ask(.shipTransfer(ShipTransfer(transfer: out))).receipt != nil)
-        #expect(shop.stock().rights == 5)
+        #expect(shop.stock().usableAllotment == 5)
         #expect(shop.ask(.shipTransfer(ShipTransfer(transfer: out))).refusal != nil)
-        shop.centre.apply(.shipTransfer(ShipTransfer(transfer: back)))
+        shop.cluster.apply(.shipTransfer(ShipTransfer(transfer: back)))
         let arrival = ReceiveTransfer(
             transfer: back,
             lines: [ArrivalLine(sku: Shop.tea, ok: 2, rejected: 1)]
         )
         // The copy doesn't know yet that they were shipped; they are here all the same.
         #expect(shop.ask(.receiveTransfer(arrival)).receipt != nil)
-        #expect(shop.stock().rights == 7)
+        #expect(shop.stock().usableAllotment == 7)
         #expect(shop.stock().unavailable == 1)
         #expect(shop.ask(.receiveTransfer(arrival)).refusal != nil)
-        shop.mend()
-        #expect(shop.centre.conflicts.isEmpty)
+        shop.reconnect()
+        #expect(shop.cluster.conflicts.isEmpty)
         #expect(shop.level().onHand == 100)
         shop.expectAgreement()
     }
@@ -224,7 +227,7 @@ struct GoodsTests {
         let sku = SKU(unchecked: "NEW")
         #expect(shop.ask(.receive(Receive(lines: [Shop.line(3, sku)]))).receipt != nil)
         #expect(shop.sell(1, sku).refusal == .itemNotFound(sku))
-        #expect(shop.centre.conflicts.map(\.kind) == [.unknownItem])
+        #expect(shop.cluster.conflicts.map(\.kind) == [.unknownItem])
     }
 
     @Test("Requests that make no sense are told so, and not remembered")

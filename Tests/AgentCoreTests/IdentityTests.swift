@@ -18,7 +18,7 @@ struct IdentityTests {
         shop.restart()
         shop.settle()
         #expect(shop.sell(1) == .unavailable(.frozen(.oldCopy)))
-        #expect(shop.centre.conflicts.isEmpty, "nothing was told that could be another chain")
+        #expect(shop.cluster.conflicts.isEmpty, "nothing was told that could be another chain")
     }
 
     @Test("Two clones that both sold are found out when the second speaks")
@@ -28,13 +28,13 @@ struct IdentityTests {
         let clone = shop.core.rows
         shop.sell(2)
         let first = shop.core.rows
-        shop.mend()
+        shop.reconnect()
         shop.cut()
         shop.restart(from: clone)
         shop.sell(2)
-        shop.mend()
+        shop.reconnect()
         #expect(shop.core.head.frozen == .forked)
-        #expect(shop.centre.agent(Shop.location)?.lastSequence == first.fact(1)?.sequence)
+        #expect(shop.cluster.agent(Shop.location)?.lastSequence == first.fact(1)?.sequence)
         #expect(shop.level().onHand == 98, "nothing of the clone was swallowed or booked")
     }
 
@@ -45,7 +45,7 @@ struct IdentityTests {
         other.restart()
         other.settle()
         other.sell(1)
-        shop.centre = other.centre
+        shop.cluster = other.cluster
         shop.settle()
         #expect(shop.core.head.frozen == .oldCopy)
     }
@@ -57,14 +57,14 @@ struct IdentityTests {
         other.restart()
         other.settle()
         other.sell(1)
-        shop.centre = other.centre
+        shop.cluster = other.cluster
         shop.calls = []
         shop.clock.steady = Milliseconds(shop.clock.steady.rawValue + 6_000)
         shop.handle([.tick])
         let head = shop.calls.first
         #expect(head != nil)
         if let head {
-            shop.handle([.answered(call: head.id, shop.centre.answer(head.question))])
+            shop.handle([.answered(call: head.id, shop.cluster.answer(head.payload))])
         }
         #expect(shop.core.head.frozen == .oldCopy)
     }
@@ -97,7 +97,7 @@ struct IdentityTests {
         shop.restart(from: old)
         shop.settle()
         #expect(shop.core.head.frozen == .taken)
-        #expect(LedgerAudit.check(shop.centre.state).isEmpty)
+        #expect(LedgerAudit.check(shop.cluster.state).isEmpty)
     }
 
     @Test("A store that the ledger has frozen freezes its agent")
@@ -106,7 +106,7 @@ struct IdentityTests {
         shop.cut()
         let clone = shop.core.rows
         shop.sell(1)
-        shop.mend()
+        shop.reconnect()
         let right = shop.core.rows
         shop.cut()
         shop.restart(from: clone)
@@ -122,11 +122,11 @@ struct IdentityTests {
             facts: row.map { [$0] } ?? [],
             completeThrough: nil
         )
-        _ = shop.centre.answer(.submit(submission))
+        _ = shop.cluster.answer(.submit(submission))
         shop.restart(from: right)
-        shop.mend()
+        shop.reconnect()
         #expect(shop.core.head.frozen == .storeFrozen)
-        #expect(shop.centre.conflicts.map(\.kind) == [.fork])
+        #expect(shop.cluster.conflicts.map(\.kind) == [.fork])
     }
 
     @Test(
@@ -135,35 +135,35 @@ struct IdentityTests {
     func tellsAgain() {
         var shop = Shop()
         shop.sell(1)
-        let backup = shop.centre
+        let backup = shop.cluster
         shop.sell(20)
         shop.ask(.receive(Receive(lines: [Shop.line(4)])))
         #expect(shop.core.head.outboxDepth == 0)
         shop.cut()
-        shop.centre = backup
-        shop.isWired = true
+        shop.cluster = backup
+        shop.isConnected = true
         shop.handle([.connected(to: nil)])
         #expect(shop.core.head.frozen == nil)
         shop.settle()
         #expect(shop.level().onHand == 83)
-        #expect(shop.core.head.rightsUnknownThrough == nil)
+        #expect(shop.core.head.allotmentsUnknownThrough == nil)
         shop.expectAgreement()
     }
 
     @Test("While the rights are unknown nothing is sold on them")
     func waitsForRights() {
         var shop = Shop()
-        let backup = shop.centre
+        let backup = shop.cluster
         shop.sell(1)
         shop.cut()
-        shop.centre = backup
-        shop.isWired = true
+        shop.cluster = backup
+        shop.isConnected = true
         shop.handle([.connected(to: nil)])
         let register = shop.calls.removeFirst()
-        let answer = shop.centre.answer(register.question)
+        let answer = shop.cluster.answer(register.payload)
         shop.handle([.answered(call: register.id, answer)])
-        #expect(shop.core.head.rightsUnknownThrough == 2 || shop.stock().rights == 0)
-        #expect(shop.stock().rights == 0)
+        #expect(shop.core.head.allotmentsUnknownThrough == 2 || shop.stock().usableAllotment == 0)
+        #expect(shop.stock().usableAllotment == 0)
         shop.settle()
         #expect(shop.sell(1).receipt != nil)
         shop.expectAgreement()
@@ -174,16 +174,16 @@ struct IdentityTests {
         var shop = Shop()
         shop.handle([.connected(to: Reference(unchecked: "first"))])
         shop.settle()
-        let backup = shop.centre
+        let backup = shop.cluster
         // Granted after the backup, so unknown to the restored ledger.
         let ticket = shop.begin(.sell(Sell(lines: [Shop.line(30)])))
         let grant = shop.calls.removeFirst()
-        shop.handle([.answered(call: grant.id, shop.centre.answer(grant.question))])
+        shop.handle([.answered(call: grant.id, shop.cluster.answer(grant.payload))])
         #expect(shop.answers[ticket].receipt != nil)
         shop.calls = []
         shop.cut()
-        shop.centre = backup
-        shop.isWired = true
+        shop.cluster = backup
+        shop.isConnected = true
         shop.handle([.connected(to: Reference(unchecked: "second"))])
         shop.settle()
         #expect(shop.core.head.cluster == Reference(unchecked: "second"))

@@ -6,9 +6,9 @@ import Testing
 
 @Suite("The outbox")
 struct OutboxTests {
-    private func submissions(_ calls: [CentreCall]) -> [OutboxSubmission] {
+    private func submissions(_ calls: [ClusterCall]) -> [OutboxSubmission] {
         calls.compactMap { call in
-            if case .submit(let submission) = call.question { submission } else { nil }
+            if case .submit(let submission) = call.payload { submission } else { nil }
         }
     }
 
@@ -21,19 +21,19 @@ struct OutboxTests {
         shop.cut()
         for _ in 0..<9 { shop.sell(1) }
         shop.expectRest()
-        shop.isWired = true
+        shop.isConnected = true
         shop.handle([.connected(to: nil)])
         let register = shop.calls.removeFirst()
-        shop.handle([.answered(call: register.id, shop.centre.answer(register.question))])
+        shop.handle([.answered(call: register.id, shop.cluster.answer(register.payload))])
         shop.expectRest()
         let sent = submissions(shop.calls)
         #expect(sent.map(\.firstSequence) == [1, 3, 5, 7])
         #expect(sent.map(\.facts.count) == [2, 2, 2, 2])
         #expect(sent.allSatisfy { $0.completeThrough == nil })
         // The ledger has little room now.
-        shop.calls.removeAll { if case .submit = $0.question { false } else { true } }
+        shop.calls.removeAll { if case .submit = $0.payload { false } else { true } }
         let first = shop.calls.removeFirst()
-        guard case .applied(let answer, credit: _) = shop.centre.answer(first.question) else {
+        guard case .applied(let answer, credit: _) = shop.cluster.answer(first.payload) else {
             return
         }
         shop.handle([.answered(call: first.id, .applied(answer, credit: 3))])
@@ -45,13 +45,13 @@ struct OutboxTests {
     @Test("A sale is told at once, and those made before the answer go together")
     func gathers() {
         var shop = Shop()
-        shop.isWired = false
+        shop.isConnected = false
         for _ in 0..<4 { shop.sell(1) }
         #expect(submissions(shop.calls).map(\.facts.count) == [1])
         let first = shop.calls.removeFirst()
-        shop.handle([.answered(call: first.id, shop.centre.answer(first.question))])
+        shop.handle([.answered(call: first.id, shop.cluster.answer(first.payload))])
         #expect(submissions(shop.calls).map(\.facts.count) == [3])
-        shop.isWired = true
+        shop.isConnected = true
         shop.settle()
         shop.expectAgreement()
     }
@@ -60,7 +60,7 @@ struct OutboxTests {
     @Test("No more bytes are on their way than may be, or one fact", arguments: [1, 500, 1_000])
     func boundsBytes(bytesMax: Int) {
         var settings = AgentSettings()
-        (settings.bytesUnderWayMax, settings.factsPerSubmission) = (bytesMax, 2)
+        (settings.inFlightBytesMax, settings.factsPerSubmission) = (bytesMax, 2)
         settings.policy = .overdraw
         var shop = Shop(settings: settings)
         shop.cut()
@@ -72,10 +72,10 @@ struct OutboxTests {
             #expect(lengths.count == 1 || lengths.reduce(0, +) <= bytesMax)
             most = max(most, lengths.count)
             let call = shop.calls.removeFirst()
-            shop.handle([.answered(call: call.id, shop.centre.answer(call.question))])
+            shop.handle([.answered(call: call.id, shop.cluster.answer(call.payload))])
         }
         #expect((most == 1) == (bytesMax == 1))
-        shop.isWired = true
+        shop.isConnected = true
         shop.settle()
         shop.expectAgreement()
     }
@@ -87,16 +87,16 @@ struct OutboxTests {
         var shop = Shop(settings: settings)
         shop.cut()
         for _ in 0..<3 { shop.sell(1) }
-        shop.isWired = true
+        shop.isConnected = true
         shop.handle([.connected(to: nil)])
         let register = shop.calls.removeFirst()
-        shop.handle([.answered(call: register.id, shop.centre.answer(register.question))])
-        shop.calls.sort { left, _ in if case .submit = left.question { true } else { false } }
+        shop.handle([.answered(call: register.id, shop.cluster.answer(register.payload))])
+        shop.calls.sort { left, _ in if case .submit = left.payload { true } else { false } }
         shop.calls.swapAt(0, 2)
         shop.settle()
         shop.pass(300)
         shop.expectAgreement()
-        #expect(shop.centre.agent(Shop.location)?.factCount == shop.core.head.sequence)
+        #expect(shop.cluster.agent(Shop.location)?.factCount == shop.core.head.sequence)
     }
 
     @Test("Attempts after failures are apart, longer and longer, and random")
@@ -136,7 +136,7 @@ struct OutboxTests {
         shop.sell(1)
         shop.pass(90_000)
         shop.sell(1)
-        shop.mend()
+        shop.reconnect()
         for _ in 0..<20 { shop.pass(1_000) }
         #expect(shop.core.counts.delays.counts == [1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0])
         #expect(shop.core.counts.delays.sum.rawValue >= 90_000)
@@ -144,7 +144,7 @@ struct OutboxTests {
         shop.cut()
         shop.sell(1)
         shop.clock.wall = LogTime(microseconds: 1)
-        shop.mend()
+        shop.reconnect()
         for _ in 0..<20 { shop.pass(1_000) }
         #expect(shop.core.counts.delays.counts[0] == 2)
     }
@@ -154,7 +154,7 @@ struct OutboxTests {
         var shop = Shop()
         shop.cut()
         shop.sell(1)
-        shop.isWired = false
+        shop.isConnected = false
         shop.handle([.connected(to: nil)])
         for _ in 0..<70 {
             shop.clock.steady = Milliseconds(shop.clock.steady.rawValue + 1_000)
@@ -163,7 +163,7 @@ struct OutboxTests {
         }
         #expect(shop.redials == 2)
         #expect(shop.core.counts.redials == 2)
-        shop.isWired = true
+        shop.isConnected = true
         for _ in 0..<20 { shop.pass(5_000) }
         shop.expectAgreement()
     }
@@ -172,38 +172,38 @@ struct OutboxTests {
     func tellsHeads() {
         var shop = Shop()
         shop.sell(1)
-        let before = shop.centre.agent(Shop.location)?.knownThrough
+        let before = shop.cluster.agent(Shop.location)?.knownThrough
         shop.madeCalls = []
-        for _ in 0..<4 { shop.pass(AgentSettings().headEvery.rawValue) }
+        for _ in 0..<4 { shop.pass(AgentSettings().heartbeatInterval.rawValue) }
         let heads = submissions(shop.madeCalls)
         #expect(heads.count == 4)
         #expect(heads.allSatisfy { $0.facts.isEmpty && $0.completeThrough != nil })
-        let after = shop.centre.agent(Shop.location)?.knownThrough
+        let after = shop.cluster.agent(Shop.location)?.knownThrough
         #expect((before?.microseconds ?? 0) < (after?.microseconds ?? 0))
     }
 
     @Test("Acknowledged facts are kept for a while and a number, by the ledger's time")
     func forgets() {
         var settings = AgentSettings()
-        settings.factsKept = 5
-        settings.marks.highMin = 50
+        settings.retainedFactsMin = 5
+        settings.watermarks.highMin = 50
         var shop = Shop(settings: settings)
         let ids = (0..<20).map { _ in shop.mint() }
         let answers = ids.map { shop.sell(1, id: $0) }
-        #expect(shop.core.head.firstKept == 1)
+        #expect(shop.core.head.firstRetained == 1)
         // The wall clock decides nothing.
         shop.clock.wall = LogTime(microseconds: 9_000_000_000_000_000)
         shop.sell(1)
-        #expect(shop.core.head.firstKept == 1)
+        #expect(shop.core.head.firstRetained == 1)
         for _ in 0..<8 {
-            shop.centre.pass(86_400_000)
+            shop.cluster.pass(86_400_000)
             shop.sell(1)
             shop.sell(1)
         }
-        #expect(shop.core.head.firstKept > 10)
-        #expect(shop.core.head.sequence - shop.core.head.firstKept >= 4)
+        #expect(shop.core.head.firstRetained > 10)
+        #expect(shop.core.head.sequence - shop.core.head.firstRetained >= 4)
         #expect(shop.core.rows.fact(1) == nil)
-        #expect(shop.core.rows.fact(shop.core.head.firstKept) != nil)
+        #expect(shop.core.rows.fact(shop.core.head.firstRetained) != nil)
         #expect(answers.allSatisfy { $0.receipt != nil })
         shop.restart()
         shop.settle()
@@ -214,18 +214,18 @@ struct OutboxTests {
     @Test("A ledger that lost more than is kept is not made up for in silence")
     func findsLostLedger() {
         var settings = AgentSettings()
-        settings.factsKept = 2
+        settings.retainedFactsMin = 2
         var shop = Shop(settings: settings)
-        let backup = shop.centre
+        let backup = shop.cluster
         for _ in 0..<5 { shop.sell(1) }
         for _ in 0..<9 {
-            shop.centre.pass(86_400_000)
+            shop.cluster.pass(86_400_000)
             shop.sell(1)
         }
-        #expect(shop.core.head.firstKept > 2)
+        #expect(shop.core.head.firstRetained > 2)
         shop.cut()
-        shop.centre = backup
-        shop.mend()
+        shop.cluster = backup
+        shop.reconnect()
         #expect(shop.core.head.frozen == .ledgerLost)
     }
 }

@@ -5,16 +5,16 @@ import Ledger
 import Testing
 
 @Suite("Rights between the marks")
-struct RightsTests {
+struct AllotmentUpkeepTests {
     @Test("Below the low mark more is asked for, once; above the high one the rest is given back")
     func staysBetween() {
         var shop = Shop()
-        #expect(shop.stock().rights == 8)
+        #expect(shop.stock().usableAllotment == 8)
         shop.madeCalls = []
         shop.sell(7)
-        #expect(shop.stock().rights > 2)
+        #expect(shop.stock().usableAllotment > 2)
         let grants = shop.madeCalls.count { call in
-            if case .command(let request) = call.question, case .grantAllotment = request.command {
+            if case .command(let request) = call.payload, case .grantAllotment = request.command {
                 true
             } else {
                 false
@@ -22,16 +22,16 @@ struct RightsTests {
         }
         #expect(grants == 1)
         shop.ask(.receive(Receive(lines: [Shop.line(500)])))
-        #expect(shop.stock().rights < 100, "received goods don't stay the agent's alone")
+        #expect(shop.stock().usableAllotment < 100, "received goods don't stay the agent's alone")
         shop.expectAgreement()
     }
 
     @Test("Marks follow what is sold, within bounds")
     func followsDemand() {
-        let marks = AllotmentMarks()
-        #expect(marks.marks(sold: 0, hours: 24) == (2, 8))
-        #expect(marks.marks(sold: 240, hours: 24) == (20, 80))
-        #expect(marks.marks(sold: .max / 16, hours: 1).high == marks.highMax)
+        let marks = AllotmentWatermarks()
+        #expect(marks.watermarks(sold: 0, hours: 24) == (2, 8))
+        #expect(marks.watermarks(sold: 240, hours: 24) == (20, 80))
+        #expect(marks.watermarks(sold: .max / 16, hours: 1).high == marks.highMax)
     }
 
     @Test("Nothing is asked for again while a request is out")
@@ -41,7 +41,7 @@ struct RightsTests {
         _ = shop.begin(.sell(Sell(lines: [Shop.line(20)])))
         _ = shop.begin(.sell(Sell(lines: [Shop.line(5, Shop.cup), Shop.line(1)])))
         let grants = shop.calls.filter { call in
-            if case .command(let request) = call.question, case .grantAllotment = request.command {
+            if case .command(let request) = call.payload, case .grantAllotment = request.command {
                 true
             } else {
                 false
@@ -60,10 +60,10 @@ struct RightsTests {
             location: Shop.location,
             lines: [ItemLine(sku: Shop.tea, quantity: 5)]
         )
-        shop.centre.apply(.recallAllotment(recall))
+        shop.cluster.apply(.recallAllotment(recall))
         shop.settle()
-        #expect(shop.stock().rights == 3)
-        #expect(shop.centre.allotment(Shop.tea, Shop.location)?.recalled == 0)
+        #expect(shop.stock().usableAllotment == 3)
+        #expect(shop.cluster.allotment(Shop.tea, Shop.location)?.recalled == 0)
         shop.expectAgreement()
     }
 
@@ -75,10 +75,10 @@ struct RightsTests {
             location: Shop.location,
             lines: [ItemLine(sku: Shop.tea, quantity: 8)]
         )
-        shop.centre.apply(.recallAllotment(recall))
+        shop.cluster.apply(.recallAllotment(recall))
         shop.sell(5)
-        shop.mend()
-        #expect(shop.centre.allotment(Shop.tea, Shop.location)?.recalled == 0)
+        shop.reconnect()
+        #expect(shop.cluster.allotment(Shop.tea, Shop.location)?.recalled == 0)
         shop.expectAgreement()
     }
 
@@ -86,11 +86,11 @@ struct RightsTests {
     func losesAnswers() {
         var shop = Shop()
         let ticket = shop.begin(.sell(Sell(lines: [Shop.line(20)])))
-        for call in shop.calls { _ = shop.centre.answer(call.question) }
+        for call in shop.calls { _ = shop.cluster.answer(call.payload) }
         shop.cut()
         #expect(shop.answers[ticket].refusal != nil)
-        #expect(shop.stock().rights == 8)
-        shop.mend()
+        #expect(shop.stock().usableAllotment == 8)
+        shop.reconnect()
         shop.expectAgreement()
     }
 
@@ -98,7 +98,7 @@ struct RightsTests {
     func skipsArchived() {
         var shop = Shop()
         shop.sell(10, Shop.cup)
-        shop.centre.apply(
+        shop.cluster.apply(
             .upsertItem(UpsertItem(sku: Shop.cup, title: "Cup", state: .archived))
         )
         shop.settle()
@@ -113,7 +113,7 @@ struct RightsTests {
         var shop = Shop()
         shop.cut()
         shop.sell(5)
-        shop.centre.apply(
+        shop.cluster.apply(
             .revokeAllotment(
                 RevokeAllotment(
                     location: Shop.location,
@@ -124,21 +124,21 @@ struct RightsTests {
             )
         )
         let before = shop.core.rows.fact(1)
-        shop.mend()
+        shop.reconnect()
         let after = shop.core.rows.fact(1)
         #expect(shop.core.head.epoch == 2)
         #expect(after?.epoch == 2)
         #expect(after?.fact == before?.fact, "payloads never change")
         #expect(after?.hash != before?.hash)
         #expect(shop.level().onHand == 95)
-        #expect(shop.stock().rights > 0)
+        #expect(shop.stock().usableAllotment > 0)
         shop.expectAgreement()
     }
 
     @Test("A revocation of a connected agent is noticed through the feed")
     func noticesRevocation() {
         var shop = Shop()
-        shop.centre.apply(
+        shop.cluster.apply(
             .revokeAllotment(
                 RevokeAllotment(
                     location: Shop.location,

@@ -10,8 +10,8 @@ struct SellingTests {
     func opens() {
         var shop = Shop()
         #expect(shop.core.head.epoch == 1)
-        #expect(shop.core.head.copy != nil)
-        #expect(shop.stock().rights == 8)
+        #expect(shop.core.head.mirror != nil)
+        #expect(shop.stock().usableAllotment == 8)
         #expect(shop.stock().onHand == 100)
         #expect(shop.stock().price == Money(amount: 250, currency: "EUR"))
         shop.expectAgreement()
@@ -26,7 +26,7 @@ struct SellingTests {
         #expect(receipt.lines.map(\.overdrawn) == [0])
         #expect(receipt.lines.map(\.price) == [Money(amount: 250, currency: "EUR")])
         #expect(shop.level().onHand == 100)
-        shop.mend()
+        shop.reconnect()
         #expect(shop.level().onHand == 97)
         shop.expectAgreement()
     }
@@ -52,7 +52,7 @@ struct SellingTests {
             return
         }
         #expect(shortages.map(\.available) == [100])
-        shop.centre.apply(.receive(Receive(lines: [Shop.line(50)])))
+        shop.cluster.apply(.receive(Receive(lines: [Shop.line(50)])))
         shop.settle()
         #expect(shop.sell(101, id: id) == answer)
         shop.restart()
@@ -72,7 +72,7 @@ struct SellingTests {
         #expect(shop.sell(2, id: id) == answer)
         #expect(shop.sell(3, id: id).refusal == .idempotencyKeyReused(id))
         #expect(shop.stock().onHand == 98)
-        shop.mend()
+        shop.reconnect()
         #expect(shop.sell(2, id: id) == answer)
         shop.expectAgreement()
     }
@@ -111,8 +111,8 @@ struct SellingTests {
         shop.cut()
         #expect(shop.sell(11).receipt?.lines.map(\.overdrawn) == [3])
         #expect(shop.core.counts.overdrawnUnits == 3)
-        shop.mend()
-        let fates = shop.centre.state.journal.compactMap { row -> FactFate? in
+        shop.reconnect()
+        let fates = shop.cluster.state.journal.compactMap { row -> FactFate? in
             guard row.kind == .sell, case .fact(let trace, _, _) = row.cause else { return nil }
             return trace.fate
         }
@@ -125,7 +125,7 @@ struct SellingTests {
         var shop = Shop()
         let ticket = shop.begin(.sell(Sell(lines: [Shop.line(60)])))
         shop.calls = []
-        shop.isWired = false
+        shop.isConnected = false
         shop.pass(1_999)
         #expect(shop.answers[ticket] == nil)
         shop.pass(1)
@@ -154,7 +154,7 @@ struct SellingTests {
         #expect(shop.sell(1).receipt != nil)
         #expect(shop.sell(1).receipt != nil)
         #expect(shop.sell(1) == .unavailable(.outboxFull))
-        shop.mend()
+        shop.reconnect()
         #expect(shop.sell(1).receipt != nil)
     }
 
@@ -189,7 +189,7 @@ struct SellingTests {
         #expect(status.trouble == .diskFull("the disk"))
         core.rows.room = nil
         clock.steady = Milliseconds(
-            clock.steady.rawValue + shop.core.settings.roomEvery.rawValue
+            clock.steady.rawValue + shop.core.settings.fullDiskRetryInterval.rawValue
         )
         #expect(try sell(1, "second").receipt?.sequence == 2)
     }

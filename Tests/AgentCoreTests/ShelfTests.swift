@@ -11,7 +11,7 @@ import Testing
 
     /// Ten cups, of which eight are allotted, and a hundred teas.
     init() {
-        shop.centre.usesStoreLinks = true
+        shop.cluster.usesStoreLinks = true
         shop.pass(5_000)
     }
 
@@ -20,7 +20,7 @@ import Testing
     }
 
     private mutating func atHeadOffice(_ command: Command) {
-        #expect(!shop.centre.apply(command).isRefusal)
+        #expect(!shop.cluster.apply(command).isRefusal)
         shop.settle()
     }
 
@@ -61,7 +61,7 @@ import Testing
     )
     mutating func `an allotment shrinks with the stock`(loss: Command, left: Quantity) {
         atHeadOffice(loss)
-        #expect(shop.level(Shop.cup).allotted == left && shop.centre.conflicts.isEmpty)
+        #expect(shop.level(Shop.cup).allotted == left && shop.cluster.conflicts.isEmpty)
         let sale = shop.sell(5, Shop.cup)
         #expect(sale.refusal == refusal(asked: 5, available: left))
         shop.expectAgreement()
@@ -72,11 +72,11 @@ import Testing
         _ = shop.begin(.sell(Sell(lines: Self.cups(10))))
         let grant = try #require(shop.calls.last)
         shop.cut()
-        _ = shop.centre.answer(grant.question)
+        _ = shop.cluster.answer(grant.payload)
         shop.ask(.sell(Sell(lines: Self.cups(10)))) { $0.isInHand = true }
-        shop.mend()
+        shop.reconnect()
         #expect(shop.level(Shop.cup).onHand == 8 && shop.level(Shop.cup).allotted == 8)
-        #expect(shop.centre.conflicts.isEmpty && shop.core.counts.conflicts == 0)
+        #expect(shop.cluster.conflicts.isEmpty && shop.core.counts.conflicts == 0)
     }
 
     @Test mutating func `a new online share takes effect at once`() {
@@ -168,13 +168,13 @@ import Testing
         shop.cut()
         shop.ask(.fulfill(Fulfill(reservation: id)))
         let stock = shop.stock(Shop.cup)
-        #expect((stock.onHand, stock.reserved, stock.rights) == (8, 0, 8))
+        #expect((stock.onHand, stock.reserved, stock.usableAllotment) == (8, 0, 8))
     }
 
     @Test mutating func `a sale right after a count at head office opens no conflict`() {
         atHeadOffice(Self.count(9, book: 10))
         shop.sell(1, Shop.cup)
-        #expect(shop.level(Shop.cup).onHand == 8 && shop.centre.conflicts.isEmpty)
+        #expect(shop.level(Shop.cup).onHand == 8 && shop.cluster.conflicts.isEmpty)
     }
 
     @Test(arguments: [true, false])
@@ -182,7 +182,7 @@ import Testing
         isSoldAtNode: Bool
     ) throws {
         shop.cut()
-        let agent = try #require(shop.centre.agent(Shop.location))
+        let agent = try #require(shop.cluster.agent(Shop.location))
         atHeadOffice(
             .disconnectStore(
                 DisconnectStore(
@@ -196,9 +196,9 @@ import Testing
         shop.ask(Self.count(8, book: 10)) { $0.countStep = .part }
         shop.sell(1, Shop.cup)
         shop.ask(Self.count(8, book: 10)) { $0.countStep = .book }
-        shop.mend()
+        shop.reconnect()
         #expect(shop.level(Shop.cup).onHand == (isSoldAtNode ? 5 : 7))
-        #expect(shop.centre.conflicts.map(\.quantity) == (isSoldAtNode ? [2] : []))
+        #expect(shop.cluster.conflicts.map(\.quantity) == (isSoldAtNode ? [2] : []))
     }
 
     @Test mutating func `a loss that both head office and the till have counted is booked once`() {

@@ -38,29 +38,32 @@ import Testing
             item.barcodes = ["code-\(number)"]
             return .item(item)
         }
-        var search = AgentWalk<[AgentStock]>(from: [])
+        var search = AgentScan<[AgentStock]>(from: [])
         shop.core.findItems(matching: "rare", limit: 2, &search)
         #expect(search.value.map(\.item.sku) == [Self.sku(edge - 1)] && !search.isDone)
         shop.core.findItems(matching: "rare", limit: 2, &search)
         #expect(search.value.map(\.item.sku) == [edge - 1, edge].map(Self.sku) && search.isDone)
-        var scan = AgentWalk<[AgentStock]>(from: [])
+        var scan = AgentScan<[AgentStock]>(from: [])
         shop.core.findItems(matching: "code-\(edge + 1)", limit: 2, &scan)
         #expect(scan.value.map(\.item.sku) == [Self.sku(edge + 1)] && scan.isDone)
     }
 
     @Test func `rights are added up by steps, without those of other epochs`() {
         let epoch = Shop().core.head.epoch
-        var shop = shop(with: 2 * Core.rightsPerStep, .allotment) { number in
+        var shop = shop(with: 2 * Core.allotmentsPerStep, .allotment) { number in
             var allotment = Allotment(epoch: epoch + UInt32(number % 2))
             allotment.granted = 3
             return .allotment(allotment)
         }
-        let half = 3 * Quantity(Core.rightsPerStep / 2)
-        var units = AgentWalk<Quantity>(from: 0)
+        let half = 3 * Quantity(Core.allotmentsPerStep / 2)
+        var units = AgentScan<Quantity>(from: 0)
         shop.core.addOpenUnits(&units)
         #expect(units.value == half)
         while !units.isDone { shop.core.addOpenUnits(&units) }
-        #expect(units.value == 2 * half + shop.stock().rights + shop.stock(Shop.cup).rights)
+        #expect(
+            units.value == 2 * half + shop.stock().usableAllotment
+                + shop.stock(Shop.cup).usableAllotment
+        )
     }
 
     @Test func `takings are those of their first step, whatever is sold before the next`() {
@@ -78,7 +81,7 @@ import Testing
         }
         let made = Core.receiptsPerStep + 5
         sell(made)
-        var takings = AgentWalk(from: Takings())
+        var takings = AgentScan(from: Takings())
         shop.core.addTakings(of: "261225", &takings)
         #expect(takings.value.sales == Core.receiptsPerStep)
         sell(3)

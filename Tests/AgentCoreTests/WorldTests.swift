@@ -84,7 +84,7 @@ extension World {
     /// Every outbox is empty, every till answered, the books of both sides are equal, and the ledger's
     /// invariants hold.
     mutating func expectAgreement() {
-        for violation in LedgerAudit.check(centre.state) { Issue.record("\(violation)") }
+        for violation in LedgerAudit.check(cluster.state) { Issue.record("\(violation)") }
         for index in devices.indices {
             expectAgreement(of: index)
         }
@@ -96,7 +96,7 @@ extension World {
         #expect(device.core.head.frozen == nil)
         #expect(device.core.head.outboxDepth == 0)
         #expect(device.errands.isEmpty, "every till is answered")
-        guard let agent = centre.agent(device.location) else {
+        guard let agent = cluster.agent(device.location) else {
             Issue.record("not registered")
             return
         }
@@ -105,7 +105,7 @@ extension World {
         #expect(agent.lastHash == device.core.head.hash)
         expectTold(&device)
         for sku in Self.skus {
-            let level = centre.level(sku, device.location)
+            let level = cluster.level(sku, device.location)
             guard let stock = stock(&device, sku) else {
                 Issue.record("no copy of \(sku)")
                 continue
@@ -126,16 +126,16 @@ extension World {
 
     /// The agent never has more rights than the ledger knows of.
     private func expectRights(_ stock: AgentStock, _ sku: SKU, _ device: Device) {
-        let allotment = centre.allotment(sku, device.location)
+        let allotment = cluster.allotment(sku, device.location)
         let open = allotment.map { $0.epoch == device.core.head.epoch ? $0.open : 0 } ?? 0
-        #expect(stock.rights <= max(0, open))
-        if backups == 0 { #expect(stock.rights == max(0, open)) }
+        #expect(stock.usableAllotment <= max(0, open))
+        if backups == 0 { #expect(stock.usableAllotment == max(0, open)) }
     }
 
     /// What tills were told to be done is in the journal, each once.
     private func expectTold(_ device: inout Device) {
         var marks: Set<UInt64> = []
-        for row in centre.state.journal {
+        for row in cluster.state.journal {
             guard case .fact(let trace, actor: _, outcome: _) = row.cause,
                 trace.mark.location == device.location
             else { continue }
@@ -154,7 +154,7 @@ extension World {
 
     /// Without losses and overdrafts nobody is promised what isn't there.
     func expectNothingOversold() {
-        for row in centre.state.journal {
+        for row in cluster.state.journal {
             for movement in row.movements {
                 let isFine = movement.after.available >= 0 && movement.after.onHand >= 0
                 #expect(isFine, "\(row.kind) at \(row.position.rawValue): \(movement)")
@@ -164,10 +164,10 @@ extension World {
 
     /// No two devices go on with one chain as if nothing had been.
     mutating func expectCopiesFoundOut() {
-        for violation in LedgerAudit.check(centre.state) { Issue.record("\(violation)") }
+        for violation in LedgerAudit.check(cluster.state) { Issue.record("\(violation)") }
         for shop in Self.shops {
             let same = devices.filter { $0.location == shop }
-            let agent = centre.agent(shop)
+            let agent = cluster.agent(shop)
             for device in same where !device.isFrozen {
                 // Who isn't frozen stands where the ledger does.
                 #expect(device.core.head.sequence == agent?.lastSequence)

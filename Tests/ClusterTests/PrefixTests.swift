@@ -40,9 +40,9 @@ extension ClusterTests {
             let directory = DataDirectory(path: node.data)
             let fileSystem = PosixFileSystem()
             let identity = try #require(
-                try LogStore.identity(fileSystem: fileSystem, directory: directory.log)
+                try LogStorage.identity(fileSystem: fileSystem, directory: directory.log)
             )
-            let log = try LogStore.open(
+            let log = try LogStorage.open(
                 fileSystem: fileSystem,
                 directory: directory.log,
                 cluster: identity.cluster,

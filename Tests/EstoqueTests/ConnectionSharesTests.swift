@@ -19,7 +19,7 @@ import Testing
     private func limits(_ shares: ConnectionShares) -> [Int] {
         [
             shares.http.heldConnectionsMax, 2 * shares.people.connectionsMax,
-            shares.rpc.connectionsMax, shares.rpc.turnedAwayMax,
+            shares.rpc.connectionsMax, shares.rpc.overflowConnectionsMax,
         ]
     }
 

@@ -35,10 +35,10 @@ struct ArrivalTests {
                 }
             )
             try await eventually("it is quiet") { await client.silence() > .milliseconds(200) }
-            let asked = NIODeadline.now()
+            let requested = NIODeadline.now()
             _ = client.unary(EchoServer.unary, ByteBuffer(bytes: Self.mark))
             try await eventually("the answer's bytes are heard") {
-                await client.silence() < .now() - asked
+                await client.silence() < .now() - requested
             }
             await client.close()
         }

@@ -9,12 +9,12 @@ struct HostNamesTests {
     /// Name servers that answer when they are told to.
     private struct Servers {
         let names: HostNames
-        let asked = Monitor<[String]>([])
+        let requested = Monitor<[String]>([])
         private let answers = Monitor<[String: Result<[SocketAddress], NameFailure>]>([:])
 
         init(grace: TimeAmount) {
-            names = HostNames(grace: grace) { [asked, answers] host in
-                asked.update { $0.append(host) }
+            names = HostNames(grace: grace) { [requested, answers] host in
+                requested.update { $0.append(host) }
                 return answers.wait(timeout: .seconds(120)) { $0.removeValue(forKey: host) }
                     ?? .failure(.unanswered(host))
             }
@@ -48,14 +48,14 @@ struct HostNamesTests {
         try servers.answer("quick", .success("10.0.0.2"))
         #expect(try await servers.find("quick") == "10.0.0.2")
         #expect(try await servers.find("::1") == "::1")
-        try await eventually("both were asked for") { servers.asked.current.count >= 2 }
-        #expect(servers.asked.current.sorted() == ["quick", "slow"])
+        try await eventually("both were asked for") { servers.requested.current.count >= 2 }
+        #expect(servers.requested.current.sorted() == ["quick", "slow"])
 
         try servers.answer("slow", .success("10.0.0.1"))
         // Only an attempt behind the first lookup's end begins another, which nobody answers.
         try await eventually("the next lookup has begun") {
             _ = try? await servers.find("slow", within: .zero)
-            return servers.asked.current.count == 3
+            return servers.requested.current.count == 3
         }
         #expect(try await servers.find("slow") == "10.0.0.1")
         try servers.answer("slow", .failure(.unknown("slow")))

@@ -78,7 +78,7 @@ struct LimitTests {
     func `connections beyond the limit are closed, those before live on`() async throws {
         var limits = GRPCLimits()
         limits.connectionsMax = 1
-        limits.turnedAwayMax = 0
+        limits.overflowConnectionsMax = 0
         try await EchoServer.run(limits: limits) { server, client in
             let status = await #expect(throws: GRPCStatus.self) {
                 try await GRPCClientConnection.connect(
@@ -98,9 +98,9 @@ struct LimitTests {
     func `some connections beyond the limit are told why, and then closed`() async throws {
         var limits = GRPCLimits()
         limits.connectionsMax = 1
-        limits.idlePatience = .hours(1)
-        limits.turnedAwayMax = 1
-        limits.turnedAwayTime = .seconds(3)
+        limits.evictionIdleTime = .hours(1)
+        limits.overflowConnectionsMax = 1
+        limits.overflowTimeout = .seconds(3)
         var router = EchoServer.router
         router.whenFull = { GRPCStatus(.unavailable, "next door") }
         try await EchoServer.run(limits: limits, router: router) { server, client in
@@ -128,9 +128,9 @@ struct LimitTests {
     {
         var limits = GRPCLimits()
         limits.connectionsMax = 2
-        limits.idlePatience = .zero
-        limits.turnedAwayMax = 1
-        limits.turnedAwayTime = .seconds(60)
+        limits.evictionIdleTime = .zero
+        limits.overflowConnectionsMax = 1
+        limits.overflowTimeout = .seconds(60)
         try await EchoServer.run(limits: limits) { server, busy in
             func connect() async throws -> GRPCClientConnection {
                 try await GRPCClientConnection.connect(
@@ -163,13 +163,13 @@ struct LimitTests {
     func `strangers give way, the longest there first, and who is known stays`() async throws {
         var limits = GRPCLimits()
         limits.connectionsMax = 3
-        limits.turnedAwayMax = 0
+        limits.overflowConnectionsMax = 0
         var router = EchoServer.router
         router.admission = { call in
             guard call.metadata["authorization"] != nil else {
                 return GRPCStatus(.unauthenticated, "who are you?")
             }
-            call.callerIsKnown()
+            call.markCallerAuthenticated()
             return nil
         }
         func connect(to server: GRPCServer) async throws -> GRPCClientConnection {

@@ -29,12 +29,12 @@ struct ServiceTests {
             #expect(unknown?.status.code == .notFound)
 
             let seen = Probe<[UInt8]>()
-            let asked = request("a.B")
+            let requested = request("a.B")
             let call = try await client.eventLoop.submit {
                 let call = client.startCall("/grpc.health.v1.Health/Watch") { event in
                     if case .message(let message) = event { seen.note(Array(buffer: message)) }
                 }
-                call.send(asked, end: true)
+                call.send(requested, end: true)
                 return call.handle
             }.get()
             try await seen.wait { $0.count == 1 }
@@ -42,8 +42,8 @@ struct ServiceTests {
             health.set(.serving, for: "other")
             health.shutDown()
             health.set(.serving, for: "a.B")
-            let told = try await seen.wait { $0.count == 3 }
-            #expect(told == [[8, 2], [8, 1], [8, 2]])
+            let reported = try await seen.wait { $0.count == 3 }
+            #expect(reported == [[8, 2], [8, 1], [8, 2]])
             call.run { $0.cancel() }
         }
     }
@@ -145,9 +145,9 @@ struct ServiceTests {
                 }.get()
                 for (field, text) in [(7, ""), (3, "b.proto"), (4, "no.Such")] as [(UInt64, String)]
                 {
-                    var question = ProtobufWriter()
-                    question.write(text, field: field)
-                    let message = question.buffer
+                    var query = ProtobufWriter()
+                    query.write(text, field: field)
+                    let message = query.buffer
                     call.run { $0.send(message) }
                 }
                 let seen = try await answers.wait { $0.count == 3 }

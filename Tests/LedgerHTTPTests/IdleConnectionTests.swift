@@ -12,7 +12,7 @@ struct `idle connections at a server that is full` {
     @Test func `at a node, one gives way, and who is amid a request stays`() async throws {
         let limits = changed {
             $0.connectionsMax = 2
-            $0.idlePatience = .milliseconds(20)
+            $0.evictionIdleTime = .milliseconds(20)
         }
         try await withServer(FakeNode(), limits: limits) { server in
             try await server.connect { busy in
@@ -36,7 +36,7 @@ struct `idle connections at a server that is full` {
     @Test func `so it is at the tills' port`() async throws {
         var limits = TillLimits()
         limits.connectionsMax = 3
-        limits.idlePatience = .milliseconds(20)
+        limits.evictionIdleTime = .milliseconds(20)
         try await withTill(limits: limits) { server in
             try await server.connect { busy in
                 try await busy.send("POST /v1/sales " + Self.unfinished)

@@ -11,7 +11,7 @@ import Testing
     {
         let limits = changed {
             $0.connectionsMax = 1
-            $0.idlePatience = .hours(1)
+            $0.evictionIdleTime = .hours(1)
             $0.spareConnectionsMax = 1
         }
         try await withServer(FakeNode(), limits: limits) { server in
@@ -54,7 +54,7 @@ import Testing
     @Test func `still further ones are turned away at once`() async throws {
         let limits = changed {
             $0.connectionsMax = 1
-            $0.idlePatience = .hours(1)
+            $0.evictionIdleTime = .hours(1)
             $0.spareConnectionsMax = 1
             $0.lingerTimeout = .seconds(20)
         }
@@ -83,7 +83,7 @@ import Testing
     @Test func `a spare connection that asks nothing is told why it is closed`() async throws {
         let limits = changed {
             $0.connectionsMax = 1
-            $0.idlePatience = .hours(1)
+            $0.evictionIdleTime = .hours(1)
             $0.lingerTimeout = .milliseconds(50)
         }
         try await withServer(FakeNode(), limits: limits) { server in

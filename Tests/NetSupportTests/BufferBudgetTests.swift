@@ -11,9 +11,9 @@ import Testing
         let channel = EmbeddedChannel()
         let share: BufferShare
 
-        init(_ budget: BufferBudget, keeping bytes: Int) throws {
+        init(_ budget: BufferBudget, buffering bytes: Int) throws {
             try channel.connect(to: SocketAddress(ipAddress: "127.0.0.1", port: 1)).wait()
-            share = BufferShare(of: budget, for: Occupant(channel))
+            share = BufferShare(of: budget, for: TrackedConnection(channel))
             share.add(bytes)
         }
 
@@ -29,7 +29,7 @@ import Testing
     private let budget = BufferBudget(bytesMax: 7 * part / 2)
 
     private func connections(_ count: Int) throws -> [Connection] {
-        try (0..<count).map { _ in try Connection(budget, keeping: Self.part) }
+        try (0..<count).map { _ in try Connection(budget, buffering: Self.part) }
     }
 
     @Test func `the oldest and the youngest stay, and no more go than make room`() throws {
@@ -59,7 +59,7 @@ import Testing
             for index in waiting.indices {
                 waiting[index].roundsLeft -= 1
                 if !waiting[index].connection.isOpen {
-                    waiting[index] = (try Connection(budget, keeping: Self.part), rounds)
+                    waiting[index] = (try Connection(budget, buffering: Self.part), rounds)
                 }
             }
             for (connection, left) in waiting where left == 0 { connection.share.add(-Self.part) }
@@ -69,8 +69,8 @@ import Testing
     }
 
     @Test func `one connection may keep more than all, and the quiet ones stay`() throws {
-        let quiet = try Connection(budget, keeping: BufferShare.stepBytes)
-        let large = try Connection(budget, keeping: 10 * Self.part)
+        let quiet = try Connection(budget, buffering: BufferShare.stepBytes)
+        let large = try Connection(budget, buffering: 10 * Self.part)
         #expect(quiet.isOpen && large.isOpen)
         #expect(budget.bytes == 10 * Self.part)
     }
@@ -84,8 +84,8 @@ import Testing
     }
 
     @Test func `a write counts until it is through or has failed`() throws {
-        let connection = try Connection(budget, keeping: 0)
-        let writes = (0..<2).map { _ in connection.share.promise(keeping: Self.part) }
+        let connection = try Connection(budget, buffering: 0)
+        let writes = (0..<2).map { _ in connection.share.promise(buffering: Self.part) }
         #expect(budget.bytes == 2 * Self.part)
         writes[0]?.succeed()
         #expect(budget.bytes == Self.part)
@@ -116,7 +116,7 @@ import Testing
         var chance = SplitMix(seed: seed)
         var all: [(connection: Connection, bytes: Int)] = []
         for _ in 0..<500 {
-            if all.count < 12 { all.append((try Connection(budget, keeping: 0), 0)) }
+            if all.count < 12 { all.append((try Connection(budget, buffering: 0), 0)) }
             let index = Int.random(in: all.indices, using: &chance)
             let bytes = Int.random(in: 0...8, using: &chance) * BufferShare.stepBytes
             all[index].connection.share.add(bytes - all[index].bytes)

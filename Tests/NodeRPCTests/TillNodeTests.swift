@@ -15,7 +15,7 @@ import Testing
     private static let tea = SKU(unchecked: "TEA-250")
 
     /// A desk that notes what it is asked and tells always the same.
-    private final class Desk: StoreDesk {
+    private final class Desk: TillService {
         let location = TillNodeTests.store
         let settings = AgentSettings()
         let isCutOff: Bool
@@ -27,33 +27,35 @@ import Testing
             self.answer = answer
         }
 
-        func ask(
+        func submit(
             _ request: TillRequest,
-            tell: @escaping @Sendable (Result<TillAnswer, DeskClosed>) -> Void
+            reply: @escaping @Sendable (Result<TillAnswer, AgentStopped>) -> Void
         ) {
             asked.withLock { $0.append(request) }
-            tell(.success(answer))
+            reply(.success(answer))
         }
 
-        func stock(_ sku: SKU) async throws(DeskClosed) -> AgentStock? { nil }
-        func items(matching text: String, limit: Int) async throws(DeskClosed) -> [AgentStock] {
+        func stock(_ sku: SKU) async throws(AgentStopped) -> AgentStock? { nil }
+        func items(matching text: String, limit: Int) async throws(AgentStopped) -> [AgentStock] {
             []
         }
-        func pickUps(after: String?, limit: Int) async throws(DeskClosed) -> [Reservation] { [] }
-        func transfers(after: String?, limit: Int) async throws(DeskClosed) -> [Transfer] { [] }
-        func sale(_ id: SaleID) async throws(DeskClosed) -> Sale? { nil }
-        func pickUp(_ id: ReservationID) async throws(DeskClosed) -> Reservation? { nil }
-        func transfer(_ id: TransferID) async throws(DeskClosed) -> Transfer? { nil }
-        func offer(_ sku: SKU) async throws(DeskClosed) -> Offer? { nil }
-        func receipt(named name: SaleID) async throws(DeskClosed) -> TillReceipt? { nil }
-        func takings(of day: String) async throws(DeskClosed) -> Takings { Takings() }
-        func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [OpenCountLine]
-        {
+        func pickUps(after: String?, limit: Int) async throws(AgentStopped) -> [Reservation] { [] }
+        func transfers(after: String?, limit: Int) async throws(AgentStopped) -> [Transfer] { [] }
+        func sale(_ id: SaleID) async throws(AgentStopped) -> Sale? { nil }
+        func pickUp(_ id: ReservationID) async throws(AgentStopped) -> Reservation? { nil }
+        func transfer(_ id: TransferID) async throws(AgentStopped) -> Transfer? { nil }
+        func offer(_ sku: SKU) async throws(AgentStopped) -> Offer? { nil }
+        func receipt(named name: SaleID) async throws(AgentStopped) -> TillReceipt? { nil }
+        func takings(of day: String) async throws(AgentStopped) -> Takings { Takings() }
+        func openCount(
+            after name: String?,
+            limit: Int
+        ) async throws(AgentStopped) -> [OpenCountLine] {
             []
         }
-        func openUnits() async throws(DeskClosed) -> Quantity { 0 }
+        func openUnits() async throws(AgentStopped) -> Quantity { 0 }
 
-        func status() async throws(DeskClosed) -> AgentStatus {
+        func status() async throws(AgentStopped) -> AgentStatus {
             var core = AgentCore(
                 rows: InMemoryAgentRows(
                     location: location,
@@ -66,7 +68,7 @@ import Testing
             )
             var status = core.status()
             status.isCutOff = isCutOff
-            status.head.copy = AgentHead.Copy(position: Position(9), known: 0)
+            status.head.mirror = AgentHead.Mirror(position: Position(9), known: 0)
             return status
         }
     }

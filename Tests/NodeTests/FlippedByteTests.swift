@@ -70,7 +70,7 @@ import Testing
 
     /// Starts as far as a node's files go; nil when the outcome is neither of the two.
     private func start(_ settings: NodeSettings, _ sample: Sample) throws -> Finding? {
-        let log: LogStore
+        let log: LogStorage
         let found: RecoveredFiles
         do throws(NodeStartError) {
             (log, found) = try RecoveredFiles.recover(settings, logger: Self.logger)

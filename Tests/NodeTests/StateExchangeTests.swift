@@ -128,7 +128,7 @@ import Testing
         }
 
         /// What the log's writer does at the batch.
-        func exchange(_ batch: PersistBatch) throws {
+        func replaceFiles(_ batch: PersistBatch) throws {
             let log = try Stores.openLog(settings)
             let exchange = StateExchange(
                 fileSystem: fileSystem,
@@ -137,7 +137,7 @@ import Testing
                 reopen: { _ in }
             )
             let install = try #require(batch.install)
-            try exchange.exchange(install)
+            try exchange.replaceFiles(install)
             try log.append([batch])
             try log.sync()
             try exchange.settle(install)
@@ -192,7 +192,7 @@ import Testing
     ) throws {
         let before = try Self.prepare(keepsSuffix: keepsSuffix)
         let attempt = try Attempt(before)
-        try attempt.exchange(before.batch)
+        try attempt.replaceFiles(before.batch)
         attempt.crash(keepingNames: 0, .everything)
         #expect(try attempt.expectOldOrNew(before, "no crash"))
         let left = try FileManager.default.contentsOfDirectory(atPath: attempt.files.path)
@@ -211,7 +211,7 @@ import Testing
             repeat {
                 let attempt = try Attempt(before)
                 attempt.fileSystem.cut(after: call)
-                #expect(throws: (any Error).self) { try attempt.exchange(before.batch) }
+                #expect(throws: (any Error).self) { try attempt.replaceFiles(before.batch) }
                 pending = attempt.fileSystem.pendingNames
                 attempt.crash(keepingNames: kept, kept % 2 == 0 ? .everything : .nothing)
                 let isNew = try attempt.expectOldOrNew(before, "call \(call), \(kept) names kept")
@@ -221,7 +221,7 @@ import Testing
                 kept += 1
             } while kept <= pending
             let whole = try Attempt(before)
-            try whole.exchange(before.batch)
+            try whole.replaceFiles(before.batch)
             if call + 1 == whole.fileSystem.calls { break }
         }
         #expect(outcomes.contains(true) && outcomes.contains(false))
@@ -241,7 +241,7 @@ import Testing
             for loss in [FaultyFileSystem.Loss.everything, .nothing, .arbitrary(seed: 3)] {
                 let attempt = try Attempt(before)
                 attempt.disk.failPower(after: call)
-                try? attempt.exchange(before.batch)
+                try? attempt.replaceFiles(before.batch)
                 guard attempt.disk.hasLostPower else { continue }
                 calls = call
                 attempt.crash(keepingNames: .max, loss)
@@ -261,7 +261,7 @@ import Testing
         for call in 0..<20 {
             let attempt = try Attempt(before)
             attempt.fileSystem.cut(after: markerCalls)
-            try? attempt.exchange(before.batch)
+            try? attempt.replaceFiles(before.batch)
             attempt.crash(keepingNames: .max, .nothing)
             #expect(FileManager.default.fileExists(atPath: attempt.files.marker))
 
@@ -283,7 +283,7 @@ import Testing
         let before = try Self.prepare(keepsSuffix: false)
         let attempt = try Attempt(before)
         attempt.fileSystem.cut(after: 6)
-        try? attempt.exchange(before.batch)
+        try? attempt.replaceFiles(before.batch)
         attempt.crash(keepingNames: .max, .nothing)
         var bytes = try Data(contentsOf: URL(filePath: attempt.files.incoming))
         bytes[bytes.count / 2] ^= 1
@@ -297,7 +297,7 @@ import Testing
         let before = try Self.prepare(keepsSuffix: false)
         let attempt = try Attempt(before)
         attempt.fileSystem.cut(after: 6)
-        try? attempt.exchange(before.batch)
+        try? attempt.replaceFiles(before.batch)
         attempt.crash(keepingNames: .max, .nothing)
         try FileManager.default.removeItem(atPath: attempt.files.incoming)
         let error = #expect(throws: NodeStartError.self) {
@@ -317,8 +317,8 @@ import Testing
             reopen: { _ in }
         )
         // Done once, and then the log found no room.
-        try exchange.exchange(install)
-        try exchange.exchange(install)
+        try exchange.replaceFiles(install)
+        try exchange.replaceFiles(install)
         attempt.crash(keepingNames: .max, .nothing)
         #expect(try attempt.expectOldOrNew(before, "exchanged twice"))
     }
@@ -337,9 +337,9 @@ import Testing
             close: { Issue.record("closed the database") },
             reopen: { _ in }
         )
-        #expect(throws: LogError.self) { try exchange.exchange(other) }
+        #expect(throws: LogError.self) { try exchange.replaceFiles(other) }
         try FileManager.default.removeItem(atPath: attempt.files.incoming)
-        #expect(throws: LogError.self) { try exchange.exchange(other) }
+        #expect(throws: LogError.self) { try exchange.replaceFiles(other) }
         #expect(try !attempt.expectOldOrNew(before, "nothing done"))
     }
 }

@@ -4,7 +4,7 @@ import RaftLog
 import Testing
 
 @Suite struct Compaction {
-    private func filled(_ fixture: LogFixture, through last: UInt64 = 60) throws -> LogStore {
+    private func filled(_ fixture: LogFixture, through last: UInt64 = 60) throws -> LogStorage {
         let log = try fixture.open()
         try log.write(batch(1, hardState: HardState(term: 2, vote: "n3")))
         for index in UInt64(1)...last {
@@ -99,12 +99,12 @@ import Testing
             _ = try log.compact(through: LogIndex(through))
             let first = log.reader.firstIndex.rawValue
             #expect(first <= through + 1)
-            let rest =
+            let remainder =
                 first < 12
                 ? entries(first...11) + entries(12...40, term: 5) : entries(first...40, term: 5)
-            #expect(try log.contents() == rest)
+            #expect(try log.contents() == remainder)
             let copy = LogFixture(disk: FaultyFileSystem(image: fixture.disk.image()))
-            #expect(try copy.open().contents() == rest)
+            #expect(try copy.open().contents() == remainder)
         }
         #expect(log.reader.firstIndex > 25)
     }
@@ -116,8 +116,12 @@ import Testing
         #expect(try reader.entries(from: 1, through: 5, payloadBytesMax: .max).count == 5)
         _ = try log.compact(through: 50)
         let first = reader.firstIndex.rawValue
-        let rest = try reader.entries(from: LogIndex(first), through: 60, payloadBytesMax: .max)
-        #expect(rest == expected(first...60))
+        let remainder = try reader.entries(
+            from: LogIndex(first),
+            through: 60,
+            payloadBytesMax: .max
+        )
+        #expect(remainder == expected(first...60))
     }
 
     @Test func `a frame larger than a segment on a full disk waits for space, too`() throws {

@@ -17,17 +17,17 @@ import Testing
             hardState: HardState(term: 5, vote: "n3")
         )
 
-        var kept = 0
+        var retained = 0
         var outcomes: Set<Int> = []
         while true {
             let fixture = LogFixture(disk: FaultyFileSystem(image: image))
             let log = try fixture.open()
             try log.append([write])
             let total = fixture.disk.unsyncedBytes
-            guard kept <= total else { break }
-            let reopened = try fixture.reopen(after: .afterBytes(kept))
+            guard retained <= total else { break }
+            let reopened = try fixture.reopen(after: .afterBytes(retained))
             let contents = try reopened.contents()
-            if kept == total {
+            if retained == total {
                 #expect(contents == entries(1...2, term: 4) + entries(3...4, term: 5))
             }
             if contents.contains(where: { $0.term == 5 }) {
@@ -37,7 +37,7 @@ import Testing
                 #expect(reopened.hardState == HardState(term: 4, vote: "n1"))
             }
             outcomes.insert(contents.count)
-            kept += 1
+            retained += 1
         }
         #expect(outcomes == [3, 4])
     }
@@ -73,20 +73,20 @@ import Testing
         try first.write(batch(1, entries(1...15)))
         try first.close()
         let image = prepared.disk.image()
-        var kept = 0
+        var retained = 0
         var outcomes: Set<LogIndex> = []
         while true {
             let fixture = LogFixture(disk: FaultyFileSystem(image: image))
             let log = try fixture.open()
             try log.append([batch(1, entries(16...20))])
             #expect(log.reader.segmentCount == 2)
-            guard kept <= fixture.disk.unsyncedBytes else { break }
-            let reopened = try fixture.reopen(after: .afterBytes(kept))
+            guard retained <= fixture.disk.unsyncedBytes else { break }
+            let reopened = try fixture.reopen(after: .afterBytes(retained))
             outcomes.insert(reopened.lastIndex)
             #expect(try reopened.contents() == entries(1...reopened.lastIndex.rawValue))
-            kept += 1
+            retained += 1
         }
-        #expect(kept > 192 && outcomes == [15, 20])
+        #expect(retained > 192 && outcomes == [15, 20])
     }
 
     @Test func `a crash while a segment is begun leaves the log before it or with it`() throws {

@@ -59,7 +59,7 @@ import Testing
     /// Opens a damaged disk and says which of the allowed outcomes that gave.
     private func finding(_ image: [String: [UInt8]], of sample: Sample) throws -> Finding? {
         let fixture = LogFixture(disk: FaultyFileSystem(image: image))
-        let log: LogStore
+        let log: LogStorage
         do throws(LogError) {
             log = try fixture.open()
         } catch {
@@ -202,7 +202,7 @@ import Testing
         _ fixture: LogFixture,
         with bytes: some Collection<UInt8>,
         at offset: Int
-    ) throws -> LogStore {
+    ) throws -> LogStorage {
         fixture.disk.crash(.everything)
         var image = fixture.disk.image()
         let range = offset..<offset + bytes.count

@@ -10,7 +10,7 @@ import Testing
 @Suite struct `A hostile record` {
     private static let salt = LogSalt(incarnation: 77)
 
-    private func open(payload: [UInt8]) throws -> LogStore {
+    private func open(payload: [UInt8]) throws -> LogStorage {
         let fixture = LogFixture()
         let log = try fixture.open()
         try log.write(batch(1, entries(1...5, term: 3), hardState: HardState(term: 3)))

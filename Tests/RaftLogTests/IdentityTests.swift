@@ -38,11 +38,12 @@ import Testing
     @Test func `tells whose it is without being opened`() throws {
         let fixture = LogFixture()
         #expect(
-            try LogStore.identity(fileSystem: fixture.disk, directory: LogFixture.directory) == nil
+            try LogStorage.identity(fileSystem: fixture.disk, directory: LogFixture.directory)
+                == nil
         )
         let log = try fixture.open(incarnation: 12)
         #expect(
-            try LogStore.identity(fileSystem: fixture.disk, directory: LogFixture.directory)
+            try LogStorage.identity(fileSystem: fixture.disk, directory: LogFixture.directory)
                 == LogIdentity(cluster: LogFixture.cluster, node: "n1", incarnation: 12)
         )
         try log.close()

@@ -28,7 +28,7 @@ private func install(
 }
 
 @Suite struct `A batch that installs a snapshot` {
-    private func filled(_ fixture: LogFixture, through last: UInt64 = 40) throws -> LogStore {
+    private func filled(_ fixture: LogFixture, through last: UInt64 = 40) throws -> LogStorage {
         let log = try fixture.open()
         for index in UInt64(1)...last {
             try log.write(batch(index, [entry(index, term: index < 20 ? 1 : 2)]))
@@ -168,7 +168,7 @@ private func install(
 }
 
 /// Notes what it is asked, in order with what the writer reports, and fails as told.
-private final class RecordedExchange: SnapshotExchange {
+private final class RecordedInstallHook: SnapshotInstallHook {
     struct State: Sendable {
         var calls: [String] = []
         var failures: [LogError] = []
@@ -177,7 +177,7 @@ private final class RecordedExchange: SnapshotExchange {
     let state = Monitor(State())
     static let limit = Duration.seconds(30)
 
-    func exchange(_ install: SnapshotInstall) throws(LogError) {
+    func replaceFiles(_ install: SnapshotInstall) throws(LogError) {
         let failure = state.update { state -> LogError? in
             state.calls.append("exchange \(install.last.index)")
             return state.failures.isEmpty ? nil : state.failures.removeFirst()
@@ -209,23 +209,26 @@ private final class RecordedExchange: SnapshotExchange {
 }
 
 @Suite struct `The writer, at a snapshot` {
-    private func writer(_ fixture: LogFixture, _ exchange: RecordedExchange) throws -> LogWriter {
-        LogWriter(try fixture.open(), exchange: exchange) { exchange.note($0) }
+    private func writer(
+        _ fixture: LogFixture,
+        _ installHook: RecordedInstallHook
+    ) throws -> LogWriter {
+        LogWriter(try fixture.open(), installHook: installHook) { installHook.note($0) }
     }
 
     @Test func `exchanges the files before the log begins anew, and settles before it reports`()
         throws
     {
         let fixture = LogFixture()
-        let exchange = RecordedExchange()
-        let writer = try writer(fixture, exchange)
+        let installHook = RecordedInstallHook()
+        let writer = try writer(fixture, installHook)
         writer.submit([
             batch(1, entries(1...3)),
             try install(2, keepsSuffix: false, [entry(31, term: 2)]),
             batch(3, [entry(32, term: 2)]),
         ])
         writer.close()
-        let calls = exchange.calls
+        let calls = installHook.calls
         #expect(
             calls == ["durable 1", "exchange 30", "settle 30", "durable 2", "durable 3"]
         )
@@ -235,15 +238,15 @@ private final class RecordedExchange: SnapshotExchange {
 
     @Test func `waits when the exchange finds the disk full, and asks again`() throws {
         let fixture = LogFixture()
-        let exchange = RecordedExchange()
+        let installHook = RecordedInstallHook()
         let full = LogError.noSpace(FileSystemError(.write, "/state", .noSpace))
-        exchange.state.update { $0.failures = [full, full] }
-        let writer = try writer(fixture, exchange)
+        installHook.state.update { $0.failures = [full, full] }
+        let writer = try writer(fixture, installHook)
         writer.submit([try install(1, keepsSuffix: false)])
-        #expect(exchange.wait(for: "durable 1"))
+        #expect(installHook.wait(for: "durable 1"))
         writer.close()
         #expect(
-            exchange.calls == [
+            installHook.calls == [
                 "exchange 30", "waiting", "exchange 30", "exchange 30", "settle 30", "durable 1",
             ]
         )
@@ -251,31 +254,31 @@ private final class RecordedExchange: SnapshotExchange {
 
     @Test func `rule 17: ends when the exchange fails, with the log as it was`() throws {
         let fixture = LogFixture()
-        let exchange = RecordedExchange()
-        exchange.state.update { $0.failures = [.exchange("no")] }
-        let writer = try writer(fixture, exchange)
+        let installHook = RecordedInstallHook()
+        installHook.state.update { $0.failures = [.installFailed("no")] }
+        let writer = try writer(fixture, installHook)
         writer.submit([
             batch(1, entries(1...3)), try install(2, keepsSuffix: false),
             batch(3, [entry(31, term: 2)]),
         ])
         writer.close()
-        #expect(exchange.calls == ["durable 1", "exchange 30", "failed 2"])
+        #expect(installHook.calls == ["durable 1", "exchange 30", "failed 2"])
         #expect(try fixture.reopen(after: .everything).contents() == entries(1...3))
     }
 
     @Test func `a sync that stalls holds everything behind it, and nothing is lost`() throws {
         let fixture = LogFixture()
-        let exchange = RecordedExchange()
-        let writer = try writer(fixture, exchange)
+        let installHook = RecordedInstallHook()
+        let writer = try writer(fixture, installHook)
         fixture.disk.stallSyncs(of: ".segment")
         writer.submit([batch(1, entries(1...3))])
-        let deadline = ContinuousClock.now + RecordedExchange.limit
+        let deadline = ContinuousClock.now + RecordedInstallHook.limit
         while writer.reader.lastIndex < 3, .now < deadline {}
         writer.submit([batch(2, entries(4...5))])
-        #expect(exchange.calls == [])
+        #expect(installHook.calls == [])
         #expect(writer.oldestPendingAge != nil)
         fixture.disk.stallSyncs(of: nil)
         writer.close()
-        #expect(exchange.calls == ["durable 1", "durable 2"])
+        #expect(installHook.calls == ["durable 1", "durable 2"])
     }
 }

@@ -23,8 +23,8 @@ struct LogFixture {
         node: NodeID = "n1",
         cluster: LogIdentity.Cluster = Self.cluster,
         incarnation: UInt64 = 77
-    ) throws(LogError) -> sending LogStore {
-        try LogStore.open(
+    ) throws(LogError) -> sending LogStorage {
+        try LogStorage.open(
             fileSystem: disk,
             directory: Self.directory,
             cluster: cluster,
@@ -35,7 +35,7 @@ struct LogFixture {
     }
 
     /// Opens the log after a crash that takes `loss`.
-    func reopen(after loss: FaultyFileSystem.Loss) throws(LogError) -> sending LogStore {
+    func reopen(after loss: FaultyFileSystem.Loss) throws(LogError) -> sending LogStorage {
         disk.crash(loss)
         return try open()
     }
@@ -78,7 +78,7 @@ func batch(
     )
 }
 
-extension LogStore {
+extension LogStorage {
     /// Everything that can be read.
     func contents() throws(LogError) -> [Entry] {
         try reader.entries(

@@ -228,7 +228,7 @@ private final class EventRecorder: Sendable {
         for index in UInt64(1)...20 { writer?.submit(batch(index, [entry(index)])) }
         writer = nil
         let deadline = ContinuousClock.now + EventRecorder.limit
-        var log: LogStore?
+        var log: LogStorage?
         while log == nil, .now < deadline { log = try? fixture.open() }
         #expect(try log?.contents() == entries(1...20))
     }

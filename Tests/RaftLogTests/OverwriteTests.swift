@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct `A disk that needs space to overwrite` {
     /// Repeats a call that found no space, as the writer does, and counts the repeats.
-    private func repeating(_ log: LogStore, _ call: () throws(LogError) -> Void) throws -> Int {
+    private func repeating(_ log: LogStorage, _ call: () throws(LogError) -> Void) throws -> Int {
         do {
             try call()
             return 0

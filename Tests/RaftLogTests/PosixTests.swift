@@ -5,8 +5,8 @@ import TestSupport
 import Testing
 
 @Suite struct `On the operating system's files` {
-    private func open(_ directory: TemporaryDirectory) throws(LogError) -> sending LogStore {
-        try LogStore.open(
+    private func open(_ directory: TemporaryDirectory) throws(LogError) -> sending LogStorage {
+        try LogStorage.open(
             fileSystem: PosixFileSystem(),
             directory: directory.path + "/node/log",
             cluster: LogFixture.cluster,

@@ -99,13 +99,13 @@ import Testing
         let log = try fixture.open()
         for index in UInt64(1)...60 { try log.write(batch(index, [entry(index)])) }
         #expect(log.reader.segmentCount > 3)
-        let kept = from > 1 ? entries(1...from - 1) : []
+        let retained = from > 1 ? entries(1...from - 1) : []
         let new = entries(from...from + 9, term: 4, bytes: 33)
         try log.write(batch(61, new, truncateFrom: LogIndex(from), hardState: HardState(term: 4)))
-        #expect(try log.contents() == kept + new)
+        #expect(try log.contents() == retained + new)
         #expect(log.reader.term(at: LogIndex(from)) == 4)
         let reopened = try fixture.reopen(after: .everything)
-        #expect(try reopened.contents() == kept + new)
+        #expect(try reopened.contents() == retained + new)
         #expect(reopened.recovered.hardState == HardState(term: 4))
     }
 
@@ -161,7 +161,7 @@ import Testing
 }
 
 @Suite struct Reading {
-    private func log() throws -> LogStore {
+    private func log() throws -> LogStorage {
         let log = try LogFixture().open()
         for index in UInt64(1)...50 { try log.write(batch(index, [entry(index)])) }
         return log

@@ -99,7 +99,7 @@ import Testing
                 #expect(throws: LogError.self) { try log.compact(through: 10) }
                 try #require(fixture.spares.count == 1)
                 fixture.disk.failPower(after: calls)
-                _ = try? log.supply.take(next)
+                _ = try? log.preallocator.take(next)
                 let reopened = try fixture.reopen(after: .arbitrary(seed: seed))
                 let first = reopened.reader.firstIndex.rawValue
                 #expect(try reopened.contents() == entries(first...60))
@@ -125,7 +125,7 @@ import Testing
     }
 }
 
-extension LogStore {
+extension LogStorage {
     /// Writes and syncs each entry by itself.
     fileprivate func write(each indexes: ClosedRange<UInt64>) throws(LogError) {
         for index in indexes { try write(batch(writtenTicket.rawValue + 1, [entry(index)])) }

@@ -29,7 +29,7 @@ struct CodecTests {
             .voteReply(VoteReply(isGranted: false)),
             .append(Append(previous: last, commit: 70, entries: entries)),
             .append(Append(previous: .zero, commit: 0, entries: [])),
-            .appendReply(.accepted(match: 81, room: 1 << 20, applied: 80)),
+            .appendReply(.accepted(match: 81, freeBytes: 1 << 20, applied: 80)),
             .appendReply(.rejected(previous: 80, hint: last)),
             .heartbeat(Heartbeat(commit: 7, sequence: 3)),
             .heartbeatReply(HeartbeatReply(sequence: 3, applied: 2)),
@@ -70,10 +70,10 @@ struct CodecTests {
         envelope: Envelope
     ) {
         let bytes = encoded(envelope)
-        for place in bytes.indices {
+        for slot in bytes.indices {
             for flip: UInt8 in [0x01, 0x10, 0x80, 0xFF] {
                 var changed = bytes
-                changed[place] ^= flip
+                changed[slot] ^= flip
                 guard let decoded = try? Envelope(decoding: changed.span.bytes) else { continue }
                 #expect(encoded(decoded) == changed)
             }

@@ -5,10 +5,10 @@ import Testing
 struct HostileMessageTests {
     private func core(_ id: NodeID = "n1") throws -> RaftCore {
         let members = try #require(Configuration(voters: ["n1", "n2", "n3"]))
-        let entries = [3, 3, 4].enumerated().map { place, term in
+        let entries = [3, 3, 4].enumerated().map { slot, term in
             Entry(
                 term: Term(UInt64(term)),
-                index: LogIndex(UInt64(place) + 6),
+                index: LogIndex(UInt64(slot) + 6),
                 kind: .command,
                 payload: [1]
             )
@@ -132,10 +132,10 @@ struct HostileMessageTests {
         case 3: return .voteReply(VoteReply(isGranted: isYes))
         case 4:
             let previous = position(&random)
-            let entries = (0..<random.next() % 4).map { place in
+            let entries = (0..<random.next() % 4).map { slot in
                 Entry(
                     term: Term(number(&random)),
-                    index: previous.index.advanced(by: Int(place) + 1),
+                    index: previous.index.advanced(by: Int(slot) + 1),
                     kind: EntryKind(rawValue: UInt8(random.next() % 4)),
                     payload: []
                 )
@@ -151,7 +151,7 @@ struct HostileMessageTests {
             return .appendReply(
                 .accepted(
                     match: LogIndex(number(&random)),
-                    room: number(&random),
+                    freeBytes: number(&random),
                     applied: LogIndex(number(&random))
                 )
             )

@@ -6,12 +6,12 @@ struct LoadingTests {
     @Test func `a peer gets the rest although its acknowledgement overtook the reading`() throws {
         var core = try leader(keeping: 0)
         var effects = try step(&core, .appendReply(.rejected(previous: 4, hint: hint(1))))
-        effects = try step(&core, .appendReply(.accepted(match: 1, room: 1 << 20, applied: 1)))
+        effects = try step(&core, .appendReply(.accepted(match: 1, freeBytes: 1 << 20, applied: 1)))
         let load = try #require(effects.load.first)
         #expect(load.from == 2)
 
         // An append from before the probe was acknowledged late: the peer has more than was thought.
-        effects = try step(&core, .appendReply(.accepted(match: 2, room: 1 << 20, applied: 1)))
+        effects = try step(&core, .appendReply(.accepted(match: 2, freeBytes: 1 << 20, applied: 1)))
         #expect(effects.load.isEmpty)
         effects = try run(
             &core,
@@ -25,7 +25,10 @@ struct LoadingTests {
     @Test func `a peer gets into the window although that moves on during the reading`() throws {
         var core = try leader(keeping: 3)
         _ = try step(&core, .appendReply(.rejected(previous: 4, hint: hint(1))))
-        var effects = try step(&core, .appendReply(.accepted(match: 1, room: 1 << 20, applied: 1)))
+        var effects = try step(
+            &core,
+            .appendReply(.accepted(match: 1, freeBytes: 1 << 20, applied: 1))
+        )
         let load = try #require(effects.load.first)
         _ = try run(&core, .propose(Proposal(token: ProposalToken(rawValue: 1), payloads: [[1]])))
         #expect(core.entry(at: 3) == nil)

@@ -15,9 +15,9 @@ struct LogStructureTests {
             // From windows of a few entries to such as grow when they have gone round.
             switch random.next() % (4 + seed) {
             case 0 where count > 0:
-                let place = random.next() % count
-                window.truncate(from: LogIndex(first + place))
-                model.removeSubrange(Int(place)...)
+                let slot = random.next() % count
+                window.truncate(from: LogIndex(first + slot))
+                model.removeSubrange(Int(slot)...)
             case 1 where count > 0:
                 let dropped = random.next() % (count + 1)
                 window.drop(before: LogIndex(first + dropped))
@@ -115,8 +115,8 @@ struct LogStructureTests {
             }
             #expect(runs.lastIndex == LogIndex(base + UInt64(model.count) - 1))
             for index in base..<(base + UInt64(model.count) + 2) {
-                let place = Int(index - base)
-                let term = place < model.count ? Term(model[place]) : nil
+                let slot = Int(index - base)
+                let term = slot < model.count ? Term(model[slot]) : nil
                 #expect(runs.term(at: LogIndex(index)) == term)
             }
             #expect(base == 0 || runs.term(at: LogIndex(base - 1)) == nil)
@@ -132,12 +132,12 @@ struct LogStructureTests {
     ) {
         let index = base + random.next() % UInt64(model.count + 3)
         let term = random.next() % ((model.last ?? 0) + 2)
-        let asked = LogPosition(index: LogIndex(index), term: Term(term))
+        let requested = LogPosition(index: LogIndex(index), term: Term(term))
         let expected =
             model.indices.last { base + UInt64($0) <= index && model[$0] <= term }
             .map { LogPosition(index: LogIndex(base + UInt64($0)), term: Term(model[$0])) }
         // Nothing fits: the log's beginning is the only answer left.
-        #expect(runs.lastPosition(notAbove: asked) == expected ?? runs.snapshot)
+        #expect(runs.lastPosition(notAbove: requested) == expected ?? runs.snapshot)
     }
 
     @Test func `flight is counted in appends and bytes`() {

@@ -98,11 +98,11 @@ private final class Schedule {
     private func disturb() {
         cluster.rearrange(anyNode(), anyNode()) { queue in
             guard !queue.isEmpty else { return }
-            let place = below(queue.count)
+            let slot = below(queue.count)
             switch below(3) {
-            case 0: queue.remove(at: place)
-            case 1: queue.append(queue[place])
-            default: queue.append(queue.remove(at: place))
+            case 0: queue.remove(at: slot)
+            case 1: queue.append(queue[slot])
+            default: queue.append(queue.remove(at: slot))
             }
         }
     }

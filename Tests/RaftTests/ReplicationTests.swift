@@ -284,7 +284,7 @@ struct ReplicationTests {
             from: "n2",
             to: "n1",
             term: 1,
-            .appendReply(.accepted(match: 99, room: 9, applied: 0))
+            .appendReply(.accepted(match: 99, freeBytes: 9, applied: 0))
         )
         #expect(cluster["n1"].status.commitIndex == 1)
         #expect(

@@ -155,7 +155,7 @@ private final class LeaseRun {
     func run() throws {
         for _ in 0..<1500 {
             now += 1
-            for place in 0..<3 where pausedUntil[place] <= now { advance(place) }
+            for slot in 0..<3 where pausedUntil[slot] <= now { advance(slot) }
             disturb()
             for sender in cluster.ids {
                 for receiver in cluster.ids where isAwake(receiver) && below(3) > 0 {
@@ -170,18 +170,18 @@ private final class LeaseRun {
         cluster.ids.firstIndex(of: id).map { pausedUntil[$0] <= now } ?? false
     }
 
-    private func advance(_ place: Int) {
-        let before = clocks[place] / 1000
-        clocks[place] = now * rates[place] / 10
-        let ticks = clocks[place] / 1000 - before
-        if ticks > 0 { cluster.tick([cluster.ids[place]], ticks) }
+    private func advance(_ slot: Int) {
+        let before = clocks[slot] / 1000
+        clocks[slot] = now * rates[slot] / 10
+        let ticks = clocks[slot] / 1000 - before
+        if ticks > 0 { cluster.tick([cluster.ids[slot]], ticks) }
     }
 
     private func disturb() {
-        let place = below(3)
-        let id = cluster.ids[place]
+        let slot = below(3)
+        let id = cluster.ids[slot]
         switch below(200) {
-        case 0: pausedUntil[place] = now + below(400)
+        case 0: pausedUntil[slot] = now + below(400)
         case 1: cluster.isolate(id)
         case 2, 3, 4: cluster.heal()
         case 5: if isAwake(id) { try? cluster.restart(id) }

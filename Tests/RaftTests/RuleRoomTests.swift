@@ -2,10 +2,10 @@ import Raft
 import Testing
 
 /// Rule 25: a follower's memory is bounded, whatever its leader sends.
-struct RuleRoomTests {
-    private func cluster(_ room: Int) throws -> Cluster {
+struct RuleFlowControlTests {
+    private func cluster(_ freeBytes: Int) throws -> Cluster {
         var limits = Limits()
-        limits.unsettledBytesMax = room
+        limits.unsettledBytesMax = freeBytes
         limits.appendEntriesMax = 8
         limits.windowEntriesMax = 8
         let cluster = try Cluster(["n1", "n2", "n3"], limits: limits)
@@ -28,8 +28,8 @@ struct RuleRoomTests {
     @Test func `rule 25: a fast leader never overflows a slow follower, which loses nothing`()
         throws
     {
-        let room = 100
-        let cluster = try cluster(room)
+        let freeBytes = 100
+        let cluster = try cluster(freeBytes)
         cluster.change("n2") { $0.isPersistManual = true }
         var most = 0
         for round in 0..<60 {
@@ -40,8 +40,8 @@ struct RuleRoomTests {
             most = max(most, unsettled(cluster["n2"]))
             if round % 9 == 8 { cluster.change("n2") { $0.persist(1) } }
         }
-        #expect(most <= room)
-        #expect(most > room / 2)
+        #expect(most <= freeBytes)
+        #expect(most > freeBytes / 2)
         #expect(cluster["n1"].status.commitIndex == 61)
         cluster.change("n2") { node in
             node.isPersistManual = false
@@ -75,7 +75,7 @@ struct RuleRoomTests {
         cluster.change("n2") { $0.persist() }
         #expect(
             cluster.queue("n2", "n1").map(\.message)
-                == [.appendReply(.accepted(match: 3, room: 5, applied: 1))]
+                == [.appendReply(.accepted(match: 3, freeBytes: 5, applied: 1))]
         )
     }
 

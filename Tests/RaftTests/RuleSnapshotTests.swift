@@ -12,7 +12,7 @@ struct RuleSnapshotTests {
         cluster.campaign("n1")
         #expect(cluster.stabilize())
         cluster.isolate("n3")
-        for place in 0..<entries { cluster.propose("n1", "x\(place)") }
+        for slot in 0..<entries { cluster.propose("n1", "x\(slot)") }
         #expect(cluster.stabilize())
         cluster.change("n1") { $0.compact(through: LogIndex(UInt64(entries + 1))) }
         cluster.heal()
@@ -59,7 +59,7 @@ struct RuleSnapshotTests {
         cluster.campaign("n1")
         #expect(cluster.stabilize())
         cluster.crash("n3")
-        for place in 0..<5 { cluster.propose("n1", "x\(place)") }
+        for slot in 0..<5 { cluster.propose("n1", "x\(slot)") }
         #expect(cluster.stabilize())
         #expect(cluster["n1"].core.peerStatuses.last?.inFlightAppends == 1)
         cluster.change("n1") { $0.compact(through: 6) }

@@ -4,7 +4,7 @@ import RaftTransport
 import TestSupport
 import Testing
 
-@Suite struct ExchangeTests {
+@Suite struct MessagingTests {
     @Test func `frames arrive in order, in both directions, with kind and sender`() async throws {
         let (a, b) = try await makePair()
         try await a.run { network in
@@ -33,11 +33,11 @@ import Testing
     @Test func `a long frame is told of while it arrives`() async throws {
         let node = try await TestNode.start("b")
         let socket = try await RawSocket.connect(to: node.address)
-        let piece = PeerNetworkLimits.progressBytes
-        var frame = WireBytes.frame(7, Array(repeating: 1, count: 3 * piece))
+        let chunk = PeerNetworkLimits.progressBytes
+        var frame = WireBytes.frame(7, Array(repeating: 1, count: 3 * chunk))
         try await socket.write(WireBytes.hello(from: "x", to: "b") + WireBytes.frame(1, [2]))
         for count in 1...3 {
-            let bytes = frame.readSlice(length: piece)
+            let bytes = frame.readSlice(length: chunk)
             try await socket.write(try #require(bytes))
             try await eventually { try await node.record { $0.progress.count } == count }
         }

@@ -66,7 +66,7 @@ import Testing
     {
         let lines = LogLines()
         let a = try await TestNode.start("a", logger: lines.logger) {
-            $0.limits.absenceToTell = time
+            $0.limits.absenceWarningDelay = time
         }
         let gone = try await TestNode.start("b")
         try await gone.shutdown()

@@ -6,7 +6,7 @@ import Testing
 
 @testable import RaftTransport
 
-@Suite struct LifeOfLinksTests {
+@Suite struct LinkLifecycleTests {
     @Test func `a peer that restarts is found again`() async throws {
         let (a, b) = try await makePair()
         try await b.shutdown()
@@ -189,7 +189,7 @@ import Testing
         #expect(outcome == .dropped(.cut))
         try await b.send([2], to: "a")
         try await eventually { try await a.payloads() == [[2]] }
-        try await a.run { $0.mend(.outbound, "b") }
+        try await a.run { $0.restore(.outbound, "b") }
         try await a.send([3], to: "b")
         try await eventually { try await b.payloads() == [[3]] }
         try await a.shutdown()
@@ -221,7 +221,7 @@ import Testing
                 $0.states["b", default: []].contains(.waiting(.handshakeTimedOut))
             }
         }
-        try await b.run { $0.mend(.inbound, "a") }
+        try await b.run { $0.restore(.inbound, "a") }
         try await eventually { try await a.isConnected(to: "b") }
         try await eventually {
             try await a.send([2], to: "b")
@@ -236,13 +236,13 @@ import Testing
     @Test func `after the shutdown every socket is closed and nothing is told`() async throws {
         let (a, b) = try await makePair()
         try await a.shutdown()
-        let told = try await a.record { $0.states.values.map(\.count) }
+        let reported = try await a.record { $0.states.values.map(\.count) }
         try await eventually { try await b.acceptedCount() == 0 }
         let outcome = try await a.send([1], to: "b")
         #expect(outcome == .dropped(.unknownPeer))
         try await a.meet(b)
         let still = try await a.record { $0.states.values.map(\.count) }
-        #expect(told == still)
+        #expect(reported == still)
         try await eventually {
             if case .unreachable = try await b.lastFailure(to: "a") { true } else { false }
         }

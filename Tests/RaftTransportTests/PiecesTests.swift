@@ -4,7 +4,7 @@ import Testing
 
 @testable import RaftTransport
 
-@Suite struct PiecesTests {
+@Suite struct ComponentTests {
     /// Always the same numbers.
     struct Dice: RandomNumberGenerator {
         var state: UInt64 = 1
@@ -36,10 +36,10 @@ import Testing
     @Test func `a quiet connection speaks, a silent one is given up`() {
         var liveness = Liveness(silentTicksMax: 8)
         #expect(liveness.tick() == .nothing)
-        #expect(liveness.tick() == .speak)
-        liveness.spoke()
+        #expect(liveness.tick() == .sendKeepAlive)
+        liveness.noteSent()
         #expect(liveness.tick() == .nothing)
-        liveness.heard()
+        liveness.noteReceived()
         for _ in 0..<8 { #expect(liveness.tick() != .giveUp) }
         #expect(liveness.tick() == .giveUp)
     }
@@ -82,7 +82,7 @@ import Testing
             payloadBytesMax: 8 << 20
         )
         #expect(read == nil)
-        var accumulator = FrameAccumulator(bytesKept: 1_024)
+        var accumulator = FrameAccumulator(retainedBytesMax: 1_024)
         accumulator.keep(accumulator.join(header))
         #expect(accumulator.byteCount == 16)
         let joined = accumulator.join(ByteBuffer(bytes: [1]))

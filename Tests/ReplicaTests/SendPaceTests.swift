@@ -24,7 +24,7 @@ struct SendPaceTests {
         }
 
         mutating func hear(_ peers: NodeID..., match: LogIndex) {
-            let reply = Message.appendReply(.accepted(match: match, room: 1, applied: 0))
+            let reply = Message.appendReply(.accepted(match: match, freeBytes: 1, applied: 0))
             for peer in peers {
                 pace.note(received: Envelope(from: peer, to: "n1", term: term, message: reply))
             }

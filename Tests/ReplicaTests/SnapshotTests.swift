@@ -238,7 +238,7 @@ import Testing
         .adminReply(id: 1, .refused(AdminRefusal(.retired, "gone"))),
         .snapshotRequest(LogPosition(index: 7, term: 2), offset: 99),
         .snapshotGone(LogPosition(index: 7, term: 2)), .clockQuery(id: 5),
-        .stateWanted(atLeast: 77),
+        .snapshotWanted(atLeast: 77),
         .forwardReply(id: 4, .remembered(RequestID(unchecked: "order-7"), at: 12)),
         .clockReply(id: 5, wallMicroseconds: 1_700_000_000_000_000),
         .snapshotChunk(

@@ -33,19 +33,19 @@ struct FullDiskTests {
     func goesOn() async throws {
         let disk = try SmallDisk(bytes: 8 << 20)
         let file = disk.path + "/agent.sqlite"
-        let centre = TestCentre()
+        let cluster = TestClusterConnection()
         var told: [String: TillAnswer] = [:]
-        try await Service.run(file, centre) { service in
+        try await Service.run(file, cluster) { service in
             try await eventually("ready") { try await service.isReady() }
             try disk.fill()
             told = try await sellOut(service, "first")
             let status = try await service.status()
             #expect(status.trouble == .diskFull(disk.path))
-            #expect(try await service.stock(TestCentre.tea) != nil)
+            #expect(try await service.stock(TestClusterConnection.tea) != nil)
             for (id, answer) in told { #expect(try await service.sell(1, id) == answer) }
         }
-        try await Service.run(file, centre) { service in
-            #expect(try await service.stock(TestCentre.tea) != nil)
+        try await Service.run(file, cluster) { service in
+            #expect(try await service.stock(TestClusterConnection.tea) != nil)
             for (id, answer) in told { #expect(try await service.sell(1, id) == answer) }
             told.merge(try await sellOut(service, "second")) { first, _ in first }
             try disk.free()
@@ -55,11 +55,11 @@ struct FullDiskTests {
             }
             let done = told.values.count { if case .done = $0 { true } else { false } } + 1
             try await eventually("all of it is told, once") {
-                guard await centre.factCount >= UInt64(done) else { return false }
+                guard await cluster.factCount >= UInt64(done) else { return false }
                 return try await service.status().head.outboxDepth == 0
             }
-            #expect(await centre.level.onHand == 1_000 - Quantity(done))
+            #expect(await cluster.level.onHand == 1_000 - Quantity(done))
         }
-        #expect(await centre.violations.isEmpty)
+        #expect(await cluster.violations.isEmpty)
     }
 }

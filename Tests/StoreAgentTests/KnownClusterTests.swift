@@ -9,14 +9,14 @@ import Testing
     private func following() -> (KnownCluster, stream: UInt64) {
         var known = KnownCluster()
         let stream = known.newStream()
-        known.heard(on: stream)
+        known.noteReceived(on: stream)
         known.learn(old, askedAt: known.doubts)
         return (known, stream)
     }
 
     @Test func `is known while one stream goes on, and no call fails`() {
         var (known, stream) = following()
-        known.heard(on: stream)
+        known.noteReceived(on: stream)
         #expect(known.id == old)
         var failed = known
         failed.doubt()
@@ -37,7 +37,7 @@ import Testing
         known.doubt()
         let asked = known.doubts
         known.ended(stream)
-        known.heard(on: known.newStream())
+        known.noteReceived(on: known.newStream())
         known.learn(old, askedAt: asked)
         #expect(known.id == nil)
     }

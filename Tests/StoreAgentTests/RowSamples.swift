@@ -144,13 +144,13 @@ struct RowSamples {
         head.hash = hash()
         head.acknowledged = UInt64(next(9))
         head.acknowledgedHash = hash()
-        head.heard = LogTime(microseconds: 77)
+        head.lastSeenTime = LogTime(microseconds: 77)
         head.acknowledgements = [
             AgentHead.Acknowledgement(sequence: 1, time: LogTime(microseconds: 3))
         ]
-        head.copy =
-            next(2) == 0 ? nil : AgentHead.Copy(position: Position(UInt64(next(99))), known: 2)
-        head.rightsUnknownThrough = next(2) == 0 ? nil : 8
+        head.mirror =
+            next(2) == 0 ? nil : AgentHead.Mirror(position: Position(UInt64(next(99))), known: 2)
+        head.allotmentsUnknownThrough = next(2) == 0 ? nil : 8
         head.lastEdit = 4
         head.lastAnswer = 5
         return head

@@ -51,7 +51,7 @@ struct RowsTests {
                 }
             }
             if samples.next(6) == 0 { writes.cleared = [.allotment, .nextItem] }
-            if samples.next(6) == 0 { writes.promotesCopy = true }
+            if samples.next(6) == 0 { writes.promotesMirror = true }
             if samples.next(7) == 0, last > first + 3 {
                 first += 2
                 writes.forgottenThrough = first - 1

@@ -7,18 +7,18 @@ extension AgentService<EntryFactCodec> {
     /// Runs a body beside a service over a file, and stops the service then.
     static func run(
         _ file: String,
-        _ centre: TestCentre,
+        _ cluster: TestClusterConnection,
         _ body: (AgentService<EntryFactCodec>) async throws -> Void
     ) async throws {
         let rows = try AgentFile.open(
             file,
-            location: TestCentre.location,
+            location: TestClusterConnection.location,
             instance: Reference(unchecked: "0123")
         )
         let service = try AgentService<EntryFactCodec>(
             rows: rows,
             codec: EntryFactCodec(),
-            centre: centre,
+            cluster: cluster,
             settings: AgentSettings(),
             findEvery: .milliseconds(20)
         )
@@ -36,10 +36,12 @@ extension AgentService<EntryFactCodec> {
     }
 
     /// Whether it has rights to sell.
-    func isReady() async throws -> Bool { try await stock(TestCentre.tea)?.rights ?? 0 > 0 }
+    func isReady() async throws -> Bool {
+        try await stock(TestClusterConnection.tea)?.rights ?? 0 > 0
+    }
 
     func sell(_ quantity: Quantity, _ id: String) async throws -> TillAnswer {
-        let line = ItemLine(sku: TestCentre.tea, quantity: quantity)
+        let line = ItemLine(sku: TestClusterConnection.tea, quantity: quantity)
         return try await sell([line], id: RequestID(unchecked: id))
     }
 }

@@ -12,10 +12,10 @@ struct ServiceTests {
 
     private func with(
         _ folder: Folder,
-        _ centre: TestCentre,
+        _ cluster: TestClusterConnection,
         _ body: (Service) async throws -> Void
     ) async throws {
-        try await Service.run(folder.file(), centre, body)
+        try await Service.run(folder.file(), cluster, body)
     }
 
     private func isReady(_ service: Service) async throws -> Bool { try await service.isReady() }
@@ -31,8 +31,8 @@ struct ServiceTests {
     @Test("Tills that come together are all answered, each with a fact of its own")
     func sellsTogether() async throws {
         let folder = Folder()
-        let centre = TestCentre()
-        try await with(folder, centre) { service in
+        let cluster = TestClusterConnection()
+        try await with(folder, cluster) { service in
             try await eventually("ready") { try await isReady(service) }
             let answers = try await withThrowingTaskGroup(of: TillAnswer.self) { group in
                 for till in 0..<200 {
@@ -46,7 +46,7 @@ struct ServiceTests {
                 }
             )
             #expect(sequences.count == 200)
-            try await eventually("told") { await centre.level.onHand == 800 }
+            try await eventually("told") { await cluster.level.onHand == 800 }
             try await eventually("acknowledged") {
                 try await service.status().head.outboxDepth == 0
             }
@@ -55,59 +55,59 @@ struct ServiceTests {
             #expect(status.cutOffSince == nil)
             #expect(status.oldestUnacknowledged == nil)
         }
-        #expect(await centre.violations.isEmpty)
+        #expect(await cluster.violations.isEmpty)
     }
 
     @Test("A feed that is followed anew ends the one before, though that has told nothing since")
     func followsOnce() async throws {
         let folder = Folder()
-        let centre = TestCentre()
-        try await with(folder, centre) { service in
+        let cluster = TestClusterConnection()
+        try await with(folder, cluster) { service in
             try await eventually("ready") { try await isReady(service) }
-            try await eventually("it follows") { await centre.openFeeds == 1 }
-            let first = await centre.lastBell
-            await centre.clog()
+            try await eventually("it follows") { await cluster.openFeeds == 1 }
+            let first = await cluster.lastBell
+            await cluster.clog()
             _ = try await sell(1, "a", service)
-            try await eventually("it follows anew") { await centre.lastBell > first }
-            try await eventually("the first has ended") { await centre.openFeeds == 1 }
+            try await eventually("it follows anew") { await cluster.lastBell > first }
+            try await eventually("the first has ended") { await cluster.openFeeds == 1 }
         }
     }
 
     @Test("Cut off it sells what it has; stopped and started again it tells all of it, once")
     func survivesStops() async throws {
         let folder = Folder()
-        let centre = TestCentre()
+        let cluster = TestClusterConnection()
         var first: TillAnswer?
-        try await with(folder, centre) { service in
+        try await with(folder, cluster) { service in
             try await eventually("ready") { try await isReady(service) }
-            await centre.set(isReachable: false)
+            await cluster.set(isReachable: false)
             try await eventually("cut off") { try await service.status().isCutOff }
             first = try await sell(2, "a", service)
             guard case .refused(.insufficientStock) = try await sell(500, "b", service) else {
                 Issue.record("sold what it has no right to")
                 return
             }
-            #expect(try await service.stock(TestCentre.tea)?.onHand == 998)
+            #expect(try await service.stock(TestClusterConnection.tea)?.onHand == 998)
             #expect(try await service.status().head.outboxDepth == 1)
         }
-        #expect(await centre.factCount == 0)
-        try await with(folder, centre) { service in
+        #expect(await cluster.factCount == 0)
+        try await with(folder, cluster) { service in
             #expect(try await sell(2, "a", service) == first)
-            await centre.set(isReachable: true)
-            try await eventually("told") { await centre.level.onHand == 998 }
+            await cluster.set(isReachable: true)
+            try await eventually("told") { await cluster.level.onHand == 998 }
         }
-        #expect(await centre.factCount == 1)
-        #expect(await centre.violations.isEmpty)
+        #expect(await cluster.factCount == 1)
+        #expect(await cluster.violations.isEmpty)
     }
 
     @Test("A machine that dies leaves everything that a till was told")
     func survivesDeath() async throws {
         let folder = Folder()
-        let centre = TestCentre()
+        let cluster = TestClusterConnection()
         var copies: [(Folder, TillAnswer)] = []
-        try await with(folder, centre) { service in
+        try await with(folder, cluster) { service in
             try await eventually("ready") { try await isReady(service) }
-            await centre.set(isReachable: false)
+            await cluster.set(isReachable: false)
             try await eventually("cut off") { try await service.status().isCutOff }
             for number in 0..<4 {
                 let answer = try await sell(1, "sale-\(number)", service)
@@ -115,7 +115,7 @@ struct ServiceTests {
             }
         }
         for (number, (copy, answer)) in copies.enumerated() {
-            try await with(copy, centre) { service in
+            try await with(copy, cluster) { service in
                 let sequence = try await service.status().head.sequence
                 #expect(sequence == UInt64(number) + 1)
                 let again = try await sell(1, "sale-\(number)", service)
@@ -127,14 +127,14 @@ struct ServiceTests {
     @Test("Each call does what it says")
     func doesWhatItSays() async throws {
         let folder = Folder()
-        let centre = TestCentre()
-        let tea = TestCentre.tea
+        let cluster = TestClusterConnection()
+        let tea = TestClusterConnection.tea
         let reason = Reference(unchecked: "CHECK")
         func id(_ text: String) -> RequestID { RequestID(unchecked: text) }
         func isDone(_ answer: TillAnswer) -> Bool {
             if case .done = answer { true } else { false }
         }
-        try await with(folder, centre) { service in
+        try await with(folder, cluster) { service in
             try await eventually("ready") { try await isReady(service) }
             let one = [ItemLine(sku: tea, quantity: 1)]
             #expect(isDone(try await service.receive(one, id: id("1"))))
@@ -162,22 +162,22 @@ struct ServiceTests {
             )
             let back = ReturnGoods(
                 origin: .sale(SaleID(unchecked: "x")),
-                lines: [ReturnLine(sku: tea, soldAt: TestCentre.location, quantity: 1)]
+                lines: [ReturnLine(sku: tea, soldAt: TestClusterConnection.location, quantity: 1)]
             )
             #expect(isDone(try await service.returnGoods(back, id: id("10"))))
-            try await eventually("told") { await centre.level.onHand == 991 }
+            try await eventually("told") { await cluster.level.onHand == 991 }
         }
-        #expect(await centre.violations.isEmpty)
+        #expect(await cluster.violations.isEmpty)
     }
 
     @Test("A service that was stopped answers nobody, and says so")
     func endsClearly() async throws {
         let folder = Folder()
         var stopped: Service?
-        try await with(folder, TestCentre()) { stopped = $0 }
+        try await with(folder, TestClusterConnection()) { stopped = $0 }
         let service = try #require(stopped)
-        await #expect(throws: AgentEnd.stopped) { _ = try await sell(1, "late", service) }
-        await #expect(throws: AgentEnd.stopped) { _ = try await service.status() }
+        await #expect(throws: AgentExit.stopped) { _ = try await sell(1, "late", service) }
+        await #expect(throws: AgentExit.stopped) { _ = try await service.status() }
     }
 
     @Test("A cancelled service ends")
@@ -185,13 +185,13 @@ struct ServiceTests {
         let folder = Folder()
         let rows = try AgentFile.open(
             folder.file(),
-            location: TestCentre.location,
+            location: TestClusterConnection.location,
             instance: Reference(unchecked: "0123")
         )
         let service = try Service(
             rows: rows,
             codec: EntryFactCodec(),
-            centre: TestCentre(),
+            cluster: TestClusterConnection(),
             settings: AgentSettings()
         )
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -200,6 +200,6 @@ struct ServiceTests {
             group.cancelAll()
             try await group.waitForAll()
         }
-        await #expect(throws: AgentEnd.stopped) { _ = try await service.status() }
+        await #expect(throws: AgentExit.stopped) { _ = try await service.status() }
     }
 }

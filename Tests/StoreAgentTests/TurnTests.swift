@@ -9,8 +9,8 @@ struct TurnTests {
     private static func changes(_ number: UInt64, rows: Int, levels: Int = 0) -> AgentInput {
         var row = FeedRow(position: Position(number), logTime: LogTime(microseconds: 1))
         let view = LevelView(
-            sku: TestCentre.tea,
-            location: TestCentre.location,
+            sku: TestClusterConnection.tea,
+            location: TestClusterConnection.location,
             level: StockLevel()
         )
         row.levels = Array(repeating: view, count: levels)

@@ -93,7 +93,7 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
         for (key, record) in writes.records { records[key.kind, default: [:]][key.name] = record }
         for row in writes.facts { put(row) }
         if let through = writes.forgottenThrough { forget(through: through) }
-        guard writes.promotesCopy else { return }
+        guard writes.promotesMirror else { return }
         for kind in AgentKey.Kind.next {
             guard let promoted = kind.promoted else { continue }
             records[promoted, default: [:]].merge(records[kind] ?? [:]) { $1 }

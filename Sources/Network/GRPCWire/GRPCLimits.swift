@@ -6,11 +6,11 @@ package struct GRPCLimits: Sendable {
     /// Connections that a server serves.
     package var connectionsMax = 4_096
     /// A connection that has been idle for so long gives way to one that finds no place.
-    package var idlePatience = Places.usualPatience
+    package var evictionIdleTime = ConnectionLimiter.defaultEvictionIdleTime
     /// So many more are held for a moment, in which a call gets the place of an idle one, or is told that there is none.
-    package var turnedAwayMax = 128
+    package var overflowConnectionsMax = 128
     /// The length of that moment.
-    package var turnedAwayTime = TimeAmount.seconds(2)
+    package var overflowTimeout = TimeAmount.seconds(2)
     /// Calls at once on a connection, as advertised; clients queue what is beyond.
     package var concurrentStreamsMax = 1_000
     package var receivedMessageBytesMax = 4 * 1_024 * 1_024

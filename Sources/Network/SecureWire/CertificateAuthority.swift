@@ -108,13 +108,13 @@ package struct CertificateAuthority {
         let name: String
         var names: [GeneralName] = []
         switch holder {
-        case .node(let node, let places):
+        case .node(let node, let hostNames):
             name = node
-            hosts = places
+            hosts = hostNames
             names.append(.uniformResourceIdentifier(NodeIdentity.scheme + node))
-        case .client(let client, let places):
+        case .client(let client, let hostNames):
             name = client
-            hosts = places
+            hosts = hostNames
         }
         if let host = hosts.first(where: { !CertifiedHost.isMatchable($0) }) {
             throw CertificateProblem(

@@ -15,7 +15,7 @@ struct Credentials: Sendable {
     let servers: Servers?
     let toNodes: NIOSSLContext
     let toServers: NIOSSLContext
-    /// For a server on this machine, whose certificate ``HandshakeWords`` matches with the address.
+    /// For a server on this machine, whose certificate ``HandshakeCheckHandler`` matches with the address.
     let toThisMachine: NIOSSLContext
 
     struct Servers: Sendable {

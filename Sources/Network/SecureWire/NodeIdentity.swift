@@ -78,7 +78,7 @@ package enum CertifiedHost {
 extension SecureWire {
     /// The common name in the certificate that a caller has shown; only on the connection's loop.
     package static func callerName(on channel: any Channel) -> String? {
-        try? channel.pipeline.syncOperations.handler(type: HandshakeWords.self).peerName
+        try? channel.pipeline.syncOperations.handler(type: HandshakeCheckHandler.self).peerName
     }
 
     /// Why the other side can't be the node that it says it is; nil when it may be.

@@ -117,7 +117,7 @@ package final class SecureWire: Sendable {
             case .rpcAndHTTP: servers.both
             }
         if allowsPlaintext {
-            let gate = TransportGate(context)
+            let gate = TLSDetectionHandler(context)
             try channel.pipeline.syncOperations.addHandler(gate, position: .first)
         } else {
             try channel.pipeline.secure(NIOSSLServerHandler(context: context))

@@ -8,11 +8,11 @@ final class NodeLog: Sendable {
     private let readers: NIOThreadPool
 
     init(
-        _ store: sending LogStore,
-        exchange: any SnapshotExchange,
+        _ store: sending LogStorage,
+        exchange: any SnapshotInstallHook,
         reports: DiskReports
     ) {
-        writer = LogWriter(store, exchange: exchange) { reports.log($0) }
+        writer = LogWriter(store, installHook: exchange) { reports.log($0) }
         readers = NIOThreadPool(numberOfThreads: 1)
         readers.start()
     }

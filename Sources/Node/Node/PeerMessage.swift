@@ -25,7 +25,7 @@ package enum PeerMessage: Equatable, Sendable {
     /// Microseconds since the Unix epoch.
     case clockReply(id: UInt64, wallMicroseconds: UInt64)
     /// "My state is damaged: I need a copy that has this much."
-    case stateWanted(atLeast: LogIndex)
+    case snapshotWanted(atLeast: LogIndex)
 
     /// The versions of the messages that a node understands; two nodes speak the highest that both know.
     package static let versions: ClosedRange<UInt16> = 1...15
@@ -51,7 +51,7 @@ package enum PeerMessage: Equatable, Sendable {
     package var version: UInt16 {
         switch self {
         case .clockQuery, .clockReply: 2
-        case .stateWanted: 7
+        case .snapshotWanted: 7
         case .forwardReply(_, .remembered): 13
         default: 1
         }
@@ -159,7 +159,7 @@ extension PeerMessage {
             bytes.append(contentsOf: chunk.bytes)
         case .snapshotGone(let position):
             Self.header(9, position, into: &bytes)
-        case .stateWanted(let index):
+        case .snapshotWanted(let index):
             Self.header(12, index.rawValue, into: &bytes)
         case .clockQuery(let id):
             Self.header(10, id, into: &bytes)
@@ -205,7 +205,7 @@ extension PeerMessage {
         case 12:
             guard body.isEmpty else { throw .trailingBytes }
             guard id <= .max >> 2 else { throw .badField }
-            self = .stateWanted(atLeast: LogIndex(id))
+            self = .snapshotWanted(atLeast: LogIndex(id))
         default:
             throw .unknownKind(kind)
         }

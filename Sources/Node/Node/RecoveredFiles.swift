@@ -35,7 +35,7 @@ struct RecoveredFiles: Sendable {
         fileSystem: any FileSystem = PosixFileSystem(),
         bearsDamage: Bool = false,
         logger: Logger
-    ) throws(NodeStartError) -> sending (LogStore, RecoveredFiles) {
+    ) throws(NodeStartError) -> sending (LogStorage, RecoveredFiles) {
         let clusterID =
             settings.clusterID
             ?? ClusterID(founding: settings.clusterName, members: settings.members)
@@ -157,9 +157,9 @@ struct RecoveredFiles: Sendable {
     private static func openLog(
         _ settings: NodeSettings,
         _ clusterID: ClusterID
-    ) throws -> sending LogStore {
+    ) throws -> sending LogStorage {
         do throws(LogError) {
-            return try LogStore.open(
+            return try LogStorage.open(
                 fileSystem: settings.logFileSystem,
                 directory: DataDirectory(path: settings.dataDirectory).log,
                 cluster: clusterID.log,

@@ -244,7 +244,7 @@ extension ReplicaCore {
             receiveRequest(for: position, offset: offset, from: sender, now: now)
         case .snapshotChunk(let position, let chunk):
             receive(chunk, of: position, from: sender)
-        case .stateWanted(let index):
+        case .snapshotWanted(let index):
             receiveWish(atLeast: index, from: sender, now: now)
         case .snapshotGone(let position):
             receiveGone(position, from: sender)

@@ -12,7 +12,7 @@ extension RestoredState {
     ///   - founding: The configuration that the cluster begins with.
     /// - Throws: `NodeStartError` if log and state machine don't belong together.
     package init(
-        log: LogStore,
+        log: LogStorage,
         applied: LogIndex,
         membership: [UInt8],
         founding: Configuration
@@ -55,7 +55,7 @@ extension RestoredState {
     }
 
     private static func configurations(
-        of log: LogStore,
+        of log: LogStorage,
         after index: LogIndex
     ) throws(NodeStartError) -> [LoggedConfiguration] {
         var configurations: [LoggedConfiguration] = []

@@ -16,7 +16,7 @@ extension GRPCServerCall {
         then goOn: @escaping (Value) -> Void = { _ in }
     ) {
         guard message.isLongMessage else { return goOn(work(message)) }
-        workAside(on: message, work, then: goOn)
+        offload(on: message, work, then: goOn)
     }
 }
 
@@ -38,7 +38,7 @@ extension GRPCRouter {
         }
         unary(path) { bytes, call in
             guard bytes.isLongMessage else { return goOn(tryToRead(bytes), call) }
-            call.workAside(on: bytes, tryToRead) { goOn($0, call) }
+            call.offload(on: bytes, tryToRead) { goOn($0, call) }
         }
     }
 

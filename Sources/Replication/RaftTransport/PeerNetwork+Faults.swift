@@ -20,7 +20,7 @@ extension PeerNetwork {
     }
 
     /// Mends what ``cut(_:_:)`` cut.
-    package func mend(_ direction: CutDirection, _ peer: NodeID) {
+    package func restore(_ direction: CutDirection, _ peer: NodeID) {
         setCut(false, direction, peer)
     }
 

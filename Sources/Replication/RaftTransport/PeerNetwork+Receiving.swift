@@ -7,13 +7,13 @@ extension PeerNetwork {
     /// Fits out a channel that was just accepted.
     func prepare(_ channel: any Channel) throws {
         guard phase == .running, accepted.count < limits.acceptedConnectionsMax else {
-            if let held = strangers.admit(at: now) {
+            if let held = unknownPeerLogThrottle.admit(at: now) {
                 logger.warning(
                     "too many connections, one was closed",
                     metadata: ["held.back": "\(held)"]
                 )
             }
-            throw LinkFailure.crowded
+            throw LinkFailure.tooManyConnections
         }
         let connection = AcceptedConnection(channel: channel, network: self)
         try FrameHandler.install(connection, in: channel)
@@ -55,7 +55,7 @@ extension PeerNetwork {
         inbound.status.isConnected = true
         inbound.status.since = now
         inbound.status.incarnation = hello.incarnation
-        if inbound.status.connects > 0 { tell(.interrupted(hello.node)) }
+        if inbound.status.connects > 0 { notify(.interrupted(hello.node)) }
         inbound.status.connects += 1
         logger.info("peer connected", metadata: ["peer.id": "\(hello.node)"])
         return inbound
@@ -105,10 +105,10 @@ extension PeerNetwork {
             inbound.status.isConnected = false
             inbound.status.since = now
             inbound.status.lastFailure = failure
-            if phase == .running { tell(.interrupted(inbound.peer)) }
+            if phase == .running { notify(.interrupted(inbound.peer)) }
             metadata["peer.id"] = "\(inbound.peer)"
             logger.info("peer disconnected", metadata: metadata)
-        } else if let held = strangers.admit(at: now) {
+        } else if let held = unknownPeerLogThrottle.admit(at: now) {
             metadata["remote.address"] = connection.channel.remoteAddress?.ipAddress.map { "\($0)" }
             metadata["held.back"] = "\(held)"
             logger.warning("connection refused", metadata: metadata)

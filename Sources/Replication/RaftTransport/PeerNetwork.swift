@@ -45,8 +45,8 @@ package final class PeerNetwork {
     private var isFlushScheduled = false
     private var scratch: [UInt8] = []
     var hasDelivered = false
-    private var untold: [Notice] = []
-    var strangers: LogThrottle
+    private var pendingNotices: [Notice] = []
+    var unknownPeerLogThrottle: LogThrottle
 
     /// Something that the delegate is told once the present call has returned.
     enum Notice {
@@ -78,7 +78,7 @@ package final class PeerNetwork {
         self.logger = logger
         limits = configuration.limits
         rules = HandshakeRules(configuration)
-        strangers = LogThrottle(interval: configuration.limits.logInterval)
+        unknownPeerLogThrottle = LogThrottle(interval: configuration.limits.logInterval)
     }
 
     var now: NIODeadline { eventLoop.now }
@@ -264,7 +264,7 @@ package final class PeerNetwork {
         to peer: NodeID,
         _ encode: (inout [UInt8]) -> Void
     ) -> SendOutcome {
-        scratch.removeAll(keepingCapacity: scratch.capacity <= limits.bufferBytesKept)
+        scratch.removeAll(keepingCapacity: scratch.capacity <= limits.retainedBufferBytesMax)
         encode(&scratch)
         return send(kind: kind, to: peer) { $0.writeBytes(scratch) }
     }
@@ -291,12 +291,12 @@ package final class PeerNetwork {
 
     /// Tells the delegate after the present call has returned, so that it is never called from
     /// within one of its own.
-    func tell(_ notice: Notice) {
-        untold.append(notice)
-        guard untold.count == 1 else { return }
+    func notify(_ notice: Notice) {
+        pendingNotices.append(notice)
+        guard pendingNotices.count == 1 else { return }
         eventLoop.assumeIsolated().execute { [self] in
-            let notices = untold
-            untold = []
+            let notices = pendingNotices
+            pendingNotices = []
             for notice in notices {
                 switch notice {
                 case .changed(let peer, let state): delegate?.peerChanged(peer, to: state)

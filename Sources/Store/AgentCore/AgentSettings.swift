@@ -13,7 +13,7 @@ package struct AgentSettings: Equatable, Sendable {
     /// What is done about a sale beyond the agent's rights while it is cut off.
     package var policy = CutOffPolicy.block
     /// How many units are kept at hand.
-    package var marks = AllotmentMarks()
+    package var watermarks = AllotmentWatermarks()
     /// Submissions of facts that may be on their way at once.
     package var submissionsMax = 4
     package var factsPerSubmission = LedgerLimits.factsMax
@@ -21,13 +21,13 @@ package struct AgentSettings: Equatable, Sendable {
     ///
     /// Two seconds of a line of 64 kbit/s, and some milliseconds of every node's loop. What the line can't carry
     /// within ``callTimeout`` never arrives.
-    package var bytesUnderWayMax = 16 << 10
+    package var inFlightBytesMax = 16 << 10
     /// How long a till waits for a grant, at most; then it is answered as if the cluster were gone.
     package var grantWait = Milliseconds(2_000)
     /// After so long without an answer a call counts as failed.
     package var callTimeout = Milliseconds(10_000)
     /// How often the ledger is told that there is nothing to tell.
-    package var headEvery = Milliseconds(5_000)
+    package var heartbeatInterval = Milliseconds(5_000)
     /// An outbox that isn't empty and not acknowledged for so long tears the connection down.
     package var stallAfter = Milliseconds(30_000)
     /// The first pause after a failure is a random part of this; each further one of twice as much.
@@ -37,13 +37,13 @@ package struct AgentSettings: Equatable, Sendable {
     /// How often all items are held against their marks.
     package var reviewEvery = Milliseconds(300_000)
     /// After the ledger had nothing of an item to grant, it isn't asked again for so long, but for a sale.
-    package var dryFor = Milliseconds(15_000)
+    package var emptyGrantDelay = Milliseconds(15_000)
     /// How long an item's allotment isn't refilled after a recall: twice the time that a node waits for the units.
     package var refillDelay = Milliseconds(3_000)
     /// How often a full disk is tried again.
-    package var roomEvery = Milliseconds(1_000)
+    package var fullDiskRetryInterval = Milliseconds(1_000)
     /// A later time of the ledger is a reason to write only when it is so much later.
-    package var heardEvery = Milliseconds(600_000)
+    package var ledgerTimeSaveInterval = Milliseconds(600_000)
     /// Nor is it one that the copy holds for so many more entries, all of which were other locations'.
     package var passedEntriesMax: UInt64 = 50_000
     /// A copy that is further behind is made anew: following would have a node read all that the whole chain has written.
@@ -59,11 +59,11 @@ package struct AgentSettings: Equatable, Sendable {
     /// Answers that are no facts, and are kept so that a repeated request gets them again.
     package var answersMax: UInt64 = 20_000
     /// Acknowledged facts that are kept whatever their age.
-    package var factsKept = LedgerLimits.factsKept
+    package var retainedFactsMin = LedgerLimits.factsKept
     /// By the ledger's time: acknowledged facts are kept for so long.
-    package var factsKeptFor = Milliseconds(604_800_000)
+    package var factRetention = Milliseconds(604_800_000)
     /// Those with a payment are kept for so long, since goods come back with their receipts.
-    package var receiptsKeptFor = Milliseconds(100 * 86_400_000)
+    package var receiptRetention = Milliseconds(100 * 86_400_000)
 
     #if KNOWN_BUGS
     /// The mistake that a test has switched on.
@@ -75,7 +75,7 @@ package struct AgentSettings: Equatable, Sendable {
 }
 
 /// Between how many units an agent keeps its rights to an item: enough for what is usually sold.
-package struct AllotmentMarks: Equatable, Sendable {
+package struct AllotmentWatermarks: Equatable, Sendable {
     /// What is sold in so many hours is what is asked for when the rights run low.
     package var highHours: Quantity = 8
     /// Rights that last for less than so many hours are low.
@@ -91,7 +91,7 @@ package struct AllotmentMarks: Equatable, Sendable {
     package init() {}
 
     /// The two marks of an item of which so many units were sold in the hours before.
-    package func marks(sold: Quantity, hours: Quantity) -> (low: Quantity, high: Quantity) {
+    package func watermarks(sold: Quantity, hours: Quantity) -> (low: Quantity, high: Quantity) {
         let hours = max(1, hours)
         let high = min(highMax, max(highMin, (sold * highHours + hours - 1) / hours))
         let low = min(high, max(lowMin, (sold * lowHours + hours - 1) / hours))

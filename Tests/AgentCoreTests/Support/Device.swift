@@ -26,7 +26,7 @@ struct Device {
     var clock: AgentClock
     var isConnected = false
     /// What was asked of the cluster, and not carried there yet.
-    var calls: [(due: Int, call: CentreCall)] = []
+    var calls: [(due: Int, call: ClusterCall)] = []
     var deliveries: [Delivery] = []
     var feedAt: Position?
     var errands: [UInt64: Errand] = [:]

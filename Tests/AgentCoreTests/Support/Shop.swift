@@ -12,18 +12,18 @@ struct Shop {
     static let tea = SKU(unchecked: "TEA")
     static let cup = SKU(unchecked: "CUP")
 
-    var centre: Centre
+    var cluster: InMemoryCluster
     var core: Core
     var clock = AgentClock(
         wall: LogTime(microseconds: 1_700_000_000_000_000),
         steady: Milliseconds(1_000)
     )
     /// Whether calls and the feed get through.
-    var isWired = true
+    var isConnected = true
     /// Calls that were made and not answered yet.
-    var calls: [CentreCall] = []
+    var calls: [ClusterCall] = []
     /// Calls that were made, all of them.
-    var madeCalls: [CentreCall] = []
+    var madeCalls: [ClusterCall] = []
     var answers: [UInt64: TillAnswer] = [:]
     var redials = 0
     private var feedAt: Position?
@@ -37,19 +37,19 @@ struct Shop {
         onlineShare: UInt8 = 0,
         isOpen: Bool = true
     ) {
-        centre = Centre()
-        centre.location = Self.location
+        cluster = InMemoryCluster()
+        cluster.location = Self.location
         for (sku, title) in [(Self.tea, "Green tea"), (Self.cup, "Cup")] {
-            centre.apply(
+            cluster.apply(
                 .upsertItem(UpsertItem(sku: sku, title: title, price: 250, currency: "EUR"))
             )
         }
         for name in ["shop", "depot"] {
-            centre.apply(
+            cluster.apply(
                 .upsertLocation(UpsertLocation(id: LocationID(unchecked: name), name: name))
             )
         }
-        centre.apply(
+        cluster.apply(
             .receive(
                 Receive(lines: [
                     StockLine(sku: Self.tea, location: Self.location, quantity: 100),
@@ -123,11 +123,11 @@ struct Shop {
 
     /// Lets everything through until nothing is on its way.
     mutating func settle() {
-        guard isWired else { return }
+        guard isConnected else { return }
         for _ in 0..<200 {
             if !calls.isEmpty {
                 let call = calls.removeFirst()
-                handle([.answered(call: call.id, centre.answer(call.question))])
+                handle([.answered(call: call.id, cluster.answer(call.payload))])
             } else if !feed() {
                 expectRest()
                 return
@@ -147,12 +147,12 @@ struct Shop {
 
     /// Tells the agent what has changed; false when nothing has.
     private mutating func feed() -> Bool {
-        let end = centre.state.header.position
+        let end = cluster.state.header.position
         guard let start = feedAt, start < end else { return false }
         feedAt = end
         handle([
             .changes(
-                centre.feed(of: Self.location, after: start, through: end),
+                cluster.feed(of: Self.location, after: start, through: end),
                 after: start,
                 through: end
             )
@@ -162,14 +162,14 @@ struct Shop {
 
     /// The wire is cut: calls that are under way never come back.
     mutating func cut() {
-        isWired = false
+        isConnected = false
         calls = []
         feedAt = nil
         handle([.disconnected])
     }
 
-    mutating func mend() {
-        isWired = true
+    mutating func reconnect() {
+        isConnected = true
         handle([.connected(to: nil)])
         settle()
     }
@@ -177,7 +177,7 @@ struct Shop {
     mutating func pass(_ milliseconds: UInt64) {
         clock.steady = Milliseconds(clock.steady.rawValue + milliseconds)
         clock.wall = clock.wall.advanced(by: Milliseconds(milliseconds))
-        centre.pass(milliseconds)
+        cluster.pass(milliseconds)
         handle([.tick])
         settle()
     }
@@ -257,11 +257,11 @@ struct Shop {
     }
 
     mutating func find(_ text: String, limit: Int = 5) -> [SKU] {
-        AgentWalk.whole(from: []) { core.findItems(matching: text, limit: limit, &$0) }
+        AgentScan.whole(from: []) { core.findItems(matching: text, limit: limit, &$0) }
             .map(\.item.sku)
     }
 
-    func level(_ sku: SKU = Self.tea) -> StockLevel { centre.level(sku, Self.location) }
+    func level(_ sku: SKU = Self.tea) -> StockLevel { cluster.level(sku, Self.location) }
 
     /// Everything that was told is in the ledger, and the books agree.
     mutating func expectAgreement(sourceLocation: SourceLocation = #_sourceLocation) {
@@ -270,11 +270,11 @@ struct Shop {
             let (stock, level) = (stock(sku), level(sku))
             #expect(stock.onHand == level.onHand, sourceLocation: sourceLocation)
             #expect(stock.unavailable == level.unavailable, sourceLocation: sourceLocation)
-            let allotment = centre.allotment(sku, Self.location)
+            let allotment = cluster.allotment(sku, Self.location)
             let open = allotment.map { $0.epoch == core.head.epoch ? $0.open : 0 } ?? 0
-            #expect(stock.rights == open, sourceLocation: sourceLocation)
+            #expect(stock.usableAllotment == open, sourceLocation: sourceLocation)
         }
-        #expect(LedgerAudit.check(centre.state).isEmpty, sourceLocation: sourceLocation)
+        #expect(LedgerAudit.check(cluster.state).isEmpty, sourceLocation: sourceLocation)
     }
 }
 

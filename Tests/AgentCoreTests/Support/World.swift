@@ -23,7 +23,7 @@ struct World {
 
     let plan: Plan
     var random: SplitMix
-    var centre = Centre()
+    var cluster = InMemoryCluster()
     var devices: [Device] = []
     var step = 0
     var isHealing = false
@@ -31,7 +31,7 @@ struct World {
     var copies = 0
     var backups = 0
     private var oldRows: [Int: InMemoryAgentRows] = [:]
-    private var backup: Centre?
+    private var backup: InMemoryCluster?
     private var requests = 0
     private var holds: [ReservationID] = []
     private var transfers: [TransferID] = []
@@ -40,19 +40,19 @@ struct World {
         self.plan = plan
         random = SplitMix(seed: seed)
         for shop in Self.shops {
-            centre.apply(.upsertLocation(UpsertLocation(id: shop, name: shop.text)))
+            cluster.apply(.upsertLocation(UpsertLocation(id: shop, name: shop.text)))
         }
         for sku in Self.skus {
-            centre.apply(
+            cluster.apply(
                 .upsertItem(UpsertItem(sku: sku, title: sku.text, price: 100, currency: "EUR"))
             )
             let lines = Self.shops.map { StockLine(sku: sku, location: $0, quantity: 40) }
-            centre.apply(.receive(Receive(lines: lines)))
+            cluster.apply(.receive(Receive(lines: lines)))
         }
         for (index, shop) in Self.shops.enumerated() {
             var settings = AgentSettings()
             // Part of what a seed means.
-            settings.headEvery = Milliseconds(3_000)
+            settings.heartbeatInterval = Milliseconds(3_000)
             settings.policy = plan.policy
             settings.factsPerSubmission = 3
             settings.callTimeout = Milliseconds(4_000)
@@ -74,7 +74,7 @@ struct World {
     mutating func run(steps: Int) {
         for _ in 0..<steps {
             step += 1
-            centre.pass(UInt64.random(in: 1...300, using: &random))
+            cluster.pass(UInt64.random(in: 1...300, using: &random))
             if !isHealing { disturb() }
             for index in devices.indices { turn(index) }
         }
@@ -103,7 +103,7 @@ struct World {
         if device.isConnected ? !isHealing && random.once(in: 90) : isHealing || random.once(in: 15)
         {
             device.isConnected.toggle()
-            inputs.append(device.isConnected ? .connected(to: cluster) : .disconnected)
+            inputs.append(device.isConnected ? .connected(to: clusterID) : .disconnected)
         }
         device.handle(inputs, step: step, &random)
         carry(&device)
@@ -124,8 +124,8 @@ struct World {
         device.calls.removeAll { $0.due <= step }
         for (_, call) in due {
             guard isHealing || device.isConnected && !random.once(in: 20) else { continue }
-            centre.location = device.location
-            let answer = centre.answer(call.question)
+            cluster.location = device.location
+            let answer = cluster.answer(call.payload)
             if !isHealing, random.once(in: 15) {
                 // The same request comes round again, much later.
                 device.calls.append((due: step + 20, call: call))
@@ -141,7 +141,7 @@ struct World {
     /// The feed comes in pieces; now and then one is lost or comes twice, or it breaks.
     private mutating func follow(_ device: inout Device) {
         guard let start = device.feedAt, device.isConnected else { return }
-        let end = centre.state.header.position
+        let end = cluster.state.header.position
         guard start < end else { return }
         if !isHealing, random.once(in: 60) {
             device.feedAt = nil
@@ -151,7 +151,7 @@ struct World {
         }
         let length = UInt64.random(in: 1...9, using: &random)
         let through = min(end, Position(start.rawValue + length))
-        let rows = centre.feed(of: device.location, after: start, through: through)
+        let rows = cluster.feed(of: device.location, after: start, through: through)
         device.feedAt = through
         if !isHealing, random.once(in: 40) { return }
         let input = AgentInput.changes(rows, after: start, through: through)
@@ -244,18 +244,18 @@ struct World {
         case 0...4: hold(sku, shop)
         case 5:
             let lines = [ItemLine(sku: sku, quantity: 3)]
-            centre.apply(.recallAllotment(RecallAllotment(location: shop, lines: lines)))
+            cluster.apply(.recallAllotment(RecallAllotment(location: shop, lines: lines)))
         case 6:
             requests += 1
             let id = TransferID(unchecked: "transfer-\(requests)")
             let other = Self.shops.first { $0 != shop } ?? shop
             let lines = [ItemLine(sku: sku, quantity: 2)]
-            centre.apply(
+            cluster.apply(
                 .createTransfer(CreateTransfer(transfer: id, from: other, to: shop, lines: lines))
             )
             transfers.append(id)
         case 7:
-            centre.apply(
+            cluster.apply(
                 .setOffer(
                     SetOffer(
                         sku: sku,
@@ -264,23 +264,23 @@ struct World {
                     )
                 )
             )
-        case 8: centre.apply(.upsertItem(UpsertItem(sku: sku, title: "New \(step)")))
+        case 8: cluster.apply(.upsertItem(UpsertItem(sku: sku, title: "New \(step)")))
         case 9 where plan.hasRevocations && random.once(in: 3): revoke(shop)
         case 10 where plan.hasCopies && random.once(in: 3): copy()
         case 11 where plan.hasBackups:
             if let old = backup, random.once(in: 4), backups < 3 {
                 restore(old)
             } else if backup == nil {
-                backup = centre
+                backup = cluster
             }
         default: break
         }
     }
 
     /// A new cluster goes on from the backup; whatever was on its way to or from the old one is lost.
-    private mutating func restore(_ old: Centre) {
-        centre = old
-        centre.pass(3_600_000)
+    private mutating func restore(_ old: InMemoryCluster) {
+        cluster = old
+        cluster.pass(3_600_000)
         backups += 1
         backup = nil
         for index in devices.indices {
@@ -292,12 +292,12 @@ struct World {
         }
     }
 
-    private var cluster: Reference { Reference(unchecked: "cluster-\(backups)") }
+    private var clusterID: Reference { Reference(unchecked: "cluster-\(backups)") }
 
     private mutating func hold(_ sku: SKU, _ shop: LocationID) {
         requests += 1
         let id = ReservationID(unchecked: "hold-\(requests)")
-        let outcome = centre.apply(
+        let outcome = cluster.apply(
             .reserve(
                 Reserve(
                     reservation: id,
@@ -314,13 +314,13 @@ struct World {
             )
         )
         guard !outcome.isRefusal else { return }
-        if random.once(in: 2) { centre.apply(.confirm(Confirm(reservation: id))) }
+        if random.once(in: 2) { cluster.apply(.confirm(Confirm(reservation: id))) }
         holds.append(id)
     }
 
     private mutating func revoke(_ shop: LocationID) {
-        guard let agent = centre.agent(shop) else { return }
-        centre.apply(
+        guard let agent = cluster.agent(shop) else { return }
+        cluster.apply(
             .revokeAllotment(
                 RevokeAllotment(
                     location: shop,

@@ -10,7 +10,7 @@ import ServiceLifecycle
 import Synchronization
 
 /// A real agent's core behind a desk, with no cluster: it is cut off from the beginning.
-final class TestDesk: StoreDesk {
+final class TestDesk: TillService {
     typealias Core = AgentCore<InMemoryAgentRows, EntryFactCodec>
 
     static let store = LocationID(unchecked: "store-7")
@@ -58,7 +58,7 @@ final class TestDesk: StoreDesk {
         var head = AgentHead(location: store, instance: Reference(unchecked: "instance"))
         head.epoch = 1
         head.firstEpoch = 1
-        head.copy = AgentHead.Copy(position: Position(9), known: 0)
+        head.mirror = AgentHead.Mirror(position: Position(9), known: 0)
         var level = StockLevel()
         level.onHand = 10
         level.allotted = 3
@@ -88,14 +88,14 @@ final class TestDesk: StoreDesk {
     /// From now on nothing is answered.
     func close() { state.withLock { $0.isClosed = true } }
 
-    func ask(
+    func submit(
         _ request: TillRequest,
-        tell: @escaping @Sendable (Result<TillAnswer, DeskClosed>) -> Void
+        reply: @escaping @Sendable (Result<TillAnswer, AgentStopped>) -> Void
     ) {
-        tell(Result { () throws(DeskClosed) in try answer(request) })
+        reply(Result { () throws(AgentStopped) in try answer(request) })
     }
 
-    private func answer(_ request: TillRequest) throws(DeskClosed) -> TillAnswer {
+    private func answer(_ request: TillRequest) throws(AgentStopped) -> TillAnswer {
         try look { state in
             state.ticket += 1
             var effects: [AgentEffect] = []
@@ -108,67 +108,67 @@ final class TestDesk: StoreDesk {
         }
     }
 
-    func stock(_ sku: SKU) async throws(DeskClosed) -> AgentStock? {
+    func stock(_ sku: SKU) async throws(AgentStopped) -> AgentStock? {
         try look { $0.core.stock(sku) }
     }
 
-    func items(matching text: String, limit: Int) async throws(DeskClosed) -> [AgentStock] {
+    func items(matching text: String, limit: Int) async throws(AgentStopped) -> [AgentStock] {
         try walk(from: []) { $0.core.findItems(matching: text, limit: limit, &$1) }
     }
 
-    func pickUps(after name: String?, limit: Int) async throws(DeskClosed) -> [Reservation] {
+    func pickUps(after name: String?, limit: Int) async throws(AgentStopped) -> [Reservation] {
         try look { $0.core.pickUps(after: name, limit: limit) }
     }
 
-    func transfers(after name: String?, limit: Int) async throws(DeskClosed) -> [Transfer] {
+    func transfers(after name: String?, limit: Int) async throws(AgentStopped) -> [Transfer] {
         try look { $0.core.transfers(after: name, limit: limit) }
     }
 
-    func sale(_ id: SaleID) async throws(DeskClosed) -> Sale? {
+    func sale(_ id: SaleID) async throws(AgentStopped) -> Sale? {
         try look { $0.core.sale(id) }
     }
 
-    func pickUp(_ id: ReservationID) async throws(DeskClosed) -> Reservation? {
+    func pickUp(_ id: ReservationID) async throws(AgentStopped) -> Reservation? {
         try look { $0.core.pickUp(id) }
     }
 
-    func transfer(_ id: TransferID) async throws(DeskClosed) -> Transfer? {
+    func transfer(_ id: TransferID) async throws(AgentStopped) -> Transfer? {
         try look { $0.core.movedTransfer(id) }
     }
 
-    func offer(_ sku: SKU) async throws(DeskClosed) -> Offer? {
+    func offer(_ sku: SKU) async throws(AgentStopped) -> Offer? {
         try look { $0.core.ownOffer(sku) }
     }
 
-    func receipt(named name: SaleID) async throws(DeskClosed) -> TillReceipt? {
+    func receipt(named name: SaleID) async throws(AgentStopped) -> TillReceipt? {
         try look { $0.core.receipt(named: name) }
     }
 
-    func takings(of day: String) async throws(DeskClosed) -> Takings {
+    func takings(of day: String) async throws(AgentStopped) -> Takings {
         try walk(from: Takings()) { $0.core.addTakings(of: day, &$1) }
     }
 
-    func openCount(after name: String?, limit: Int) async throws(DeskClosed) -> [OpenCountLine] {
+    func openCount(after name: String?, limit: Int) async throws(AgentStopped) -> [OpenCountLine] {
         try look { $0.core.openCount(after: name, limit: limit) }
     }
 
-    func status() async throws(DeskClosed) -> AgentStatus { try look { $0.core.status() } }
-    func openUnits() async throws(DeskClosed) -> Quantity {
+    func status() async throws(AgentStopped) -> AgentStatus { try look { $0.core.status() } }
+    func openUnits() async throws(AgentStopped) -> Quantity {
         try walk(from: 0) { $0.core.addOpenUnits(&$1) }
     }
 
     private func walk<Value>(
         from value: Value,
-        by step: (inout State, inout AgentWalk<Value>) -> Void
-    ) throws(DeskClosed) -> Value {
-        try look { state in AgentWalk.whole(from: value) { step(&state, &$0) } }
+        by step: (inout State, inout AgentScan<Value>) -> Void
+    ) throws(AgentStopped) -> Value {
+        try look { state in AgentScan.whole(from: value) { step(&state, &$0) } }
     }
 
     private func look<Value: Sendable>(
         _ body: (inout State) -> Value
-    ) throws(DeskClosed) -> Value {
+    ) throws(AgentStopped) -> Value {
         let value = state.withLock { state in state.isClosed ? nil : body(&state) }
-        guard let value else { throw DeskClosed() }
+        guard let value else { throw AgentStopped() }
         return value
     }
 }

@@ -96,8 +96,8 @@ enum Stores {
         return settings
     }
 
-    static func openLog(_ settings: NodeSettings) throws -> sending LogStore {
-        try LogStore.open(
+    static func openLog(_ settings: NodeSettings) throws -> sending LogStorage {
+        try LogStorage.open(
             fileSystem: settings.logFileSystem,
             directory: DataDirectory(path: settings.dataDirectory).log,
             cluster: try #require(clusterID).log,
@@ -118,7 +118,7 @@ enum Stores {
     }
 }
 
-extension LogStore {
+extension LogStorage {
     /// Everything that can be read.
     func contents() throws -> [Entry] {
         try reader.entries(

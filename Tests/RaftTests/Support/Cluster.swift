@@ -39,7 +39,7 @@ final class Cluster {
         self.ids = ids + learners + spares
         hasSpares = !spares.isEmpty
         let configuration = Configuration(voters: ids, learners: learners) ?? .empty
-        for (place, id) in self.ids.enumerated() {
+        for (slot, id) in self.ids.enumerated() {
             let entries = testEntries(logs[id] ?? [])
             let term = hardStates[id]?.term ?? entries.last?.term ?? 0
             nodes[id] = try TestNode(
@@ -53,7 +53,7 @@ final class Cluster {
                 configuration: spares.contains(id) ? .empty : configuration,
                 hardState: HardState(term: term, vote: hardStates[id]?.vote),
                 entries: entries,
-                seed: seed &+ UInt64(place) &* 7919
+                seed: seed &+ UInt64(slot) &* 7919
             )
         }
     }
@@ -235,12 +235,12 @@ final class Cluster {
 
 /// Entries whose payload depends on their position only.
 func testEntries(_ terms: [UInt64]) -> [Entry] {
-    terms.enumerated().map { place, term in
+    terms.enumerated().map { slot, term in
         Entry(
             term: Term(term),
-            index: LogIndex(UInt64(place) + 1),
+            index: LogIndex(UInt64(slot) + 1),
             kind: .command,
-            payload: Array("\(place + 1)@\(term)".utf8)
+            payload: Array("\(slot + 1)@\(term)".utf8)
         )
     }
 }

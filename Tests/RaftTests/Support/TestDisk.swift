@@ -52,7 +52,7 @@ struct TestDisk {
 
     func entry(at index: LogIndex) -> Entry? {
         guard index > snapshot.index else { return nil }
-        let place = snapshot.index.next.distance(to: index)
-        return place < entries.count ? entries[place] : nil
+        let slot = snapshot.index.next.distance(to: index)
+        return slot < entries.count ? entries[slot] : nil
     }
 }

@@ -26,7 +26,7 @@ struct TestNode {
     /// A state brought here, and the one that a crash in the middle of its installation falls back to.
     private var fetched: [LogPosition: [Entry]] = [:]
     private var fallback: (applied: [Entry], configuration: LoggedConfiguration)?
-    private let founding: LoggedConfiguration
+    private let bootstrapConfiguration: LoggedConfiguration
     /// So far a crash leaves what is applied: no further than the log (rule 29).
     private var stored: LogIndex = 0
     private(set) var halt: FatalViolation?
@@ -43,8 +43,8 @@ struct TestNode {
     ) throws {
         id = settings.id
         self.settings = settings
-        founding = LoggedConfiguration(index: 0, configuration: configuration)
-        self.configuration = founding
+        bootstrapConfiguration = LoggedConfiguration(index: 0, configuration: configuration)
+        self.configuration = bootstrapConfiguration
         self.seed = seed
         disk = TestDisk(hardState: hardState, snapshot: .zero, entries: entries)
         let restored = RestoredState(
@@ -142,7 +142,7 @@ struct TestNode {
         fallback = nil
         applied.removeAll { $0.index > max(stored, disk.snapshot.index) }
         guard configuration.index > max(stored, disk.snapshot.index) else { return }
-        configuration = founding
+        configuration = bootstrapConfiguration
         activateConfigurations(in: applied)
     }
 

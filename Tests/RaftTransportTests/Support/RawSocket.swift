@@ -77,7 +77,7 @@ final class Collector: ChannelInboundHandler {
 /// A listener that answers whatever it reads with prepared bytes, and then falls silent.
 struct RawListener: Sendable {
     /// What it does after its answer.
-    enum Manner: Sendable {
+    enum Behaviour: Sendable {
         case keepReading
         case stopReading
     }
@@ -85,11 +85,14 @@ struct RawListener: Sendable {
     let channel: any Channel
     let address: PeerAddress
 
-    static func start(answer: ByteBuffer, then manner: Manner = .keepReading) async throws -> Self {
+    static func start(
+        answer: ByteBuffer,
+        then behaviour: Behaviour = .keepReading
+    ) async throws -> Self {
         let channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
-                    try channel.pipeline.syncOperations.addHandler(Answerer(answer, manner))
+                    try channel.pipeline.syncOperations.addHandler(Answerer(answer, behaviour))
                 }
             }
             .bind(host: "127.0.0.1", port: 0).get()
@@ -104,19 +107,19 @@ struct RawListener: Sendable {
     private final class Answerer: ChannelInboundHandler {
         typealias InboundIn = ByteBuffer
         private let answer: ByteBuffer
-        private let manner: Manner
+        private let behaviour: Behaviour
         private var hasAnswered = false
 
-        init(_ answer: ByteBuffer, _ manner: Manner) {
+        init(_ answer: ByteBuffer, _ behaviour: Behaviour) {
             self.answer = answer
-            self.manner = manner
+            self.behaviour = behaviour
         }
 
         func channelRead(context: ChannelHandlerContext, data: NIOAny) {
             guard !hasAnswered else { return }
             hasAnswered = true
             context.channel.writeAndFlush(answer, promise: nil)
-            if manner == .stopReading {
+            if behaviour == .stopReading {
                 context.channel.setOption(.autoRead, value: false).whenFailure { _ in }
             }
         }

@@ -15,7 +15,7 @@ import Testing
             for minute in 0..<20 {
                 let demand = Demand(
                     time: Int64(3 * item + minute) * 60,
-                    sku: SimulatedCentre.sku(item),
+                    sku: SimulatedCluster.sku(item),
                     quantity: 1,
                     channel: minute.isMultiple(of: 2) ? .store : .online,
                     invoice: 1

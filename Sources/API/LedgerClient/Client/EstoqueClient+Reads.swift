@@ -143,7 +143,7 @@ extension EstoqueClient {
                     path,
                     ByteBuffer(bytes: bytes),
                     deadline: time.deadline,
-                    overtime: time.overtime
+                    deadlineExtension: time.deadlineExtension
                 )
                 let message = reply.message.readableBytesSpan.withUnsafeBytes { [UInt8]($0) }
                 guard let answer = try? Answer(serializedBytes: message) else {

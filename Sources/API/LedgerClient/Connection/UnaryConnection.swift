@@ -53,7 +53,7 @@ struct UnaryConnection: Sendable {
             CommandMethod.submitFacts.path,
             bytes,
             deadline: time.deadline,
-            overtime: time.overtime
+            deadlineExtension: time.deadlineExtension
         ) { reply in
             switch reply {
             case .failure(let end): completion(CommandResult(end), 0)
@@ -75,7 +75,7 @@ struct UnaryConnection: Sendable {
             method.path,
             ByteBuffer(bytes: bytes),
             deadline: time.deadline,
-            overtime: time.overtime
+            deadlineExtension: time.deadlineExtension
         ) { reply in
             completion(Self.result(reply))
         }
@@ -97,7 +97,7 @@ struct UnaryConnection: Sendable {
             ServicePath.batch,
             ByteBuffer(bytes: bytes),
             deadline: time.deadline,
-            overtime: time.overtime
+            deadlineExtension: time.deadlineExtension
         ) { reply in
             completion(Self.results(reply, count: requests.count))
         }

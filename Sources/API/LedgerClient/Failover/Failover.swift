@@ -6,7 +6,7 @@ import NIOCore
 /// The time of one attempt at one node.
 struct AttemptTime: Sendable {
     var deadline: NIODeadline
-    var overtime: GRPCOvertime
+    var deadlineExtension: GRPCDeadlineExtension
 }
 
 /// Asks node after node until one answers, within one deadline.
@@ -145,7 +145,7 @@ struct Failover: Sendable {
             let link = try await nodes.link(to: node, by: deadline, mayMoveOn: leaving != .never)
             let time = AttemptTime(
                 deadline: min(deadline, .now() + TimeAmount(options.attemptTimeout)),
-                overtime: GRPCOvertime(
+                deadlineExtension: GRPCDeadlineExtension(
                     silenceMax: overtimeSilenceMax,
                     end: options.waitsForArrivingAnswer ? .distantFuture : deadline
                 )

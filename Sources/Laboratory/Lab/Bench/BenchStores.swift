@@ -13,8 +13,8 @@ final class BenchStores: Sendable {
 
     private struct Store: Sendable {
         let agent: Service
-        let centre: LedgerClientCentre
-        let directory: HeldDirectory
+        let cluster: GRPCClusterConnection
+        let directory: LockedAgentDirectory
         let work: Task<Void, Never>
     }
 
@@ -70,7 +70,7 @@ final class BenchStores: Sendable {
     ) throws -> Store {
         let directory = try AgentDirectory(files.appending(path: location.text).path).take()
         let (nodes, certificates) = (probe.addresses, probe.certificates)
-        let centre = LedgerClientCentre(at: location) {
+        let cluster = GRPCClusterConnection(at: location) {
             var options = ClientOptions()
             options.spreadBy = location.text
             options.certificates = certificates
@@ -79,18 +79,18 @@ final class BenchStores: Sendable {
         let agent = try Service(
             rows: directory.open(location),
             codec: ProtobufFactCodec(),
-            centre: centre,
+            cluster: cluster,
             settings: AgentSettings()
         )
         let work = Task {
-            async let _ = ShopWatch(centre: centre, agent: agent).run()
+            async let _ = ShopWatch(cluster: cluster, agent: agent).run()
             do {
                 try await agent.serve()
             } catch {
                 Terminal.err("the agent of \(location) stopped: \(error)")
             }
         }
-        return Store(agent: agent, centre: centre, directory: directory, work: work)
+        return Store(agent: agent, cluster: cluster, directory: directory, work: work)
     }
 
     private static func wait(
@@ -99,7 +99,7 @@ final class BenchStores: Sendable {
     ) async throws {
         while true {
             let status = try await store.agent.status()
-            if !status.isCutOff, !status.isCopying, status.head.copy != nil,
+            if !status.isCutOff, !status.isSyncing, status.head.mirror != nil,
                 status.head.outboxDepth == 0
             {
                 return
@@ -128,7 +128,7 @@ final class BenchStores: Sendable {
         for store in stores { store.agent.stop() }
         for store in stores {
             await store.work.value
-            await store.centre.close()
+            await store.cluster.close()
             store.directory.release()
         }
         try? FileManager.default.removeItem(at: files)

@@ -59,14 +59,14 @@ struct AgentPlan: Sendable {
         settings.factsPerSubmission = chance.pick([1, 3, 256])
         settings.submissionsMax = chance.pick([1, 4])
         // Facts are short here: this is room for two or three.
-        if stores == 2 { settings.bytesUnderWayMax = 500 }
+        if stores == 2 { settings.inFlightBytesMax = 500 }
         // What says that all is well is said less often where weeks are to pass.
-        settings.headEvery = Milliseconds(max(3_000, scale / 1_000_000 * 2))
+        settings.heartbeatInterval = Milliseconds(max(3_000, scale / 1_000_000 * 2))
         settings.reviewEvery = Milliseconds(max(60_000, scale / 1_000_000 * 10))
-        settings.marks.highMin = chance.pick([2, 8])
-        settings.marks.lowMin = chance.pick([1, 2])
+        settings.watermarks.highMin = chance.pick([2, 8])
+        settings.watermarks.lowMin = chance.pick([1, 2])
         settings.answersMax = chance.pick([20, 20_000])
-        settings.factsKept = chance.pick([16, LedgerLimits.factsKept])
+        settings.retainedFactsMin = chance.pick([16, LedgerLimits.factsKept])
     }
 
     /// The same world with so many stores, six requests at each in as many minutes, and a fault for every fourth.
@@ -81,7 +81,7 @@ struct AgentPlan: Sendable {
         // A ledger that is restored a dozen times a minute would never get anywhere.
         faults.removeAll { $0 == .centreRestored }
         feedsEvery = scale / 4
-        settings.headEvery = Milliseconds(120_000)
+        settings.heartbeatInterval = Milliseconds(120_000)
         settings.reviewEvery = Milliseconds(600_000)
         settings.behindEntriesMax = UInt64(4 * count)
     }

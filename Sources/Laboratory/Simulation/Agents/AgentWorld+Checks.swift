@@ -6,8 +6,8 @@ import Ledger
 extension AgentWorld {
     /// After an entry of the log.
     func check(after position: Position) throws(Violation) {
-        guard centre.changedFates.isEmpty else {
-            throw Violation(.answers, "told otherwise than before: \(centre.changedFates)")
+        guard cluster.changedFates.isEmpty else {
+            throw Violation(.answers, "told otherwise than before: \(cluster.changedFates)")
         }
         if keepsPromises { try checkPromises(after: position) }
         guard chance.once(in: 8), let agent = agents.isEmpty ? nil : chance.pick(agents) else {
@@ -18,7 +18,7 @@ extension AgentWorld {
 
     /// Nothing that a store sold within its rights was anybody else's.
     private func checkPromises(after position: Position) throws(Violation) {
-        for row in centre.state.journal.reversed() {
+        for row in cluster.state.journal.reversed() {
             guard row.position > position else { break }
             if case .fact(let trace, actor: _, outcome: _) = row.cause,
                 !trace.fate.isDisjoint(with: [.overdrawn, .oversold, .negativeOnHand])
@@ -27,7 +27,7 @@ extension AgentWorld {
             }
         }
         for kind in [StoreRecordKey.Kind.oversold, .negativeOnHand] {
-            if let open = centre.state.storeRecords(kind).first {
+            if let open = cluster.state.storeRecords(kind).first {
                 throw Violation(.ledger, "a promise was made twice: \(open.record)")
             }
         }
@@ -36,9 +36,9 @@ extension AgentWorld {
     /// What an agent may still sell, and what it has sold and not told, is allotted to it.
     func checkRights(of agent: SimulatedAgent) throws(Violation) {
         guard var core = agent.core, core.head.frozen == nil, !agent.isDuplicated,
-            core.head.rightsUnknownThrough == nil, !agent.isCentreRestored,
-            let place = centre.state.locationKey(agent.location),
-            case .agent(let known)? = centre.state.storeRecord(.agent(place)),
+            core.head.allotmentsUnknownThrough == nil, !agent.isCentreRestored,
+            let place = cluster.state.locationKey(agent.location),
+            case .agent(let known)? = cluster.state.storeRecord(.agent(place)),
             known.instance == core.head.instance, known.epoch == core.head.epoch,
             known.state == .active
         else { return }
@@ -50,16 +50,16 @@ extension AgentWorld {
             for (sku, right) in fact.usedRights { untold[sku, default: 0] += right }
         }
         for index in 0..<plan.items {
-            let sku = SimulatedCentre.sku(index)
-            guard let item = centre.state.itemKey(sku), let stock = core.stock(sku) else {
+            let sku = SimulatedCluster.sku(index)
+            guard let item = cluster.state.itemKey(sku), let stock = core.stock(sku) else {
                 continue
             }
             let key = StoreRecordKey.allotment(LevelKey(location: place, item: item))
             var open: Quantity = 0
-            if case .allotment(let allotment)? = centre.state.storeRecord(key) {
+            if case .allotment(let allotment)? = cluster.state.storeRecord(key) {
                 open = allotment.rolled(to: known.epoch).open
             }
-            let claimed = stock.rights + (untold[sku] ?? 0)
+            let claimed = stock.usableAllotment + (untold[sku] ?? 0)
             guard claimed <= open else {
                 throw Violation(
                     .ledger,
@@ -74,7 +74,7 @@ extension AgentWorld {
 
     func judge() throws(Violation) {
         for agent in agents { try checkRights(of: agent) }
-        let found = LedgerAudit.check(centre.state)
+        let found = LedgerAudit.check(cluster.state)
         guard found.isEmpty else { throw Violation(.ledger, "\(found.prefix(3))") }
         let taken = try takenFacts()
         statistics.facts = taken.count
@@ -82,7 +82,7 @@ extension AgentWorld {
             try judge(agent, taken)
             if let counts = agent.core?.counts {
                 statistics.grants += Int(counts.grants)
-                statistics.copies += Int(counts.copies)
+                statistics.copies += Int(counts.resyncs)
             }
         }
     }
@@ -96,16 +96,16 @@ extension AgentWorld {
     /// The facts that the ledger took in, each once, with what they moved.
     private func takenFacts() throws(Violation) -> [FactName: JournalRow] {
         var taken: [FactName: JournalRow] = [:]
-        for row in centre.state.journal {
+        for row in cluster.state.journal {
             if case .cure = row.cause { statistics.cures += 1 }
             guard case .fact(let trace, actor: _, outcome: _) = row.cause else { continue }
             if trace.fate.contains(.overdrawn) { statistics.overdrawn += 1 }
             if trace.fate.isConflict { statistics.conflicts += 1 }
-            let epoch = SimulatedCentre.EpochName(
+            let epoch = SimulatedCluster.EpochName(
                 location: trace.mark.location,
                 epoch: trace.mark.epoch
             )
-            guard let instance = centre.owners[epoch] else {
+            guard let instance = cluster.owners[epoch] else {
                 throw Violation(.answers, "nobody's fact was taken in: \(trace.mark)")
             }
             let name = FactName(
@@ -146,7 +146,7 @@ extension AgentWorld {
             guard !agent.isDuplicated else { continue }
             var moved: [SKU: Quantity] = [:]
             for movement in row.movements where movement.onHand != 0 {
-                guard let sku = centre.state.item(movement.key.item)?.sku else { continue }
+                guard let sku = cluster.state.item(movement.key.item)?.sku else { continue }
                 moved[sku, default: 0] += movement.onHand
             }
             guard moved == told.changes.filter({ $0.value != 0 }) else {
@@ -162,20 +162,20 @@ extension AgentWorld {
 
     /// An agent that has told everything has the ledger's book.
     private func judgeBook(of agent: SimulatedAgent) throws(Violation) {
-        guard var core = agent.core, let place = centre.state.locationKey(agent.location),
-            let copy = core.head.copy,
-            copy.position >= centre.lastPosition(at: agent.location)
+        guard var core = agent.core, let place = cluster.state.locationKey(agent.location),
+            let copy = core.head.mirror,
+            copy.position >= cluster.lastPosition(at: agent.location)
         else { return }
         for index in 0..<plan.items {
-            let sku = SimulatedCentre.sku(index)
-            guard let item = centre.state.itemKey(sku), let stock = core.stock(sku) else {
+            let sku = SimulatedCluster.sku(index)
+            guard let item = cluster.state.itemKey(sku), let stock = core.stock(sku) else {
                 continue
             }
             let key = LevelKey(location: place, item: item)
             let isAsked = core.rows.record(AgentKey(.stale, sku.text)) != nil
             let offer = core.rows.record(AgentKey(.offer, sku.text))
-            guard isAsked || stock.item == centre.state.item(item),
-                offer == centre.state.offer(key).map(AgentRecord.offer)
+            guard isAsked || stock.item == cluster.state.item(item),
+                offer == cluster.state.offer(key).map(AgentRecord.offer)
             else {
                 throw Violation(
                     .history,
@@ -183,13 +183,13 @@ extension AgentWorld {
                         + "\(stock.item), \(String(describing: offer))"
                 )
             }
-            let level = centre.state.level(key)
+            let level = cluster.state.level(key)
             guard stock.onHand == level.onHand, stock.reserved == level.reserved else {
                 throw Violation(
                     .history,
                     "\(agent.location)#\(agent.index) has \(stock.onHand) \(sku) on hand and "
                         + "\(stock.reserved) reserved, the ledger \(level) at "
-                        + "\(centre.state.header.position); the copy is \(String(describing: core.head.copy))"
+                        + "\(cluster.state.header.position); the copy is \(String(describing: core.head.mirror))"
                 )
             }
         }

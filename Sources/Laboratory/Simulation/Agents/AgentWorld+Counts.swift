@@ -14,7 +14,7 @@ struct LateCount {
 extension AgentWorld {
     /// Counts what is really on the shelf, against the ledger's books.
     func countAtHeadOffice(_ sku: SKU, at location: LocationID) {
-        guard let known = centre.agent(at: location), let key = centre.key(sku, at: location),
+        guard let known = cluster.agent(at: location), let key = cluster.key(sku, at: location),
             let agent = agents.first(where: { $0.instance == known.instance }),
             let head = agent.head,
             !agent.isDuplicated, !agent.isCentreRestored
@@ -22,9 +22,9 @@ extension AgentWorld {
         let unsent = agent.rows.facts(after: known.lastSequence, limit: 100_000)
             .compactMap { EntryFactCodec().decode($0.fact, at: location) }
             .flatMap(\.command.movedOnHand).filter { $0.sku == sku }.reduce(0) { $0 + $1.quantity }
-        let book = centre.state.level(key).onHand
+        let book = cluster.state.level(key).onHand
         guard book + unsent >= 0 else { return }
-        centre.send(
+        cluster.send(
             .count(
                 Count(lines: [
                     CountLine(sku: sku, location: location, counted: book + unsent, book: book)
@@ -41,7 +41,7 @@ extension AgentWorld {
     func checkLateCounts() throws(Violation) {
         var pending: [LateCount] = []
         for count in lateCounts {
-            guard let known = centre.agent(at: count.agent.location),
+            guard let known = cluster.agent(at: count.agent.location),
                 known.instance == count.agent.instance,
                 !count.agent.isDuplicated
             else { continue }
@@ -49,7 +49,7 @@ extension AgentWorld {
                 pending.append(count)
                 continue
             }
-            guard centre.state.storeRecord(.countConflict(count.level)) != nil else {
+            guard cluster.state.storeRecord(.countConflict(count.level)) != nil else {
                 throw Violation(
                     .ledger,
                     "\(count.agent.location): sales before a count were booked again, unnoticed"

@@ -54,7 +54,7 @@ extension AgentWorld {
         note("\(agent.location)#\(agent.index) REACHABLE AGAIN")
         guard agent.core != nil else { return }
         agent.isReachable = true
-        try handle([.disconnected, .connected(to: centre.cluster)], agent)
+        try handle([.disconnected, .connected(to: cluster.identity)], agent)
     }
 
     /// A second machine is set up from the first one's disk, and both sell.
@@ -118,18 +118,18 @@ extension AgentWorld {
     }
 
     private func revoke(at location: LocationID) {
-        guard let key = centre.state.locationKey(location),
-            case .agent(let known)? = centre.state.storeRecord(.agent(key))
+        guard let key = cluster.state.locationKey(location),
+            case .agent(let known)? = cluster.state.storeRecord(.agent(key))
         else { return }
         statistics.revocations += 1
         keepsPromises = false
         note("\(location) RIGHTS REVOKED")
-        centre.send(
+        cluster.send(
             .revokeAllotment(
                 RevokeAllotment(
                     location: location,
                     epoch: known.epoch,
-                    skus: (0..<plan.items).map(SimulatedCentre.sku),
+                    skus: (0..<plan.items).map(SimulatedCluster.sku),
                     reason: Reference(unchecked: "REVOKED")
                 )
             )
@@ -139,15 +139,15 @@ extension AgentWorld {
 
     /// The ledger is lost, and begins again with what a backup had.
     private func restoreCentre() {
-        defer { backup = centre }
+        defer { backup = cluster }
         guard let backup, chance.once(in: 3) else { return }
         statistics.centreRestores += 1
         keepsPromises = false
         note("THE LEDGER IS RESTORED to \(backup.state.header.position)")
-        centre = backup
+        cluster = backup
         (recalling, lateCounts) = ([], [])
-        centre.cluster = Reference(unchecked: "cluster-\(statistics.centreRestores)")
-        centre.setTime(now)
+        cluster.identity = Reference(unchecked: "cluster-\(statistics.centreRestores)")
+        cluster.setTime(now)
         for agent in agents {
             agent.isCentreRestored = true
             agent.feedAfter = nil

@@ -69,7 +69,7 @@ extension AgentWorld {
     func connect(_ agent: SimulatedAgent, _ life: UInt64) throws(Violation) {
         guard agent.lives(life), !agent.isCutOff, !agent.isReachable else { return }
         agent.isReachable = true
-        try handle([.connected(to: centre.cluster)], agent)
+        try handle([.connected(to: cluster.identity)], agent)
     }
 
     func disconnect(_ agent: SimulatedAgent) throws(Violation) {
@@ -141,21 +141,21 @@ extension AgentWorld {
 
     private var delay: Nanoseconds { chance.span(in: Span.microseconds(100)...plan.delayMax) }
 
-    private func send(_ call: CentreCall, of agent: SimulatedAgent) {
-        let event = Event.question(agent: agent.index, life: agent.life, call)
+    private func send(_ call: ClusterCall, of agent: SimulatedAgent) {
+        let event = Event.payload(agent: agent.index, life: agent.life, call)
         if !isMending, chance.permille(plan.lostPermille) { return }
         schedule(event, after: delay)
         if chance.permille(plan.repeatedPermille) { schedule(event, after: delay * 5) }
     }
 
     /// What was sent arrives, whatever has become of its sender since.
-    func ask(_ call: CentreCall, _ agent: SimulatedAgent, _ life: UInt64) throws(Violation) {
-        let before = centre.state.header.position
-        let answer = centre.answer(call.question, to: agent.location)
+    func ask(_ call: ClusterCall, _ agent: SimulatedAgent, _ life: UInt64) throws(Violation) {
+        let before = cluster.state.header.position
+        let answer = cluster.answer(call.payload, to: agent.location)
         if case .applied(let applied, credit: _) = answer {
             fingerprint.add(applied.position.rawValue)
         }
-        if centre.state.header.position > before {
+        if cluster.state.header.position > before {
             try resumeRecalls()
             try checkLateCounts()
             try check(after: before)
@@ -190,18 +190,18 @@ extension AgentWorld {
             return try handle([.feedLost(chance.once(in: 2) ? .broken : .compacted)], agent)
         }
         // A position that isn't there yet, or not any more.
-        guard after <= centre.state.header.position else {
+        guard after <= cluster.state.header.position else {
             agent.feedAfter = nil
             return try handle([.feedLost(.compacted)], agent)
         }
-        guard after < centre.state.header.position else { return }
-        let (rows, through) = centre.rows(
+        guard after < cluster.state.header.position else { return }
+        let (rows, through) = cluster.rows(
             after: after,
             at: agent.location,
             entries: isMending || plan.feedsEvery != nil ? 1_000 : chance.number(in: 1...20)
         )
         agent.feedAfter = through
         try handle([.changes(rows, after: after, through: through)], agent)
-        if through < centre.state.header.position, agent.feedAfter != nil { feedSoon(agent) }
+        if through < cluster.state.header.position, agent.feedAfter != nil { feedSoon(agent) }
     }
 }

@@ -15,15 +15,15 @@ struct RecallingRequest {
 /// The node's part of a recall on demand, and the check that what is shown online can be had.
 extension AgentWorld {
     func submit(_ command: Command, mustSucceed: Bool = false) throws(Violation) {
-        let request = centre.request(command)
+        let request = cluster.request(command)
         try attempt(RecallingRequest(request: request, levels: [], mustSucceed: mustSucceed))
     }
 
     /// Tries the requests again whose levels have all changed.
     func resumeRecalls() throws(Violation) {
-        let isReady = { [centre] (waiting: RecallingRequest) in
+        let isReady = { [cluster] (waiting: RecallingRequest) in
             waiting.levels.allSatisfy { view in
-                centre.key(view.sku, at: view.location).map(centre.state.level)?.version
+                cluster.key(view.sku, at: view.location).map(cluster.state.level)?.version
                     != view.level.version
             }
         }
@@ -37,8 +37,8 @@ extension AgentWorld {
         var waiting = recalling.remove(at: index)
         statistics.recallTimeouts += 1
         for view in waiting.levels {
-            guard let agent = centre.agent(at: view.location) else { continue }
-            centre.send(
+            guard let agent = cluster.agent(at: view.location) else { continue }
+            cluster.send(
                 .disconnectStore(
                     DisconnectStore(
                         location: agent.location,
@@ -54,7 +54,7 @@ extension AgentWorld {
 
     private func attempt(_ waiting: RecallingRequest) throws(Violation) {
         defer { feedAll() }
-        let answer = centre.apply(waiting.request)
+        let answer = cluster.apply(waiting.request)
         let isFirst = waiting.levels.isEmpty
         guard answer.levelsToRecall.isEmpty else {
             var waiting = waiting
@@ -64,7 +64,7 @@ extension AgentWorld {
                 statistics.recalls += 1
                 note("RECALL of \(view.sku) at \(view.location) for \(waiting.request.id)")
                 let all = ItemLine(sku: view.sku, quantity: LedgerLimits.quantityMax)
-                centre.send(
+                cluster.send(
                     .recallAllotment(RecallAllotment(location: view.location, lines: [all]))
                 )
             }
@@ -86,9 +86,9 @@ extension AgentWorld {
         var lines: [StockLine] = []
         for agent in agents where !agent.isGone && !agent.isDuplicated {
             guard let head = agent.core?.head, head.frozen == nil, head.epoch > 0,
-                head.copy?.position ?? Position(0) >= centre.lastPosition(at: agent.location)
+                head.mirror?.position ?? Position(0) >= cluster.lastPosition(at: agent.location)
             else { continue }
-            for sku in (0..<plan.items).map(SimulatedCentre.sku) {
+            for sku in (0..<plan.items).map(SimulatedCluster.sku) {
                 let shown = try checkShelf(sku, of: agent)
                 if shown > 0 {
                     lines.append(StockLine(sku: sku, location: agent.location, quantity: shown))
@@ -111,8 +111,8 @@ extension AgentWorld {
 
     /// Compares what a node would show with the store's own book, and returns the units shown.
     private func checkShelf(_ sku: SKU, of agent: SimulatedAgent) throws(Violation) -> Quantity {
-        var state = centre.state
-        guard let stock = agent.core?.stock(sku), let key = centre.key(sku, at: agent.location),
+        var state = cluster.state
+        guard let stock = agent.core?.stock(sku), let key = cluster.key(sku, at: agent.location),
             let location = state.location(key.location),
             let (known, allotment) = state.agentAllotment(key)
         else { return 0 }

@@ -27,7 +27,7 @@ extension AgentWorld {
 
     private func request(at agent: SimulatedAgent) -> TillRequest {
         let id = RequestID(unchecked: "till-\(lastRequest)")
-        let sku = SimulatedCentre.sku(chance.below(plan.items))
+        let sku = SimulatedCluster.sku(chance.below(plan.items))
         let quantity = Quantity(chance.number(in: 1...4))
         let line = StockLine(sku: sku, location: agent.location, quantity: quantity)
         let command: Command
@@ -126,7 +126,7 @@ extension AgentWorld {
     func orderOnline() throws(Violation) {
         guard !isMending else { return }
         schedule(.online, after: chance.span(about: plan.onlineEvery))
-        let sku = SimulatedCentre.sku(chance.below(plan.items))
+        let sku = SimulatedCluster.sku(chance.below(plan.items))
         let location = Self.store(chance.below(plan.stores))
         lastOrder += 1
         let id = ReservationID(unchecked: "order-\(lastOrder)")
@@ -151,17 +151,17 @@ extension AgentWorld {
     /// What a customer does with a hold.
     func checkOut(_ id: ReservationID) {
         if chance.once(in: 2) {
-            centre.send(.confirm(Confirm(reservation: id, order: nil)))
+            cluster.send(.confirm(Confirm(reservation: id, order: nil)))
             orders.append(id)
         } else if chance.once(in: 3) {
-            centre.send(.release(Release(reservation: id, lines: [], reason: nil)))
+            cluster.send(.release(Release(reservation: id, lines: [], reason: nil)))
         }
     }
 
     func administer() throws(Violation) {
         guard !isMending else { return }
         schedule(.admin, after: chance.span(about: plan.adminEvery))
-        let sku = SimulatedCentre.sku(chance.below(plan.items))
+        let sku = SimulatedCluster.sku(chance.below(plan.items))
         let location = Self.store(chance.below(plan.stores))
         let line = StockLine(
             sku: sku,
@@ -171,11 +171,11 @@ extension AgentWorld {
         switch chance.below(plan.corrects ? 10 : 6) {
         case 6:
             let lost = StockLine(sku: sku, location: location, quantity: -line.quantity)
-            centre.send(.adjust(Adjust(lines: [lost], reason: Reference(unchecked: "LOST"))))
+            cluster.send(.adjust(Adjust(lines: [lost], reason: Reference(unchecked: "LOST"))))
         case 7...: countAtHeadOffice(sku, at: location)
-        case 0, 1: centre.send(.receive(Receive(lines: [line])))
+        case 0, 1: cluster.send(.receive(Receive(lines: [line])))
         case 2:
-            centre.send(
+            cluster.send(
                 .recallAllotment(
                     RecallAllotment(
                         location: location,
@@ -184,7 +184,7 @@ extension AgentWorld {
                 )
             )
         case 3:
-            centre.send(
+            cluster.send(
                 .upsertItem(
                     UpsertItem(
                         sku: sku,
@@ -195,7 +195,7 @@ extension AgentWorld {
                 )
             )
         case 4:
-            centre.send(
+            cluster.send(
                 .setOffer(
                     SetOffer(
                         sku: sku,

@@ -13,8 +13,8 @@ import Ledger
 ///     faults       everything is reachable: outboxes drain, books agree
 final class AgentWorld {
     enum Event: Sendable {
-        case question(agent: Int, life: UInt64, CentreCall)
-        case answer(agent: Int, life: UInt64, call: UInt64, CentreAnswer)
+        case payload(agent: Int, life: UInt64, ClusterCall)
+        case answer(agent: Int, life: UInt64, call: UInt64, ClusterAnswer)
         case feed(agent: Int, life: UInt64)
         case tick(agent: Int, life: UInt64)
         case start(agent: Int)
@@ -40,7 +40,7 @@ final class AgentWorld {
     /// Where the log was when it was last looked whether all is at rest.
     private var lookedAt = Position(.max)
 
-    var centre: SimulatedCentre
+    var cluster: SimulatedCluster
     var agents: [SimulatedAgent] = []
     var lastRequest = 0
     var lastOrder = 0
@@ -53,7 +53,7 @@ final class AgentWorld {
     /// Whether customers have tried to reserve all that is shown, at the end.
     var hasReservedShelves = false
     /// An old copy of the ledger, to be restored.
-    var backup: SimulatedCentre?
+    var backup: SimulatedCluster?
     /// What became of promises that no fault may break.
     var keepsPromises: Bool
     var statistics = AgentStatistics()
@@ -79,8 +79,8 @@ final class AgentWorld {
         sink = trace
         keepsPromises = plan.keepsPromises
         requestsLeft = plan.requests
-        centre = SimulatedCentre()
-        centre.found(plan, &chance)
+        cluster = SimulatedCluster()
+        cluster.found(plan, &chance)
         for index in 0..<plan.stores {
             addAgent(at: Self.store(index), takesOver: false)
         }
@@ -101,7 +101,7 @@ final class AgentWorld {
             now = time
             step += 1
             fingerprint.add(now.nanoseconds)
-            centre.setTime(now)
+            cluster.setTime(now)
             if case .look = event {
                 if try look() { break }
                 continue
@@ -119,7 +119,7 @@ final class AgentWorld {
 
     private func take(_ event: Event) throws(Violation) {
         switch event {
-        case .question(let agent, let life, let call): try ask(call, agents[agent], life)
+        case .payload(let agent, let life, let call): try ask(call, agents[agent], life)
         case .answer(let agent, let life, let call, let answer):
             guard agents[agent].lives(life), agents[agent].isReachable else { return }
             try handle([.answered(call: call, answer)], agents[agent])
@@ -183,7 +183,7 @@ final class AgentWorld {
     /// Whether everything has come to rest; it must within a bounded time.
     private func look() throws(Violation) -> Bool {
         let busy = agents.filter { !$0.isGone && !isAtRest($0) }
-        lookedAt = centre.state.header.position
+        lookedAt = cluster.state.header.position
         if busy.isEmpty, recalling.isEmpty {
             guard !hasReservedShelves else { return true }
             try reserveShelves()
@@ -196,11 +196,11 @@ final class AgentWorld {
         guard now < mendedAt.advanced(by: Span.seconds(4 * 3_600)) else {
             let depths = busy.map { agent in
                 "\(agent.location)#\(agent.index): \(agent.core?.head.outboxDepth ?? 0) to tell, "
-                    + "copy \(String(describing: agent.core?.head.copy)), "
+                    + "copy \(String(describing: agent.core?.head.mirror)), "
                     + "frozen \(String(describing: agent.core?.head.frozen)), "
                     + "the ledger's: \(agent.core.map { isLedgers($0.head, agent) } ?? false), "
                     + "feed after \(String(describing: agent.feedAfter)) of "
-                    + "\(centre.state.header.position), reachable \(agent.isReachable)"
+                    + "\(cluster.state.header.position), reachable \(agent.isReachable)"
             }
             throw Violation(.liveness, "outboxes don't drain: \(depths)")
         }
@@ -210,14 +210,14 @@ final class AgentWorld {
 
     /// Whether the ledger has the agent's chain: else the agent must come to know that it hasn't.
     private func isLedgers(_ head: AgentHead, _ agent: SimulatedAgent) -> Bool {
-        guard let known = centre.agent(at: agent.location) else { return false }
+        guard let known = cluster.agent(at: agent.location) else { return false }
         return known.state == .active && known.instance == head.instance
             && known.epoch == head.epoch && known.lastHash == head.hash
     }
 
     /// Whether another agent holds the store.
     private func isAnothers(_ location: LocationID, than instance: Reference) -> Bool {
-        guard let known = centre.agent(at: location) else { return false }
+        guard let known = cluster.agent(at: location) else { return false }
         return known.instance != instance
     }
 
@@ -226,13 +226,13 @@ final class AgentWorld {
         if core.head.frozen != nil { return true }
         // An agent that never held the store, since another was there first, has nothing to tell.
         if core.head.epoch == 0 { return isAnothers(agent.location, than: core.head.instance) }
-        guard core.head.outboxDepth == 0, let copy = core.head.copy, isLedgers(core.head, agent),
-            core.head.cluster == centre.cluster, !core.head.isRestored,
-            core.head.rightsUnknownThrough == nil,
-            copy.position <= centre.state.header.position,
-            centre.agent(at: agent.location)?.link.isConnected == true
+        guard core.head.outboxDepth == 0, let copy = core.head.mirror, isLedgers(core.head, agent),
+            core.head.cluster == cluster.identity, !core.head.isRestored,
+            core.head.allotmentsUnknownThrough == nil,
+            copy.position <= cluster.state.header.position,
+            cluster.agent(at: agent.location)?.link.isConnected == true
         else { return false }
         // Where many are at it, something is always on its way.
-        return copy.position >= min(lookedAt, centre.lastPosition(at: agent.location))
+        return copy.position >= min(lookedAt, cluster.lastPosition(at: agent.location))
     }
 }

@@ -10,13 +10,13 @@ extension AgentStore {
     /// Judges what a customer is shown, and returns the units that the storefront lets them order.
     @discardableResult
     func lookUp(_ sku: SKU) -> Quantity {
-        var state = centre.state
-        guard let key = centre.key(sku, at: Self.location), let item = state.item(key.item),
+        var state = cluster.state
+        guard let key = cluster.key(sku, at: Self.location), let item = state.item(key.item),
             let location = state.location(key.location),
             let (agent, allotment) = state.agentAllotment(key)
         else { preconditionFailure("the store and its items exist before it opens") }
         let level = state.level(key)
-        guard centre.usesStoreLinks else {
+        guard cluster.usesStoreLinks else {
             let shown = min(max(level.availableOnline, 0), Availability.shownMax)
             shelves.judgeLookup(of: sku, shown: shown)
             return shown
@@ -42,14 +42,14 @@ extension AgentStore {
             ttl: LedgerLimits.ttlMax,
             online: true
         )
-        let online = OnlineOrder(id: id, order: order, request: centre.request(.reserve(hold)))
+        let online = OnlineOrder(id: id, order: order, request: cluster.request(.reserve(hold)))
         schedule(.reserve(online), after: Self.commitDelay)
     }
 
     func reserve(_ order: OnlineOrder) {
         var order = order
         order.request.skipsRecall = order.recallExpiry.map { $0 <= now } ?? false
-        let answer = centre.apply(order.request)
+        let answer = cluster.apply(order.request)
         if let level = answer.levelsToRecall.first {
             let timeout = Span.milliseconds(Int(limits.recallMilliseconds))
             if order.recallExpiry == nil {
@@ -64,9 +64,9 @@ extension AgentStore {
         } else if answer.outcome.isRefusal {
             shelves.refuse(order.order)
         } else {
-            centre.send(.confirm(Confirm(reservation: order.id, order: nil)))
+            cluster.send(.confirm(Confirm(reservation: order.id, order: nil)))
             shelves.accept(order.order)
-            confirmed.append((order, centre.state.header.position))
+            confirmed.append((order, cluster.state.header.position))
         }
     }
 
@@ -74,7 +74,7 @@ extension AgentStore {
     func resumeRecalls() {
         for index in recalling.indices.reversed() {
             let order = recalling[index]
-            let level = centre.key(order.order.sku, at: Self.location).map(centre.state.level)
+            let level = cluster.key(order.order.sku, at: Self.location).map(cluster.state.level)
             guard level?.version != order.recalled?.level.version else { continue }
             recalling.remove(at: index)
             schedule(.reserve(order), after: Self.commitDelay)
@@ -88,22 +88,22 @@ extension AgentStore {
     }
 
     /// Answers a heartbeat from the state, and anything else from the log.
-    func answer(_ question: CentreCall.Question) -> CentreAnswer {
-        guard case .submit(let submission) = question else {
-            return centre.answer(question, to: Self.location)
+    func answer(_ payload: ClusterCall.Payload) -> ClusterAnswer {
+        guard case .submit(let submission) = payload else {
+            return cluster.answer(payload, to: Self.location)
         }
         lastHeartbeat = now
-        let time = SimulatedCentre.logTime(at: now)
-        guard submission.facts.isEmpty, let agent = centre.agent(at: Self.location),
-            agent.link.isConnected || !centre.usesStoreLinks,
+        let time = SimulatedCluster.logTime(at: now)
+        guard submission.facts.isEmpty, let agent = cluster.agent(at: Self.location),
+            agent.link.isConnected || !cluster.usesStoreLinks,
             time < agent.lastSeen.advanced(by: Milliseconds(limits.contactMilliseconds))
-        else { return centre.answer(question, to: Self.location) }
+        else { return cluster.answer(payload, to: Self.location) }
         let request = Request(
             id: submission.request,
             actor: Actor(unchecked: Self.location.text),
             command: .submitFacts(submission.command(by: EntryFactCodec()))
         )
-        var state = centre.state
+        var state = cluster.state
         var answer = LedgerRules.validate(request, on: &state)
         answer.validated = false
         answer.logTime = time
@@ -120,7 +120,7 @@ extension AgentStore {
     }
 
     private func disconnect() {
-        guard let agent = centre.agent(at: Self.location), agent.link.isConnected else { return }
+        guard let agent = cluster.agent(at: Self.location), agent.link.isConnected else { return }
         let command = DisconnectStore(
             location: Self.location,
             expectedVersion: agent.version,

@@ -11,7 +11,7 @@ final class AgentStore {
         case tick
         /// A message arrives over the link, unless the link is down.
         case toAgent(AgentInput)
-        case call(CentreCall)
+        case call(ClusterCall)
         case follow(after: Position)
         /// A request that the node has submitted commits.
         case reserve(OnlineOrder)
@@ -36,7 +36,7 @@ final class AgentStore {
 
     let day: StoreDay
     var shelves: Shelves
-    var centre = SimulatedCentre()
+    var cluster = SimulatedCluster()
     private(set) var now = WorldTime.zero
     var lastHeartbeat = WorldTime.zero
     var lastOrder = 0
@@ -59,14 +59,14 @@ final class AgentStore {
             codec: EntryFactCodec(),
             settings: AgentSettings(),
             seed: day.seed,
-            clock: AgentClock(wall: SimulatedCentre.logTime(at: .zero), steady: Milliseconds(0))
+            clock: AgentClock(wall: SimulatedCluster.logTime(at: .zero), steady: Milliseconds(0))
         )
-        centre.usesStoreLinks = usesRecalls
-        centre.pageRows = 200
-        centre.send(.upsertLocation(UpsertLocation(id: Self.location, name: "Store")))
+        cluster.usesStoreLinks = usesRecalls
+        cluster.pageRows = 200
+        cluster.send(.upsertLocation(UpsertLocation(id: Self.location, name: "Store")))
         for (sku, quantity) in day.stock.sorted(by: { $0.key < $1.key }) {
-            centre.send(.upsertItem(UpsertItem(sku: sku, title: "")))
-            centre.send(.receive(Receive(lines: [Self.line(sku, quantity)])))
+            cluster.send(.upsertItem(UpsertItem(sku: sku, title: "")))
+            cluster.send(.receive(Receive(lines: [Self.line(sku, quantity)])))
         }
     }
 
@@ -77,10 +77,10 @@ final class AgentStore {
     func play() -> Shelves {
         queue.schedule(.visit(0), at: day.visits[0].time)
         schedule(.silenceCheck, after: 0)
-        handle(.connected(to: centre.cluster))
+        handle(.connected(to: cluster.identity))
         while let (time, event) = queue.next(), time <= day.end {
             now = time
-            centre.setTime(now)
+            cluster.setTime(now)
             take(event)
             resumeRecalls()
             sendChanges()
@@ -106,11 +106,11 @@ final class AgentStore {
             pickOrders()
         case .call(let call):
             guard day.isLinkUp(at: now) else { return }
-            let input = AgentInput.answered(call: call.id, answer(call.question))
+            let input = AgentInput.answered(call: call.id, answer(call.payload))
             schedule(.toAgent(input), after: Self.linkDelay)
         case .follow(let position): feedAfter = position
         case .reserve(let order): reserve(order)
-        case .command(let command): centre.send(command)
+        case .command(let command): cluster.send(command)
         case .recallTimeout(let id): timeOutRecall(of: id)
         case .silenceCheck: checkSilence()
         }
@@ -134,7 +134,7 @@ final class AgentStore {
     /// Staff pick an order as soon as the agent knows of it.
     private func pickOrders() {
         while let (online, position) = confirmed.first,
-            position <= agent.head.copy?.position ?? Position(0)
+            position <= agent.head.mirror?.position ?? Position(0)
         {
             confirmed.removeFirst()
             if shelves.pick(online.order) {
@@ -155,7 +155,7 @@ final class AgentStore {
 
     private func handle(_ input: AgentInput) {
         let clock = AgentClock(
-            wall: SimulatedCentre.logTime(at: now),
+            wall: SimulatedCluster.logTime(at: now),
             steady: Milliseconds(now.nanoseconds / 1_000_000)
         )
         var effects: [AgentEffect] = []
@@ -187,8 +187,8 @@ final class AgentStore {
 
     private func sendChanges() {
         if !day.isLinkUp(at: now) { feedAfter = nil }
-        guard let after = feedAfter, after < centre.state.header.position else { return }
-        let (rows, through) = centre.rows(after: after, at: Self.location, entries: .max)
+        guard let after = feedAfter, after < cluster.state.header.position else { return }
+        let (rows, through) = cluster.rows(after: after, at: Self.location, entries: .max)
         feedAfter = through
         schedule(.toAgent(.changes(rows, after: after, through: through)), after: Self.linkDelay)
     }

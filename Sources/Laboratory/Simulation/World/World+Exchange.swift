@@ -19,7 +19,7 @@ extension World {
     /// What the log's writer does before it writes such a batch.
     func exchangeFiles(_ install: SnapshotInstall, _ node: SimulatedNode) throws(LogError) {
         guard let files = node.exchangeFiles else { return }
-        try files.exchange(install)
+        try files.replaceFiles(install)
         let point = StoredPoint(
             position: Position(install.last.index.rawValue),
             term: install.last.term.rawValue,
@@ -59,7 +59,7 @@ extension World {
     /// Completes what a crash interrupted; the log must be opened again then.
     ///
     /// - Returns: Whether something was completed.
-    func completeExchange(_ node: SimulatedNode, _ log: LogStore) throws -> Bool {
+    func completeExchange(_ node: SimulatedNode, _ log: LogStorage) throws -> Bool {
         let completion = try StateExchange.complete(node.directory, node.disk, log) {
             [disk = node.disk] path throws(DatabaseError) in try StateFile.verify(disk, path)
         }

@@ -42,8 +42,8 @@ extension World {
         }
     }
 
-    private func openLog(_ node: SimulatedNode) throws(LogError) -> LogStore {
-        try LogStore.open(
+    private func openLog(_ node: SimulatedNode) throws(LogError) -> LogStorage {
+        try LogStorage.open(
             fileSystem: node.disk,
             directory: node.directory.log,
             cluster: LogIdentity.Cluster(high: options.seed, low: 1),
@@ -59,7 +59,7 @@ extension World {
         }
     }
 
-    private func begin(_ node: SimulatedNode, _ log: LogStore) throws(Violation) {
+    private func begin(_ node: SimulatedNode, _ log: LogStorage) throws(Violation) {
         node.log = log
         node.hasLostPower = false
         let point = node.restartPoint
@@ -109,7 +109,7 @@ extension World {
 
     private func restore(
         _ node: SimulatedNode,
-        _ log: LogStore,
+        _ log: LogStorage,
         _ point: StoredPoint
     ) throws(Violation) -> RestoredState {
         do {
@@ -124,7 +124,7 @@ extension World {
         }
     }
 
-    private func checkRecovery(of log: LogStore, on node: SimulatedNode) throws(Violation) {
+    private func checkRecovery(of log: LogStorage, on node: SimulatedNode) throws(Violation) {
         if let torn = log.recovered.report.tornTail {
             statistics.tornWrites += 1
             trace.add(now, node.slot, .tornTail(bytes: torn.byteCount))

@@ -31,7 +31,7 @@ extension World {
         }
     }
 
-    private func perform(_ node: SimulatedNode, _ log: LogStore) throws(LogError) {
+    private func perform(_ node: SimulatedNode, _ log: LogStorage) throws(LogError) {
         node.groupStart = node.nextCommand
         guard node.nextCommand < node.commands.count else {
             // Only a log that has failed is called without work: it says so again.

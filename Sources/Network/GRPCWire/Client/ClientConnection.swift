@@ -151,7 +151,7 @@ final class ClientConnection: WireConnectionOwner {
         return next
     }
 
-    func wireCallerIsKnown(_ wire: WireConnection) {}
+    func wireCallerAuthenticated(_ wire: WireConnection) {}
 
     func wireClosed(_ wire: WireConnection, reason: GRPCStatus) {
         become(.closed(reason))

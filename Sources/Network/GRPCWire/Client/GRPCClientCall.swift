@@ -32,9 +32,9 @@ package struct GRPCCallEnd: Error, Hashable, Sendable, CustomStringConvertible {
 package final class GRPCClientCall: WireStream {
     /// The method's path, `/package.Service/Method`.
     package let path: String
-    /// When the server is to end it, and we stop waiting unless there is `overtime`.
+    /// When the server is to end it, and we stop waiting unless there is `deadlineExtension`.
     package let deadline: NIODeadline?
-    var overtime: GRPCOvertime?
+    var deadlineExtension: GRPCDeadlineExtension?
     private var givesUpAt: NIODeadline?
     private let metadata: GRPCMetadata
     private var onEvent: ((GRPCClientCallEvent) -> Void)?
@@ -114,8 +114,8 @@ package final class GRPCClientCall: WireStream {
         headers.add(name: "te", value: "trailers")
         headers.add(name: "content-type", value: "application/grpc")
         if let deadline {
-            let rest = GRPCTimeout.format(deadline - .now())
-            headers.add(name: "grpc-timeout", value: rest, indexing: .nonIndexable)
+            let remaining = GRPCTimeout.format(deadline - .now())
+            headers.add(name: "grpc-timeout", value: remaining, indexing: .nonIndexable)
         }
         metadata.write(to: &headers)
         write(headers: headers, endStream: false)
@@ -204,8 +204,11 @@ package final class GRPCClientCall: WireStream {
     override var activeDeadline: NIODeadline? { isFinished ? nil : givesUpAt }
 
     override func deadlinePassed() {
-        if let overtime {
-            let later = min(overtime.end, wire.liveness.readAt + overtime.silenceMax)
+        if let deadlineExtension {
+            let later = min(
+                deadlineExtension.end,
+                wire.liveness.readAt + deadlineExtension.silenceMax
+            )
             if later > .now() {
                 givesUpAt = later
                 return wire.watch(deadline: later)
@@ -243,9 +246,9 @@ package final class GRPCClientCall: WireStream {
         isFinished = true
         releaseQueue()
         stopListening()
-        let tell = onEvent
+        let eventHandler = onEvent
         onEvent = nil
-        tell?(.finished(end))
+        eventHandler?(.finished(end))
     }
 }
 

@@ -84,7 +84,7 @@ package final class GRPCClientConnection: Sendable {
                     )
                     try prepareChannel?(channel)
                     try channel.pipeline.syncOperations.addHandler(
-                        ArrivalHandler(for: wire),
+                        ReadTimeHandler(for: wire),
                         position: .first
                     )
                     try channel.pipeline.syncOperations.addHandlers(
@@ -131,7 +131,7 @@ package final class GRPCClientConnection: Sendable {
         _ message: ByteBuffer,
         metadata: GRPCMetadata = [:],
         deadline: NIODeadline? = nil,
-        overtime: GRPCOvertime? = nil,
+        deadlineExtension: GRPCDeadlineExtension? = nil,
         completion: @escaping (Result<GRPCReply, GRPCCallEnd>) -> Void
     ) -> GRPCClientCall {
         var reply = GRPCReply(message: ByteBuffer(), initialMetadata: [:], trailers: [:])
@@ -160,7 +160,7 @@ package final class GRPCClientConnection: Sendable {
                 completion(.success(reply))
             }
         }
-        call.overtime = overtime
+        call.deadlineExtension = deadlineExtension
         if !call.send(message, end: true) {
             call.abandon(GRPCStatus(.resourceExhausted, "too much waits to be sent already"))
         }
@@ -193,7 +193,7 @@ package final class GRPCClientConnection: Sendable {
         _ message: ByteBuffer,
         metadata: GRPCMetadata = [:],
         deadline: NIODeadline? = nil,
-        overtime: GRPCOvertime? = nil
+        deadlineExtension: GRPCDeadlineExtension? = nil
     ) async throws(GRPCCallEnd) -> GRPCReply {
         let promise = eventLoop.makePromise(of: Result<GRPCReply, GRPCCallEnd>.self)
         let started = eventLoop.makePromise(of: GRPCClientCallHandle.self)
@@ -203,7 +203,7 @@ package final class GRPCClientConnection: Sendable {
                 message,
                 metadata: metadata,
                 deadline: deadline,
-                overtime: overtime
+                deadlineExtension: deadlineExtension
             ) {
                 promise.succeed($0)
             }

@@ -27,7 +27,7 @@ protocol WireConnectionOwner: AnyObject {
     /// The time at which the earliest of the owner's own deadlines falls, after failing those that have passed.
     func wire(_ wire: WireConnection, expireAt now: NIODeadline) -> NIODeadline?
     /// Whoever is at the other end has shown who they are.
-    func wireCallerIsKnown(_ wire: WireConnection)
+    func wireCallerAuthenticated(_ wire: WireConnection)
     /// The connection is gone, all its streams before it.
     func wireClosed(_ wire: WireConnection, reason: GRPCStatus)
 }
@@ -127,14 +127,14 @@ final class WireConnection: ChannelInboundHandler {
         longestPendingBytes = longestPending(with: data.readableBytes)
         pendingOutputBytes += data.readableBytes
         // Short messages that leave at once are spared the promise.
-        let isKept = pendingOutputBytes > BufferShare.stepBytes
+        let isBuffered = pendingOutputBytes > BufferShare.stepBytes
         write(
             .data(.init(data: .byteBuffer(data), endStream: endStream)),
             on: id,
-            promise: isKept ? share?.promise(keeping: data.readableBytes) : nil
+            promise: isBuffered ? share?.promise(buffering: data.readableBytes) : nil
         )
         if endStream { encodeWritten() }
-        if !hasRoom(for: 0) && !isOverflowing {
+        if !hasCapacity(for: 0) && !isOverflowing {
             isOverflowing = true
             scheduleTurn()
         }
@@ -143,7 +143,7 @@ final class WireConnection: ChannelInboundHandler {
     /// Whether what waits for the peer stays within its bound with one more message.
     ///
     /// The longest doesn't count: a stream that can't get past one message would stop there for good.
-    func hasRoom(for bytes: Int, sparing spare: Int = 0) -> Bool {
+    func hasCapacity(for bytes: Int, sparing spare: Int = 0) -> Bool {
         let counted = pendingOutputBytes + bytes - longestPending(with: bytes)
         return counted + spare <= limits.pendingOutputBytesMax
     }
@@ -204,7 +204,7 @@ final class WireConnection: ChannelInboundHandler {
         writableAgain.removeAll()
         for stream in writable where stream.isWritable { stream.becameWritable() }
         if isOverflowing {
-            if !hasRoom(for: 0) { owner?.wireOutputOverflowed(self) }
+            if !hasCapacity(for: 0) { owner?.wireOutputOverflowed(self) }
             isOverflowing = false
         }
         if isDirty { flush() }
@@ -220,7 +220,7 @@ final class WireConnection: ChannelInboundHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         isInReadBatch = true
-        liveness.isHeard = true
+        liveness.hasReceived = true
         let frame = unwrapInboundIn(data)
         switch frame.payload {
         case .headers(let payload):

@@ -29,7 +29,7 @@ package class WireStream {
     /// We have handed over all we will send.
     private(set) var isLocalEnded = false
     /// Nobody reads on; what still comes is thrown away.
-    private var isDeaf = false
+    private var isDiscardingInput = false
 
     /// Bytes handed to the connection that flow control or the socket still holds back.
     private(set) var pendingOutputBytes = 0
@@ -90,12 +90,12 @@ package class WireStream {
         guard isReadingPaused else { return }
         isReadingPaused = false
         heldBytes = 0
-        if !isPumping && !isDeaf { pump() }
+        if !isPumping && !isDiscardingInput { pump() }
     }
 
     final func received(data: ByteBuffer, flowControlledBytes: Int, endStream: Bool) {
         if endStream { isRemoteEnded = true }
-        guard !isDeaf else { return }
+        guard !isDiscardingInput else { return }
         uncreditedBytes += flowControlledBytes
         deframer.append(data)
         if !isPumping { pump() }
@@ -104,13 +104,13 @@ package class WireStream {
     /// The peer ended the stream with a header block.
     final func receivedEndOfStream() {
         isRemoteEnded = true
-        if !isDeaf && !isPumping { pump() }
+        if !isDiscardingInput && !isPumping { pump() }
     }
 
     /// Throws away what is buffered and what still comes.
     final func stopListening() {
-        guard !isDeaf else { return }
-        isDeaf = true
+        guard !isDiscardingInput else { return }
+        isDiscardingInput = true
         deframer.discard()
         account()
     }
@@ -118,7 +118,7 @@ package class WireStream {
     private var accountedBytes = 0
 
     private func account() {
-        let bytes = isDeaf ? 0 : deframer.bufferedBytes + heldBytes + unendedBytes
+        let bytes = isDiscardingInput ? 0 : deframer.bufferedBytes + heldBytes + unendedBytes
         wire.bufferedInputBytes += bytes - accountedBytes
         accountedBytes = bytes
     }
@@ -127,14 +127,14 @@ package class WireStream {
         isPumping = true
         defer { isPumping = false }
         do throws(MessageDeframer.Fault) {
-            while !isReadingPaused, !isDeaf, let message = try deframer.next() {
+            while !isReadingPaused, !isDiscardingInput, let message = try deframer.next() {
                 received(message: message)
             }
         } catch {
             inputFailed(status(for: error))
             return
         }
-        guard !isDeaf else { return }
+        guard !isDiscardingInput else { return }
         account()
         if wire.bufferedInputBytes > wire.limits.bufferedInputBytesMax {
             inputFailed(GRPCStatus(.resourceExhausted, "too many unread bytes on this connection"))

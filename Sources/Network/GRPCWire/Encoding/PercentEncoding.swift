@@ -33,13 +33,13 @@ enum PercentEncoding {
     static func decode(_ text: String) -> String {
         guard text.utf8.contains(UInt8(ascii: "%")) else { return text }
         var decoded: [UInt8] = []
-        var rest = text.utf8[...]
-        while let byte = rest.popFirst() {
-            if byte == UInt8(ascii: "%"), let high = rest.first.flatMap(hexValue),
-                let low = rest.dropFirst().first.flatMap(hexValue)
+        var remaining = text.utf8[...]
+        while let byte = remaining.popFirst() {
+            if byte == UInt8(ascii: "%"), let high = remaining.first.flatMap(hexValue),
+                let low = remaining.dropFirst().first.flatMap(hexValue)
             {
                 decoded.append(high << 4 | low)
-                rest = rest.dropFirst(2)
+                remaining = remaining.dropFirst(2)
             } else {
                 decoded.append(byte)
             }

@@ -17,15 +17,15 @@ struct ProtobufReader {
         var value: Value
     }
 
-    private var rest: ByteBuffer
+    private var remaining: ByteBuffer
 
     init(_ message: ByteBuffer) {
-        rest = message
+        remaining = message
     }
 
     /// The next field, or nil at the end.
     mutating func next() throws(Malformed) -> Field? {
-        guard rest.readableBytes > 0 else { return nil }
+        guard remaining.readableBytes > 0 else { return nil }
         let key = try readVarint()
         return Field(number: key >> 3, value: try readValue(wireType: key & 7))
     }
@@ -35,18 +35,18 @@ struct ProtobufReader {
         case 0:
             return .varint(try readVarint())
         case 1:
-            guard let value = rest.readInteger(endianness: .little, as: UInt64.self) else {
+            guard let value = remaining.readInteger(endianness: .little, as: UInt64.self) else {
                 throw Malformed()
             }
             return .fixed64(value)
         case 2:
             let length = try readVarint()
-            guard length <= UInt64(rest.readableBytes),
-                let bytes = rest.readSlice(length: Int(length))
+            guard length <= UInt64(remaining.readableBytes),
+                let bytes = remaining.readSlice(length: Int(length))
             else { throw Malformed() }
             return .bytes(bytes)
         case 5:
-            guard let value = rest.readInteger(endianness: .little, as: UInt32.self) else {
+            guard let value = remaining.readInteger(endianness: .little, as: UInt32.self) else {
                 throw Malformed()
             }
             return .fixed32(value)
@@ -59,7 +59,7 @@ struct ProtobufReader {
     private mutating func readVarint() throws(Malformed) -> UInt64 {
         var value: UInt64 = 0
         for shift in stride(from: UInt64(0), to: 64, by: 7) {
-            guard let byte = rest.readInteger(as: UInt8.self) else { throw Malformed() }
+            guard let byte = remaining.readInteger(as: UInt8.self) else { throw Malformed() }
             value |= UInt64(byte & 0x7F) << shift
             if byte & 0x80 == 0 { return value }
         }

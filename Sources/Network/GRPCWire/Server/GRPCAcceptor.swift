@@ -3,7 +3,7 @@ package import NetSupport
 
 /// Serves gRPC on connections that somebody has accepted: a ``GRPCServer``, or another server that shares its port.
 package struct GRPCAcceptor: Sendable {
-    package let places: Places
+    package let limiter: ConnectionLimiter
     package let buffers: BufferBudget
     private let router: GRPCRouter
     private let limits: GRPCLimits
@@ -12,18 +12,21 @@ package struct GRPCAcceptor: Sendable {
     package init(router: GRPCRouter, limits: GRPCLimits = GRPCLimits()) {
         self.router = router
         self.limits = limits
-        places = Places(countMax: limits.connectionsMax, patience: limits.idlePatience)
+        limiter = ConnectionLimiter(
+            countMax: limits.connectionsMax,
+            patience: limits.evictionIdleTime
+        )
         buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
         connections = ServerConnections(
-            places: places,
+            limiter: limiter,
             buffers: buffers,
-            knowsCallers: router.admission != nil
+            authenticatesCallers: router.admission != nil
         )
     }
 
-    package var connectionCount: Int { places.count }
+    package var connectionCount: Int { limiter.count }
     /// For how many more there is a place.
-    package var room: Int { limits.connectionsMax - places.count }
+    package var room: Int { limits.connectionsMax - limiter.count }
 
     /// Takes a connection over, on its loop; throws when there is no place for it.
     package func take(

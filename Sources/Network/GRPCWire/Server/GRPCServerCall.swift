@@ -37,7 +37,7 @@ package final class GRPCServerCall: WireStream {
     private var endObservers: [(GRPCStatus) -> Void] = []
     private var requestHandler: GRPCRouter.RequestHandler?
     private var request: ByteBuffer?
-    private var aside: WorkAside?
+    private var offloaded: OffloadedWork?
     private var isAnswerBegun = false
     /// Whether the call has ended, from whichever side.
     package private(set) var isFinished = false
@@ -74,7 +74,7 @@ package final class GRPCServerCall: WireStream {
     package var channel: any Channel { wire.channel }
 
     /// Says that the caller is known, so that the connection doesn't have to give way to others.
-    package func callerIsKnown() { wire.owner?.wireCallerIsKnown(wire) }
+    package func markCallerAuthenticated() { wire.owner?.wireCallerAuthenticated(wire) }
 
     /// A reference to this call that may cross threads.
     package var handle: GRPCServerCallHandle { GRPCServerCallHandle(self) }
@@ -94,19 +94,19 @@ package final class GRPCServerCall: WireStream {
     /// Works on a message on another thread, and goes on on the loop unless the call has ended meanwhile.
     ///
     /// Until then the message counts as unread, and later ones of this call wait.
-    package func workAside<Value: Sendable>(
+    package func offload<Value: Sendable>(
         on message: ByteBuffer,
         _ work: @escaping @Sendable (ByteBuffer) -> Value,
-        then goOn: @escaping (Value) -> Void
+        then completion: @escaping (Value) -> Void
     ) {
         guard !isFinished else { return }
-        precondition(aside == nil, "no message comes while one is worked on")
+        precondition(offloaded == nil, "no message comes while one is worked on")
         pauseReading(holding: message.readableBytes)
-        let (handle, bound) = (handle, NIOLoopBound(goOn, eventLoop: eventLoop))
-        aside = WorkAside {
+        let (handle, bound) = (handle, NIOLoopBound(completion, eventLoop: eventLoop))
+        offloaded = OffloadedWork {
             let value = work(message)
             handle.run { call in
-                guard call.aside.take() != nil else { return }
+                guard call.offloaded.take() != nil else { return }
                 bound.value(value)
                 call.resumeReading()
             }
@@ -129,7 +129,7 @@ package final class GRPCServerCall: WireStream {
     /// Heed `isWritable` in long answers. A long message that finds no room ends its call, and those before it arrive.
     package func send(_ message: ByteBuffer) {
         guard !isFinished else { return }
-        guard !isCrowdedOut(message.readableBytes) else {
+        guard !lacksCapacity(message.readableBytes) else {
             let text = "too many long answers wait on this connection; ask again"
             return giveUp(GRPCStatus(.unavailable, text))
         }
@@ -138,9 +138,9 @@ package final class GRPCServerCall: WireStream {
     }
 
     /// Long messages leave room for short ones, whose excess closes the connection.
-    private func isCrowdedOut(_ bytes: Int) -> Bool {
+    private func lacksCapacity(_ bytes: Int) -> Bool {
         bytes > wire.limits.streamOutputHighWaterBytes
-            && !wire.hasRoom(for: bytes, sparing: wire.limits.pendingOutputBytesMax / 16)
+            && !wire.hasCapacity(for: bytes, sparing: wire.limits.pendingOutputBytesMax / 16)
     }
 
     /// Ends the call.
@@ -199,7 +199,7 @@ package final class GRPCServerCall: WireStream {
         onEvent = nil
         requestHandler = nil
         request = nil
-        aside.take()?.drop()
+        offloaded.take()?.drop()
         stopListening()
         let observers = endObservers
         endObservers = []
@@ -208,16 +208,16 @@ package final class GRPCServerCall: WireStream {
 
     /// Fails the call without its handler, and tells it.
     private func giveUp(_ status: GRPCStatus) {
-        let tell = onEvent
+        let eventHandler = onEvent
         fail(status)
-        tell?(.cancelled(status))
+        eventHandler?(.cancelled(status))
     }
 
     /// Ends the call without its handler, and tells it.
     private func cancel(_ status: GRPCStatus) {
-        let tell = onEvent
+        let eventHandler = onEvent
         end(status)
-        tell?(.cancelled(status))
+        eventHandler?(.cancelled(status))
     }
 
     // MARK: What the stream brings

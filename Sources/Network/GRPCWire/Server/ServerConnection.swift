@@ -7,14 +7,14 @@ import NIOHTTP2
 /// Phases: serving → announced (the client knows, calls on their way are served) → draining (no more calls) → closed.
 final class ServerConnection: WireConnectionOwner {
     /// Time for a peer to answer that it has seen the end announced.
-    private static let announcementPatience = TimeAmount.seconds(5)
+    private static let announcementTimeout = TimeAmount.seconds(5)
     /// Time for a peer to read our last bytes before the socket goes.
     private static let linger = TimeAmount.seconds(1)
 
     private let router: GRPCRouter
     private let wire: WireConnection
-    private var isCallerKnown = false
-    private let onKnown: () -> Void
+    private var isAuthenticated = false
+    private let onAuthenticated: () -> Void
     private let onClosed: () -> Void
     private enum Phase {
         case serving
@@ -24,17 +24,17 @@ final class ServerConnection: WireConnectionOwner {
 
     private var phase = Phase.serving
     /// While it has no place: asks for one.
-    private var seeksPlace: ((ServerConnection) -> Bool)?
+    private var requestSlot: ((ServerConnection) -> Bool)?
 
     init(
         wire: WireConnection,
         router: GRPCRouter,
-        onKnown: @escaping () -> Void,
+        onAuthenticated: @escaping () -> Void,
         onClosed: @escaping () -> Void
     ) {
         self.wire = wire
         self.router = router
-        self.onKnown = onKnown
+        self.onAuthenticated = onAuthenticated
         self.onClosed = onClosed
     }
 
@@ -59,7 +59,7 @@ final class ServerConnection: WireConnectionOwner {
         router.observer?(call)
         if let refusal = head.refusal {
             call.refuse(refusal)
-        } else if !findsPlace() {
+        } else if !obtainsSlot() {
             call.fail(router.whenFull())
         } else if let handler = router.handler(for: head.path) {
             call.start(handler, admission: router.admission)
@@ -102,14 +102,14 @@ final class ServerConnection: WireConnectionOwner {
         onClosed()
     }
 
-    func wireCallerIsKnown(_ wire: WireConnection) {
-        guard !isCallerKnown else { return }
-        isCallerKnown = true
-        onKnown()
+    func wireCallerAuthenticated(_ wire: WireConnection) {
+        guard !isAuthenticated else { return }
+        isAuthenticated = true
+        onAuthenticated()
     }
 
     /// Somebody else needs the place.
-    func giveWay() {
+    func evictUnauthenticated() {
         wire.fail(.enhanceYourCalm, "all places are taken, and nobody is known here")
     }
 
@@ -120,19 +120,22 @@ final class ServerConnection: WireConnectionOwner {
         _ = wire.eventLoop.assumeIsolated().scheduleTask(in: time) { self.cutOff() }
     }
 
-    /// There is no place for it: unless a call of it finds one by `seeking`, its calls are told so until it is closed.
-    func turnAway(within time: TimeAmount, seeking: @escaping (ServerConnection) -> Bool) {
-        seeksPlace = seeking
+    /// There is no place for it: unless a call of it finds one by `requestingSlot`, its calls are told so until it is closed.
+    func holdAsOverflow(
+        within time: TimeAmount,
+        requestingSlot: @escaping (ServerConnection) -> Bool
+    ) {
+        requestSlot = requestingSlot
         _ = wire.eventLoop.assumeIsolated().scheduleTask(in: time) {
-            guard self.seeksPlace != nil else { return }
-            self.seeksPlace = { _ in false }
+            guard self.requestSlot != nil else { return }
+            self.requestSlot = { _ in false }
             self.cutOff()
         }
     }
 
-    private func findsPlace() -> Bool {
-        if seeksPlace?(self) == true { seeksPlace = nil }
-        return seeksPlace == nil
+    private func obtainsSlot() -> Bool {
+        if requestSlot?(self) == true { requestSlot = nil }
+        return requestSlot == nil
     }
 
     /// Accepts no more calls and closes after the last one.
@@ -141,7 +144,7 @@ final class ServerConnection: WireConnectionOwner {
         phase = .announced
         wire.announceEnd()
         // A peer that answers no PING must not hold up the shutdown.
-        _ = wire.eventLoop.assumeIsolated().scheduleTask(in: Self.announcementPatience) {
+        _ = wire.eventLoop.assumeIsolated().scheduleTask(in: Self.announcementTimeout) {
             self.wireEndIsKnown(self.wire)
         }
         for call in calls { call.drain() }
@@ -152,7 +155,7 @@ final class ServerConnection: WireConnectionOwner {
         for call in calls where !call.isFinished {
             call.inputFailed(GRPCStatus(.unavailable, "the server is shutting down"))
         }
-        wire.closeGently(linger: Self.linger)
+        wire.closeGracefully(linger: Self.linger)
     }
 
     /// The calls whose streams are open, in the order in which they came.
@@ -162,6 +165,6 @@ final class ServerConnection: WireConnectionOwner {
 
     private func closeIfDrained() {
         guard phase == .draining, wire.streams.isEmpty else { return }
-        wire.closeGently(linger: Self.linger)
+        wire.closeGracefully(linger: Self.linger)
     }
 }

@@ -14,15 +14,15 @@ final class ServerConnections: Sendable {
         let channel: any Channel
         let connection: NIOLoopBound<ServerConnection>
         let number: UInt64
-        var isKnown: Bool
+        var isAuthenticated: Bool
     }
 
     fileprivate struct State {
         var open: [ObjectIdentifier: Entry] = [:]
         /// Those that began as strangers, in their order; some are known or gone by now.
-        var strangers = CircularBuffer<(key: ObjectIdentifier, number: UInt64)>()
+        var unauthenticated = CircularBuffer<(key: ObjectIdentifier, number: UInt64)>()
         /// Beyond the places: they get one with a call, or are told so and closed.
-        var turnedAway: Set<ObjectIdentifier> = []
+        var overflow: Set<ObjectIdentifier> = []
         /// Of each loop that has had a connection.
         var inputGroups: [ObjectIdentifier: NIOLoopBound<WaitingInput.Groups>] = [:]
         var nextNumber: UInt64 = 0
@@ -30,15 +30,15 @@ final class ServerConnections: Sendable {
         var waiters: [CheckedContinuation<Void, Never>] = []
     }
 
-    private let places: Places
+    private let limiter: ConnectionLimiter
     private let buffers: BufferBudget
-    private let knowsCallers: Bool
+    private let authenticatesCallers: Bool
     private let state = Mutex(State())
 
-    init(places: Places, buffers: BufferBudget, knowsCallers: Bool) {
-        self.places = places
+    init(limiter: ConnectionLimiter, buffers: BufferBudget, authenticatesCallers: Bool) {
+        self.limiter = limiter
         self.buffers = buffers
-        self.knowsCallers = knowsCallers
+        self.authenticatesCallers = authenticatesCallers
     }
 
     /// Sets up a new connection, or refuses it by throwing, which closes it.
@@ -51,32 +51,34 @@ final class ServerConnections: Sendable {
         let key = ObjectIdentifier(channel)
         let wire = WireConnection(role: .server, channel: channel, limits: limits)
         // Each open call keeps bytes, so it is at work while it has one.
-        let occupant = Occupant(channel)
-        wire.share = BufferShare(of: buffers, for: occupant)
+        let tracked = TrackedConnection(channel)
+        wire.share = BufferShare(of: buffers, for: tracked)
         let connection = ServerConnection(
             wire: wire,
             router: router,
-            onKnown: { [self] in state.withLock { $0.open[key]?.isKnown = true } },
+            onAuthenticated: { [self] in state.withLock { $0.open[key]?.isAuthenticated = true } },
             onClosed: { [self] in forget(key) }
         )
-        let grace = limits.turnedAwayTime
-        if !takePlace(connection, occupant, hasCall: false, grace: grace) {
+        let grace = limits.overflowTimeout
+        if !takeSlot(connection, tracked, hasCall: false, grace: grace) {
             let isHeld = state.withLock { state in
-                !state.isDraining && state.turnedAway.count < limits.turnedAwayMax
-                    && state.turnedAway.insert(key).inserted
+                !state.isDraining && state.overflow.count < limits.overflowConnectionsMax
+                    && state.overflow.insert(key).inserted
             }
             guard isHeld else { throw ChannelError.inputClosed }
-            connection.turnAway(within: grace) { [self] in
-                takePlace($0, occupant, hasCall: true, grace: grace)
+            connection.holdAsOverflow(within: grace) { [self] in
+                takeSlot($0, tracked, hasCall: true, grace: grace)
             }
         }
         do {
             try prepare?(channel)
-            let door: [any ChannelHandler] = [
-                VisitorHandler(holding: wire.coalescer),
+            let frontHandlers: [any ChannelHandler] = [
+                HTTP1RejectionHandler(holding: wire.coalescer),
                 WaitingInput(in: inputGroups(on: channel.eventLoop)),
             ]
-            try channel.pipeline.syncOperations.addHandlers(door + WirePipeline.handlers(for: wire))
+            try channel.pipeline.syncOperations.addHandlers(
+                frontHandlers + WirePipeline.handlers(for: wire)
+            )
             wire.owner = connection
         } catch {
             forget(key)
@@ -92,24 +94,24 @@ final class ServerConnections: Sendable {
         return new.value
     }
 
-    private func takePlace(
+    private func takeSlot(
         _ connection: ServerConnection,
-        _ occupant: Occupant,
+        _ tracked: TrackedConnection,
         hasCall: Bool,
         grace: TimeAmount
     ) -> Bool {
-        let channel = occupant.channel
+        let channel = tracked.channel
         let bound = NIOLoopBound(connection, eventLoop: channel.eventLoop)
-        let farewell = { connection.leave(isIdle: occupant.isIdle, within: grace) }
+        let onEviction = { connection.leave(isIdle: tracked.isIdle, within: grace) }
         return state.withLock { state in
             guard !state.isDraining else { return false }
-            while !places.seat(occupant, replacing: hasCall, farewell: farewell) {
-                guard let stranger = state.evictStranger() else { return false }
-                places.free(stranger.channel)
-                stranger.channel.eventLoop.execute { stranger.connection.value.giveWay() }
+            while !limiter.acquireSlot(tracked, replacing: hasCall, onEviction: onEviction) {
+                guard let oldest = state.evictOldestUnauthenticated() else { return false }
+                limiter.free(oldest.channel)
+                oldest.channel.eventLoop.execute { oldest.connection.value.evictUnauthenticated() }
             }
-            state.turnedAway.remove(ObjectIdentifier(channel))
-            state.add(bound, on: channel, isKnown: !knowsCallers)
+            state.overflow.remove(ObjectIdentifier(channel))
+            state.add(bound, on: channel, isAuthenticated: !authenticatesCallers)
             return true
         }
     }
@@ -117,8 +119,8 @@ final class ServerConnections: Sendable {
     private func forget(_ key: ObjectIdentifier) {
         let waiters = state.withLock { state -> [CheckedContinuation<Void, Never>] in
             // Before those who wait for the end hear of it; by itself the place is freed a turn later.
-            if let entry = state.open.removeValue(forKey: key) { places.free(entry.channel) }
-            state.turnedAway.remove(key)
+            if let entry = state.open.removeValue(forKey: key) { limiter.free(entry.channel) }
+            state.overflow.remove(key)
             guard state.open.isEmpty else { return [] }
             return state.waiters.take()
         }
@@ -153,7 +155,7 @@ extension ServerConnections.State {
     fileprivate mutating func add(
         _ connection: NIOLoopBound<ServerConnection>,
         on channel: any Channel,
-        isKnown: Bool
+        isAuthenticated: Bool
     ) {
         let key = ObjectIdentifier(channel)
         nextNumber += 1
@@ -161,27 +163,29 @@ extension ServerConnections.State {
             channel: channel,
             connection: connection,
             number: nextNumber,
-            isKnown: isKnown
+            isAuthenticated: isAuthenticated
         )
-        guard !isKnown else { return }
-        strangers.append((key, nextNumber))
+        guard !isAuthenticated else { return }
+        unauthenticated.append((key, nextNumber))
         // What is known or gone is looked at once for each that came.
-        if strangers.count > 2 * open.count + 64 {
-            strangers = CircularBuffer(strangers.filter { isStranger($0.key, $0.number) })
+        if unauthenticated.count > 2 * open.count + 64 {
+            unauthenticated = CircularBuffer(
+                unauthenticated.filter { isUnauthenticated($0.key, $0.number) }
+            )
         }
     }
 
-    fileprivate mutating func evictStranger() -> ServerConnections.Entry? {
-        while let (key, number) = strangers.popFirst() {
-            guard isStranger(key, number) else { continue }
+    fileprivate mutating func evictOldestUnauthenticated() -> ServerConnections.Entry? {
+        while let (key, number) = unauthenticated.popFirst() {
+            guard isUnauthenticated(key, number) else { continue }
             return open.removeValue(forKey: key)
         }
         return nil
     }
 
-    private func isStranger(_ key: ObjectIdentifier, _ number: UInt64) -> Bool {
+    private func isUnauthenticated(_ key: ObjectIdentifier, _ number: UInt64) -> Bool {
         // Another connection may have got the same key since.
-        open[key].map { $0.number == number && !$0.isKnown } ?? false
+        open[key].map { $0.number == number && !$0.isAuthenticated } ?? false
     }
 }
 

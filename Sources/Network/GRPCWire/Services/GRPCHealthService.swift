@@ -44,7 +44,7 @@ package final class GRPCHealthService: Sendable {
         state.withLock { state in
             guard !state.isShutDown, state.statuses[service] != status else { return }
             state.statuses[service] = status
-            Self.tell(&state, of: service, status)
+            Self.notify(&state, of: service, status)
         }
     }
 
@@ -59,14 +59,16 @@ package final class GRPCHealthService: Sendable {
             state.isShutDown = true
             for service in state.statuses.keys.sorted() {
                 state.statuses[service] = .notServing
-                Self.tell(&state, of: service, .notServing)
+                Self.notify(&state, of: service, .notServing)
             }
         }
     }
 
-    private static func tell(_ state: inout State, of service: String, _ status: ServingStatus) {
-        let told = state.watchers.filter { $0.value.service == service }.sorted { $0.key < $1.key }
-        for (_, watcher) in told {
+    private static func notify(_ state: inout State, of service: String, _ status: ServingStatus) {
+        let affected = state.watchers.filter { $0.value.service == service }.sorted {
+            $0.key < $1.key
+        }
+        for (_, watcher) in affected {
             watcher.call.eventLoop.execute { watcher.call.onLoop.send(encode(status)) }
         }
     }

@@ -51,7 +51,7 @@ package struct GRPCReflectionService: Sendable {
     /// The serialized `ServerReflectionResponse`, or nil if the request isn't one.
     private func answer(to request: ByteBuffer, listing services: [String]) -> ByteBuffer? {
         var host: ByteBuffer?
-        var question: (field: UInt64, text: String)?
+        var query: (field: UInt64, text: String)?
         var reader = ProtobufReader(request)
         do throws(ProtobufReader.Malformed) {
             while let field = try reader.next() {
@@ -59,7 +59,7 @@ package struct GRPCReflectionService: Sendable {
                 if field.number == 1 {
                     host = bytes
                 } else {
-                    question = (field.number, String(buffer: bytes))
+                    query = (field.number, String(buffer: bytes))
                 }
             }
         } catch {
@@ -69,7 +69,7 @@ package struct GRPCReflectionService: Sendable {
         // valid_host, original_request
         if let host { writer.write(host, field: 1) }
         writer.write(request, field: 2)
-        switch question {
+        switch query {
         case (3, let name)?:
             writeFiles(index.files(named: name), otherwise: "no file \(name)", to: &writer)
         case (4, let symbol)?:

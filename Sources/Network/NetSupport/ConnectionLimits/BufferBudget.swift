@@ -41,7 +41,7 @@ package final class BufferBudget: Sendable {
     /// Says how much a connection keeps now.
     func set(_ bytes: Int, for channel: any Channel) {
         let key = ObjectIdentifier(channel)
-        let losers: [any Channel] = state.withLock { state in
+        let victims: [any Channel] = state.withLock { state in
             guard !state.leaving.contains(key) else { return [] }
             var holder = state.holders[key] ?? Holder(channel: channel, bytes: 0, turn: 0, old: 0)
             state.bytes += bytes - holder.bytes
@@ -52,9 +52,9 @@ package final class BufferBudget: Sendable {
                 (holder.turn, holder.old) = (state.lastTurn, bytes)
             }
             state.holders[key] = bytes > 0 ? holder : nil
-            return state.bytes > bytesMax ? makeRoom(in: &state) : []
+            return state.bytes > bytesMax ? evictOverBudget(in: &state) : []
         }
-        for loser in losers { loser.eventLoop.execute { Cutter.close(loser) } }
+        for victim in victims { victim.eventLoop.execute { ForcedCloseHandler.close(victim) } }
     }
 
     func forget(_ channel: any Channel) {
@@ -68,8 +68,8 @@ package final class BufferBudget: Sendable {
     /// A sixteenth more than is needed, so that they aren't sorted for each answer.
     ///
     /// The last one stays, or an answer longer than the bound could never be had.
-    private func makeRoom(in state: inout State) -> [any Channel] {
-        var losers: [any Channel] = []
+    private func evictOverBudget(in state: inout State) -> [any Channel] {
+        var victims: [any Channel] = []
         var forOldest = bytesMax / 2
         for (key, holder) in state.holders.sorted(by: { $0.value.turn < $1.value.turn }).dropLast()
         where state.bytes > bytesMax - bytesMax / 16 {
@@ -81,8 +81,8 @@ package final class BufferBudget: Sendable {
             state.leaving.insert(key)
             state.bytes -= holder.bytes
             state.cutOff += 1
-            losers.append(holder.channel)
+            victims.append(holder.channel)
         }
-        return losers
+        return victims
     }
 }

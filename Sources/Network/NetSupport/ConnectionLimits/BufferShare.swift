@@ -14,19 +14,19 @@ package final class BufferShare {
 
     private let budget: BufferBudget
     /// Nil once it has closed.
-    private var occupant: Occupant?
+    private var tracked: TrackedConnection?
     private var bytes = 0
 
-    package init(of budget: BufferBudget, for occupant: Occupant) {
+    package init(of budget: BufferBudget, for tracked: TrackedConnection) {
         self.budget = budget
-        self.occupant = occupant
-        let channel = occupant.channel
+        self.tracked = tracked
+        let channel = tracked.channel
         #if os(Linux)
         // A socket that refuses it has ended.
         try? channel.syncOptions?.setOption(.tcpOption(Self.unsentOption), value: Self.unsentBytes)
         #endif
         channel.closeFuture.assumeIsolated().whenComplete { _ in
-            self.occupant = nil
+            self.tracked = nil
             budget.forget(channel)
         }
     }
@@ -35,9 +35,9 @@ package final class BufferShare {
     package func add(_ more: Int) {
         let before = counted
         bytes += more
-        guard let occupant else { return }
-        if occupant.keepsBytes != (bytes > 0) { occupant.keepsBytes.toggle() }
-        if counted != before { budget.set(counted, for: occupant.channel) }
+        guard let tracked else { return }
+        if tracked.hasBufferedBytes != (bytes > 0) { tracked.hasBufferedBytes.toggle() }
+        if counted != before { budget.set(counted, for: tracked.channel) }
     }
 
     private var counted: Int {
@@ -47,8 +47,8 @@ package final class BufferShare {
     /// Counts bytes until the write that is given this promise is through.
     ///
     /// All of them until then: the last piece of a buffer keeps the whole.
-    package func promise(keeping bytes: Int) -> EventLoopPromise<Void>? {
-        guard let eventLoop = occupant?.channel.eventLoop else { return nil }
+    package func promise(buffering bytes: Int) -> EventLoopPromise<Void>? {
+        guard let eventLoop = tracked?.channel.eventLoop else { return nil }
         let promise = eventLoop.makePromise(of: Void.self)
         add(bytes)
         promise.futureResult.assumeIsolated().whenComplete { _ in self.add(-bytes) }
@@ -57,6 +57,6 @@ package final class BufferShare {
 
     /// Short answers aren't counted: few of them make the channel unwritable, and then no more are made.
     package func promise(ifLong bytes: Int) -> EventLoopPromise<Void>? {
-        bytes > Self.stepBytes ? promise(keeping: bytes) : nil
+        bytes > Self.stepBytes ? promise(buffering: bytes) : nil
     }
 }

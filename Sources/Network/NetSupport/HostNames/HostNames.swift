@@ -12,7 +12,7 @@ package final class HostNames: Sendable {
 
     private struct Name {
         /// What the servers said last; it stands until they say something else.
-        var said: Result<[SocketAddress], NameFailure>
+        var lastResult: Result<[SocketAddress], NameFailure>
         /// Of the lookup that is under way.
         var begunAt: NIODeadline?
         var waiters: [ObjectIdentifier: EventLoopPromise<[SocketAddress]>] = [:]
@@ -36,12 +36,12 @@ package final class HostNames: Sendable {
     /// Gives the time from which waiting is of no use, if there is one.
     func find(_ host: String, _ promise: EventLoopPromise<[SocketAddress]>) -> NIODeadline? {
         let (isNew, enough) = names.withLock { names in
-            var name = names[host] ?? Name(said: .failure(.unanswered(host)))
+            var name = names[host] ?? Name(lastResult: .failure(.unanswered(host)))
             let (isNew, begunAt) = (name.begunAt == nil, name.begunAt ?? .now())
             name.begunAt = begunAt
             name.waiters[ObjectIdentifier(promise.futureResult)] = promise
             names[host] = name
-            return (isNew, (try? name.said.get()) == nil ? nil : begunAt + grace)
+            return (isNew, (try? name.lastResult.get()) == nil ? nil : begunAt + grace)
         }
         if isNew { DispatchQueue(label: "name").async { [self] in end(host, lookUp(host)) } }
         return enough
@@ -53,18 +53,18 @@ package final class HostNames: Sendable {
             names[host]?.waiters.removeValue(forKey: ObjectIdentifier(promise.futureResult))
                 .flatMap { _ in names[host] }
         }
-        if let name { promise.completeWith(name.said.mapError { $0 }) }
+        if let name { promise.completeWith(name.lastResult.mapError { $0 }) }
     }
 
     private func end(_ host: String, _ found: Result<[SocketAddress], NameFailure>) {
         let name = names.withLock { names in
-            var name = names[host] ?? Name(said: found)
-            if found != .failure(.unanswered(host)) { name.said = found }
+            var name = names[host] ?? Name(lastResult: found)
+            if found != .failure(.unanswered(host)) { name.lastResult = found }
             if names.count > Self.namesMax { names = names.filter { $0.value.begunAt != nil } }
-            names[host] = Name(said: name.said)
+            names[host] = Name(lastResult: name.lastResult)
             return name
         }
-        for waiter in name.waiters.values { waiter.completeWith(name.said.mapError { $0 }) }
+        for waiter in name.waiters.values { waiter.completeWith(name.lastResult.mapError { $0 }) }
     }
 }
 

@@ -45,7 +45,7 @@ extension ConnectionHandler {
         )
         nextExchange += 1
         metrics.began()
-        occupant.isInExchange = true
+        occupant.isServingRequest = true
         setDeadline(now + limits.clientTimeout)
         // Set first, so that a refusal below ends this exchange.
         phase = .collecting(exchange, target, body: ByteBuffer())
@@ -333,7 +333,7 @@ extension ConnectionHandler {
 
     func becomeIdle(at now: NIODeadline) {
         phase = .idle
-        occupant.isInExchange = false
+        occupant.isServingRequest = false
         setDeadline(now + limits.clientTimeout)
     }
 }

@@ -68,8 +68,8 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     let metrics: HTTPMetrics
     let limits: HTTPLimits
     let feed: Feed
-    let occupant: Occupant
-    private let places: Places
+    let occupant: TrackedConnection
+    private let places: ConnectionLimiter
     private let share: BufferShare
 
     var phase = Phase.idle
@@ -112,7 +112,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         metrics: HTTPMetrics,
         limits: HTTPLimits,
         feed: Feed,
-        places: Places,
+        places: ConnectionLimiter,
         buffers: BufferBudget
     ) {
         eventLoop = channel.eventLoop
@@ -121,7 +121,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         self.limits = limits
         self.feed = feed
         self.places = places
-        occupant = Occupant(channel)
+        occupant = TrackedConnection(channel)
         share = BufferShare(of: buffers, for: occupant)
     }
 

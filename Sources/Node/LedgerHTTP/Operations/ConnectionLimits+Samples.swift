@@ -21,7 +21,7 @@ extension BufferBudget {
     }
 }
 
-extension Places {
+extension ConnectionLimiter {
     /// As the metrics of a server: `http` or `rpc`.
     package func samples(of server: String) -> [NodeMetrics.Sample] {
         [

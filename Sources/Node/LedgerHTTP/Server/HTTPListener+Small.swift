@@ -15,7 +15,10 @@ extension HTTPListener {
         onListening: @escaping @Sendable (SocketAddress) async -> Void
     ) -> HTTPListener {
         // The last one that is accepted finds no place, and so makes room for the next.
-        let places = Places(countMax: limits.connectionsMax - 1, patience: limits.idlePatience)
+        let places = ConnectionLimiter(
+            countMax: limits.connectionsMax - 1,
+            patience: limits.evictionIdleTime
+        )
         let buffers = BufferBudget(bytesMax: BufferBudget.usualBytes)
         return HTTPListener(
             host: host,

@@ -39,7 +39,7 @@ package struct HTTPLimits: Sendable {
     /// Open connections that are served; further ones are told so.
     package var connectionsMax = 16_384
     /// A connection that has been idle for so long gives way to one that finds no place.
-    package var idlePatience = Places.usualPatience
+    package var evictionIdleTime = ConnectionLimiter.defaultEvictionIdleTime
     /// Connections beyond those that are held for a moment.
     ///
     /// So many for probes of the node's health, and as many again to be turned away; still further

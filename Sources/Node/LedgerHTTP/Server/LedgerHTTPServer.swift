@@ -32,7 +32,10 @@ package struct LedgerHTTPServer: Service {
         let metrics = HTTPMetrics()
         let limits = configuration.limits
         let buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
-        let places = Places(countMax: limits.connectionsMax, patience: limits.idlePatience)
+        let places = ConnectionLimiter(
+            countMax: limits.connectionsMax,
+            patience: limits.evictionIdleTime
+        )
         let samples = { @Sendable in
             samples() + places.samples(of: "http") + buffers.samples(of: "http")
         }

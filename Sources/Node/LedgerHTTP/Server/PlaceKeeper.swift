@@ -11,17 +11,22 @@ final class PlaceKeeper: ChannelDuplexHandler {
     /// `TCP_USER_TIMEOUT` of Linux.
     private static let deafnessOption = NIOBSDSocket.Option(rawValue: 18)
 
-    private let places: Places
-    private let occupant: Occupant
+    private let places: ConnectionLimiter
+    private let occupant: TrackedConnection
     private let share: BufferShare
     private var unanswered = 0
     private var isReceiving = false
     private var asking: Scheduled<Void>?
 
     /// The connection ends when its peer has taken no byte of an answer for the time of `deafness`.
-    init(for channel: any Channel, places: Places, buffers: BufferBudget, deafness: TimeAmount) {
+    init(
+        for channel: any Channel,
+        places: ConnectionLimiter,
+        buffers: BufferBudget,
+        deafness: TimeAmount
+    ) {
         self.places = places
-        occupant = Occupant(channel)
+        occupant = TrackedConnection(channel)
         share = BufferShare(of: buffers, for: occupant)
         #if os(Linux)
         // The idle timeout doesn't run during a response. A socket that refuses this has ended.
@@ -66,6 +71,6 @@ final class PlaceKeeper: ChannelDuplexHandler {
 
     private func note(unanswered: Int, isReceiving: Bool) {
         (self.unanswered, self.isReceiving) = (unanswered, isReceiving)
-        occupant.isInExchange = unanswered > 0 || isReceiving
+        occupant.isServingRequest = unanswered > 0 || isReceiving
     }
 }

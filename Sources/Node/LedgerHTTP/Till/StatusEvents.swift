@@ -5,7 +5,7 @@ import Synchronization
 
 /// The status of an agent as server-sent events: at once, whenever it has changed, and now and then.
 struct StatusEvents: Sendable {
-    let desk: any StoreDesk
+    let desk: any TillService
     let limits: TillLimits
     let caller: TillCaller
     /// Held as long as somebody follows.

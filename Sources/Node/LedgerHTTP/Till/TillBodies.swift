@@ -75,7 +75,7 @@ extension ByteBuffer {
         writeNumber("unavailable", stock.unavailable)
         writeNumber("reserved", stock.reserved)
         writeNumber("incoming", stock.incoming)
-        writeNumber("allotted", stock.rights)
+        writeNumber("allotted", stock.usableAllotment)
         // It was asked for by the code of a case.
         if units > 1 { writeNumber("units", units) }
         writeStaticString("}")
@@ -108,9 +108,9 @@ extension ByteBuffer {
         writeText(",\"oldestUnacknowledged\":", status.oldestUnacknowledged?.rfc3339)
         writeNumber("sequence", Int64(clamping: head.sequence))
         writeNumber("acknowledged", Int64(clamping: head.acknowledged))
-        writeNumber("position", Int64(clamping: head.copy?.position.rawValue ?? 0))
+        writeNumber("position", Int64(clamping: head.mirror?.position.rawValue ?? 0))
         writeStaticString(",\"copying\":")
-        writeJSONBool(status.isCopying)
+        writeJSONBool(status.isSyncing)
         writeNumber("waiting", Int64(status.waiting))
         writeNumber("priceEdits", Int64(status.edits))
         writeCounts(status.counts)
@@ -128,14 +128,14 @@ extension ByteBuffer {
         writeNumber("conflicts", Int64(clamping: counts.conflicts))
         writeNumber("quarantined", Int64(clamping: counts.quarantined))
         writeNumber("redials", Int64(clamping: counts.redials))
-        writeNumber("copies", Int64(clamping: counts.copies))
+        writeNumber("copies", Int64(clamping: counts.resyncs))
         writeNumber("priceEditsRefused", Int64(clamping: counts.editsRefused))
         writeNumber("grants", Int64(clamping: counts.grants))
         writeStaticString("}")
     }
 }
 
-extension AgentTrouble {
+extension AgentUnavailability {
     /// Why, in one word of capitals; nil: the state says it all.
     var reason: String? {
         guard case .frozen(let reason) = self else { return nil }

@@ -70,7 +70,7 @@ enum TillMetrics {
                 "Connections torn down since nothing was acknowledged.",
                 counts.redials
             ),
-            counter("copies_total", "Copies of the location that were begun.", counts.copies),
+            counter("copies_total", "Copies of the location that were begun.", counts.resyncs),
             counter("grants_total", "Grants that were asked for.", counts.grants),
             counter(
                 "price_edits_refused_total",

@@ -14,7 +14,7 @@ import Foundation
 
 /// Answers the tills of a store, and whoever looks at them.
 final class TillResponder: HTTPResponder {
-    let desk: any StoreDesk
+    let desk: any TillService
     let limits: TillLimits
     /// It listens on this machine alone, and so is known by its names alone.
     private let isLocal: Bool
@@ -27,7 +27,7 @@ final class TillResponder: HTTPResponder {
     let followers = Atomic<Int>(0)
 
     init(
-        desk: any StoreDesk,
+        desk: any TillService,
         limits: TillLimits,
         isLocal: Bool,
         isSecure: Bool,
@@ -47,7 +47,7 @@ final class TillResponder: HTTPResponder {
             return try await answer(request)
         } catch let problem as Problem {
             return problem.reply.response(isShared: false)
-        } catch is DeskClosed {
+        } catch is AgentStopped {
             let problem = Problem(.notReady, detail: "the agent is stopping")
             return problem.reply.response(isShared: false)
         }
@@ -113,14 +113,14 @@ final class TillResponder: HTTPResponder {
     /// An agent that stops meanwhile may have done it: the same request asks again.
     private func answer(_ request: TillRequest) async throws(Problem) -> TillAnswer {
         do {
-            return try await desk.ask(request)
+            return try await desk.submit(request)
         } catch {
             throw Problem(.outcomeUnknown, detail: "the agent stopped; ask again with the same key")
         }
     }
 
     /// Says with a shortage whether the cluster could have been asked for more.
-    private func problem(_ refusal: Refusal) async throws(DeskClosed) -> Problem {
+    private func problem(_ refusal: Refusal) async throws(AgentStopped) -> Problem {
         var problem = Problem(refusal)
         guard case .insufficientStock = refusal else { return problem }
         let since = try await desk.status().cutOffSince

@@ -10,7 +10,7 @@ package struct TillLimits: Sendable {
     /// Open connections; further ones wait in the kernel's queue.
     package var connectionsMax = 512
     /// A connection that has been idle for so long gives way to one that finds no place.
-    package var idlePatience = Places.usualPatience
+    package var evictionIdleTime = ConnectionLimiter.defaultEvictionIdleTime
     /// Connections that the kernel holds until they are accepted.
     package var backlogMax = 128
     package var headerFieldBytesMax = 16_384
@@ -59,7 +59,7 @@ package struct TillServer: Service {
     ///   - eventLoopGroup: Whose loops serve.
     ///   - onServerRunning: Called once it listens, with the address that it got.
     package init(
-        desk: any StoreDesk,
+        desk: any TillService,
         host: String = "127.0.0.1",
         port: Int = 8090,
         limits: TillLimits = TillLimits(),

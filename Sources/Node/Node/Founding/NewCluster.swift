@@ -26,7 +26,7 @@ package struct NewCluster: Sendable {
 
     /// The cluster that a directory's node has founded already.
     package init(in directory: DataDirectory, node: NodeID, _ address: PeerAddress) throws {
-        let identity = try LogStore.identity(
+        let identity = try LogStorage.identity(
             fileSystem: PosixFileSystem(),
             directory: directory.log
         )
@@ -62,7 +62,7 @@ package struct NewCluster: Sendable {
             install = found
         }
         guard let install else { preconditionFailure("the store has a header") }
-        let log = try LogStore.open(
+        let log = try LogStorage.open(
             fileSystem: PosixFileSystem(),
             directory: directory.log,
             cluster: id.log,

@@ -19,7 +19,7 @@ package final class Survivor {
     package let node: NodeID
     package var cluster: String { found.clusterID.description }
 
-    private let log: LogStore
+    private let log: LogStorage
     private let found: RecoveredFiles
 
     /// Opens a stopped node's files, which nobody else can do meanwhile.
@@ -28,7 +28,7 @@ package final class Survivor {
         in directory: DataDirectory,
         logger: Logger
     ) throws {
-        let identity = try LogStore.identity(
+        let identity = try LogStorage.identity(
             fileSystem: PosixFileSystem(),
             directory: directory.log
         )
@@ -123,7 +123,7 @@ package final class Survivor {
         let fileSystem = PosixFileSystem()
         let new = DataDirectory(path: directory.recovery)
         guard try fileSystem.exists(new.path) else { return false }
-        let identity = try LogStore.identity(
+        let identity = try LogStorage.identity(
             fileSystem: fileSystem,
             directory: try fileSystem.exists(new.log) ? new.log : directory.log
         )

@@ -54,7 +54,7 @@ extension ReplicaCore {
 
     mutating func receiveWish(atLeast index: LogIndex, from peer: NodeID, now: NodeInstant) {
         healing.wishes[peer] = (index, now)
-        stepRaft(.stateWanted(peer: peer))
+        stepRaft(.snapshotWanted(peer: peer))
     }
 
     /// The leader answers; the others count who is damaged.
@@ -70,7 +70,7 @@ extension ReplicaCore {
         var asked = status.configuration.configuration.members
         if let leader = status.leader, !asked.contains(leader) { asked.append(leader) }
         for peer in asked where peer != id {
-            peerMessages.append((peer, .stateWanted(atLeast: applied)))
+            peerMessages.append((peer, .snapshotWanted(atLeast: applied)))
         }
         haltIfHelpless(damage, status, now: now)
     }

@@ -15,7 +15,7 @@ package import RaftLog
 ///
 /// While the marker is there nobody has the new database open for writing, so a `-wal` beside it can
 /// only be the old one's. Everything of the old database stays until the new one has its name.
-package final class StateExchange: SnapshotExchange {
+package final class StateExchange: SnapshotInstallHook {
     private let fileSystem: any FileSystem
     private let directory: DataDirectory
     private let close: @Sendable () -> Void
@@ -35,13 +35,13 @@ package final class StateExchange: SnapshotExchange {
         self.reopen = reopen
     }
 
-    package func exchange(_ install: SnapshotInstall) throws(LogError) {
+    package func replaceFiles(_ install: SnapshotInstall) throws(LogError) {
         do {
             // Else it has been renamed before the disk was found full.
             if try fileSystem.exists(directory.incoming) {
                 let progress = try IncomingProgress.read(fileSystem, directory.progress)
                 guard let state = progress?.description, state.last == install.last else {
-                    throw LogError.exchange("the state at \(install.last.index) is not here")
+                    throw LogError.installFailed("the state at \(install.last.index) is not here")
                 }
                 let marker = InstallMarker(
                     state: state,
@@ -50,12 +50,12 @@ package final class StateExchange: SnapshotExchange {
                 )
                 try marker.write(to: directory, fileSystem)
             } else if try InstallMarker.read(directory, fileSystem)?.install != install {
-                throw LogError.exchange("the state at \(install.last.index) is gone")
+                throw LogError.installFailed("the state at \(install.last.index) is gone")
             }
             close()
             let users = DatabaseUsers.wait(for: directory.database, within: .seconds(10))
             guard users.isEmpty else {
-                throw LogError.exchange(
+                throw LogError.installFailed(
                     "\(directory.database) is still open: \(users.joined(separator: ", "))"
                 )
             }
@@ -71,7 +71,7 @@ package final class StateExchange: SnapshotExchange {
         } catch {
             // `.noSpace` would make the writer repeat the batch, which is in the log already.
             let isShortage = [.tooManyFiles, .noSpace].contains(error.reason)
-            throw isShortage ? .disk(error) : .exchange(error.description)
+            throw isShortage ? .disk(error) : .installFailed(error.description)
         }
         reopen(install)
     }
@@ -81,7 +81,7 @@ package final class StateExchange: SnapshotExchange {
         case let error as LogError: error
         case let error as FileSystemError where error.reason == .noSpace: .noSpace(error)
         case let error as FileSystemError where error.reason == .tooManyFiles: .disk(error)
-        default: .exchange("\(error)")
+        default: .installFailed("\(error)")
         }
     }
 
@@ -118,7 +118,7 @@ extension StateExchange {
     package static func complete(
         _ directory: DataDirectory,
         _ fileSystem: any FileSystem,
-        _ log: LogStore,
+        _ log: LogStorage,
         verify: (_ path: String) throws(DatabaseError) -> DatabaseHeader
     ) throws -> Completion {
         let draft = DataDirectory.draft(of: directory.marker)
@@ -163,7 +163,7 @@ extension StateExchange {
     }
 
     /// Lets the log begin after the snapshot, unless it does so already.
-    private static func install(_ marker: InstallMarker, _ log: LogStore) throws {
+    private static func install(_ marker: InstallMarker, _ log: LogStorage) throws {
         let last = marker.state.last
         guard marker.keepsSuffix ? log.base.index <= last.index : log.base.index < last.index
         else { return }

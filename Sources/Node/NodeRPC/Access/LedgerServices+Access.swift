@@ -17,7 +17,7 @@ extension LedgerServices {
         switch caller(call, doorkeeper, to: need) {
         case .failure(let problem): return GRPCStatus(problem)
         case .success(let grant):
-            if grant.name != .anonymous { call.callerIsKnown() }
+            if grant.name != .anonymous { call.markCallerAuthenticated() }
             return nil
         }
     }

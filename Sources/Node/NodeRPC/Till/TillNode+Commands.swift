@@ -24,7 +24,7 @@ extension TillNode {
                 continue
             }
             // Asked from here, since jobs run in any order: a sale may count on the delivery before it.
-            desk.ask(asked) { answer in
+            desk.submit(asked) { answer in
                 let isBegun = self.beginInPlace {
                     tell((try? await self.result(answer.get(), of: asked.command)) ?? .unknown)
                 }
@@ -45,7 +45,7 @@ extension TillNode {
     private func result(
         _ told: TillAnswer,
         of command: Command
-    ) async throws(DeskClosed) -> SubmitResult {
+    ) async throws(AgentStopped) -> SubmitResult {
         switch told {
         case .done(let receipt): .answered(try await answer(receipt, to: command))
         case .refused(let refusal): .answered(try await answer(.refused(refusal)))
@@ -77,7 +77,7 @@ extension TillNode {
     private func send(
         _ request: Request,
         _ deadline: NIODeadline
-    ) async throws(DeskClosed) -> SubmitResult {
+    ) async throws(AgentStopped) -> SubmitResult {
         let status = try await desk.status()
         note(status)
         let left = deadline - .now()
@@ -86,12 +86,12 @@ extension TillNode {
     }
 
     /// An answer as of what the agent knows.
-    private func answer(_ outcome: Outcome) async throws(DeskClosed) -> Answer {
+    private func answer(_ outcome: Outcome) async throws(AgentStopped) -> Answer {
         let status = try await desk.status()
         note(status)
         return Answer(
-            position: status.head.copy?.position ?? Position(0),
-            logTime: status.head.heard,
+            position: status.head.mirror?.position ?? Position(0),
+            logTime: status.head.lastSeenTime,
             outcome: outcome
         )
     }
@@ -100,7 +100,7 @@ extension TillNode {
     private func answer(
         _ receipt: TillReceipt,
         to command: Command
-    ) async throws(DeskClosed) -> Answer {
+    ) async throws(AgentStopped) -> Answer {
         let outcome: Outcome
         switch command {
         case .count: outcome = .counted(applied: try await levels(receipt), outdated: [])
@@ -121,7 +121,7 @@ extension TillNode {
     }
 
     /// The sale as it is known here; one of another store has no lines here.
-    private func returned(_ goods: ReturnGoods) async throws(DeskClosed) -> Outcome {
+    private func returned(_ goods: ReturnGoods) async throws(AgentStopped) -> Outcome {
         switch goods.origin {
         case .sale(let id):
             .sale(try await desk.sale(id) ?? Sale(id: id, lines: [], version: 0))
@@ -134,7 +134,7 @@ extension TillNode {
         }
     }
 
-    private func moved(_ id: TransferID) async throws(DeskClosed) -> Outcome {
+    private func moved(_ id: TransferID) async throws(AgentStopped) -> Outcome {
         .transfer(try await desk.transfer(id) ?? Transfer(gone: id, from: desk.location))
     }
 
@@ -148,7 +148,7 @@ extension TillNode {
         )
     }
 
-    private func levels(_ receipt: TillReceipt) async throws(DeskClosed) -> [LevelView] {
+    private func levels(_ receipt: TillReceipt) async throws(AgentStopped) -> [LevelView] {
         var views: [LevelView] = []
         for line in receipt.lines {
             guard let stock = try await desk.stock(line.sku) else { continue }
@@ -197,7 +197,7 @@ extension StockLevel {
         self.init()
         onHand = stock.onHand
         reserved = stock.reserved
-        allotted = stock.rights
+        allotted = stock.usableAllotment
         unavailable = stock.unavailable
         incoming = stock.incoming
     }

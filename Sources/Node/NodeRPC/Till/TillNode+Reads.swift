@@ -12,7 +12,7 @@ extension TillNode {
         completion: @escaping @Sendable (Result<Stamped<[ItemView?]>, ReadFailure>) -> Void
     ) {
         let location = desk.location
-        read(consistency, completion) { desk throws(DeskClosed) in
+        read(consistency, completion) { desk throws(AgentStopped) in
             var views: [ItemView?] = []
             for sku in skus {
                 guard let stock = try await desk.stock(sku) else {
@@ -36,19 +36,19 @@ extension TillNode {
     ) {
         switch lookup.name {
         case .reservation(let id):
-            read(consistency, completion) { desk throws(DeskClosed) in
+            read(consistency, completion) { desk throws(AgentStopped) in
                 try await desk.pickUp(id) as? Row
             }
         case .sale(let id):
-            read(consistency, completion) { desk throws(DeskClosed) in
+            read(consistency, completion) { desk throws(AgentStopped) in
                 try await desk.sale(id) as? Row
             }
         case .transfer(let id):
-            read(consistency, completion) { desk throws(DeskClosed) in
+            read(consistency, completion) { desk throws(AgentStopped) in
                 try await desk.transfer(id) as? Row
             }
         case .offer(let sku, desk.location):
-            read(consistency, completion) { desk throws(DeskClosed) in
+            read(consistency, completion) { desk throws(AgentStopped) in
                 try await desk.offer(sku) as? Row
             }
         case .level(let sku, let location):
@@ -58,11 +58,11 @@ extension TillNode {
                 completion(
                     result.flatMap { isOwn || $0.value == nil ? result : .failure(.noQuorum) }
                 )
-            } _: { desk throws(DeskClosed) in
+            } _: { desk throws(AgentStopped) in
                 try await desk.stock(sku).map { LevelFound.level(StockLevel(of: $0)) } as? Row
             }
         case .items(let skus):
-            read(consistency, completion) { desk throws(DeskClosed) in
+            read(consistency, completion) { desk throws(AgentStopped) in
                 var items: [Item] = []
                 for sku in skus {
                     if let stock = try await desk.stock(sku) { items.append(stock.item) }
@@ -78,7 +78,7 @@ extension TillNode {
     private func read<Value: Sendable>(
         _ consistency: Consistency,
         _ completion: @escaping @Sendable (Result<Stamped<Value>, ReadFailure>) -> Void,
-        _ look: @escaping @Sendable (any StoreDesk) async throws(DeskClosed) -> Value
+        _ look: @escaping @Sendable (any TillService) async throws(AgentStopped) -> Value
     ) {
         let isBegun = begin { [self] in
             let result = await result(consistency, look)
@@ -89,12 +89,12 @@ extension TillNode {
 
     private func result<Value: Sendable>(
         _ consistency: Consistency,
-        _ look: @Sendable (any StoreDesk) async throws(DeskClosed) -> Value
+        _ look: @Sendable (any TillService) async throws(AgentStopped) -> Value
     ) async -> Result<Stamped<Value>, ReadFailure> {
-        do throws(DeskClosed) {
+        do throws(AgentStopped) {
             let status = try await desk.status()
             note(status)
-            guard let copy = status.head.copy else { return .failure(.notReady) }
+            guard let copy = status.head.mirror else { return .failure(.notReady) }
             switch consistency {
             case .stale: break
             case .bounded: return .failure(.tooStale(age: nil))

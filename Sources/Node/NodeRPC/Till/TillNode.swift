@@ -17,7 +17,7 @@ package final class TillNode: LedgerNode, Service {
     typealias Job = @Sendable () async -> Void
 
     package let eventLoop: any EventLoop
-    let desk: any StoreDesk
+    let desk: any TillService
     let forward: Forward
     let id: NodeID
     private let jobs: AsyncStream<Job>
@@ -30,7 +30,7 @@ package final class TillNode: LedgerNode, Service {
 
     /// The agent behind a desk; answers on a loop.
     package init(
-        desk: any StoreDesk,
+        desk: any TillService,
         on eventLoop: any EventLoop,
         forward: @escaping Forward
     ) {
@@ -87,7 +87,7 @@ package final class TillNode: LedgerNode, Service {
     /// What the agent said last of itself.
     package var status: NodeStatus {
         let agent = shown.withLock { $0 }
-        let position = agent?.head.copy?.position ?? Position(0)
+        let position = agent?.head.mirror?.position ?? Position(0)
         return NodeStatus(
             id: id,
             role: .follower,
@@ -99,7 +99,7 @@ package final class TillNode: LedgerNode, Service {
             logFirst: Position(0),
             logLast: position,
             staleness: nil,
-            isReady: agent?.head.copy != nil,
+            isReady: agent?.head.mirror != nil,
             writeRefusal: nil,
             members: []
         )

@@ -151,7 +151,7 @@ struct NodeProcess {
                         help: "Connections that this node holds for gRPC."
                     )
                     let shared =
-                        acceptor.places.samples(of: "rpc") + acceptor.buffers.samples(of: "rpc")
+                        acceptor.limiter.samples(of: "rpc") + acceptor.buffers.samples(of: "rpc")
                     return services.samples + [connections] + shared
                         + optional.flatMap { $0 ?? [] } + [Self.versionSample, openLedger.sample]
                 }

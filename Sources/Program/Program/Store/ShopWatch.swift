@@ -4,11 +4,11 @@ package import StoreAgent
 
 /// Keeps an agent told of its store's name and bound, of which the feed says nothing.
 package struct ShopWatch: Service {
-    private let centre: LedgerClientCentre
+    private let cluster: GRPCClusterConnection
     private let agent: AgentService<ProtobufFactCodec>
 
-    package init(centre: LedgerClientCentre, agent: AgentService<ProtobufFactCodec>) {
-        self.centre = centre
+    package init(cluster: GRPCClusterConnection, agent: AgentService<ProtobufFactCodec>) {
+        self.cluster = cluster
         self.agent = agent
     }
 
@@ -17,7 +17,7 @@ package struct ShopWatch: Service {
         try? await cancelWhenGracefulShutdown {
             while true {
                 // Cut off, what was told last holds.
-                if let shop = try? await centre.shop() { agent.describe(shop) }
+                if let shop = try? await cluster.shop() { agent.describe(shop) }
                 try await Task.sleep(for: .seconds(Double.random(in: 10...20)))
             }
         }

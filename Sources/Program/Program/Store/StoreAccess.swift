@@ -20,18 +20,18 @@ final class StoreAccess: Service {
     private let book = AccessBook()
     private let isKnown = Atomic(false)
     private let file: AccessFile
-    private let centre: LedgerClientCentre
+    private let cluster: GRPCClusterConnection
     private let logger: Logger
 
     /// Begins with what was kept; whoever can read the agent's directory is let in besides.
     init(
         of location: LocationID,
         in directory: String,
-        _ centre: LedgerClientCentre,
+        _ cluster: GRPCClusterConnection,
         logger: Logger
     ) throws {
         file = AccessFile(in: directory, of: location)
-        self.centre = centre
+        self.cluster = cluster
         self.logger = logger
         book.admit(
             try AdminToken.prepare(in: directory).digest,
@@ -67,7 +67,7 @@ final class StoreAccess: Service {
         while !Task.isShuttingDownGracefully {
             var trouble = ""
             do {
-                let grants = try await centre.access()
+                let grants = try await cluster.access()
                 take(grants)
                 if grants != kept {
                     try file.write(grants)

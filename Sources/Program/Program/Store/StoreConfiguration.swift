@@ -158,7 +158,7 @@ struct StoreOptions: ParsableArguments {
         settings.callTimeout = Milliseconds(
             UInt64(patience.duration / Duration.milliseconds(1))
         )
-        (settings.marks.lowMin, settings.marks.highMin) = try marks()
+        (settings.watermarks.lowMin, settings.watermarks.highMin) = try marks()
         return StoreConfiguration(
             location: location,
             data: data,
@@ -181,7 +181,7 @@ struct StoreOptions: ParsableArguments {
 
     private func marks() throws -> (low: Quantity, high: Quantity) {
         let parts = onShortage.split(separator: "/", omittingEmptySubsequences: false)
-        let max = AllotmentMarks().highMax
+        let max = AllotmentWatermarks().highMax
         guard parts.count == 2, let low = Quantity(parts[0]), let high = Quantity(parts[1]),
             low >= 0, low < high, high <= max
         else {

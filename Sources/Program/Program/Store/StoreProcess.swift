@@ -53,7 +53,7 @@ struct StoreProcess {
         // Two seconds of a line of 128 kbit/s: behind a long feed every call would else time out.
         options.aheadBytesMax = 32 << 10
         let binding = LedgerBinding(in: configuration.data)
-        let centre = LedgerClientCentre(
+        let cluster = GRPCClusterConnection(
             at: configuration.location,
             timeout: callTimeout,
             binding: binding
@@ -65,9 +65,9 @@ struct StoreProcess {
             "the agent",
             [(configuration.rpc, "--rpc-address"), (configuration.http, "--http-address")]
         )
-        let agent = try makeAgent(centre, binding, directory)
-        let desk = AgentDesk(of: agent, settings: configuration.settings)
-        let forward: TillServer.Forward = { await Self.forward($0, $1, through: centre) }
+        let agent = try makeAgent(cluster, binding, directory)
+        let desk = AgentTillService(of: agent, settings: configuration.settings)
+        let forward: TillServer.Forward = { await Self.forward($0, $1, through: cluster) }
         let till = TillNode(desk: desk, on: loops.next(), forward: forward)
         let health = ServiceHealth(of: till, needsLeader: false)
         let access =
@@ -75,7 +75,7 @@ struct StoreProcess {
             ? StoreAccess(
                 of: configuration.location,
                 in: configuration.data,
-                centre,
+                cluster,
                 logger: logger
             ) : nil
         let doorkeeper = access?.doorkeeper
@@ -104,7 +104,7 @@ struct StoreProcess {
         // Stopped in reverse order: no new work, then the calls in flight, then the agent.
         var running: [any Service] = [
             agent, till, TillRPCService(server: rpc, health: health), http,
-            ShopWatch(centre: centre, agent: agent), StateLog(agent: agent, logger: logger),
+            ShopWatch(cluster: cluster, agent: agent), StateLog(agent: agent, logger: logger),
         ]
         if let access { running.append(access) }
         if let wire = configuration.wire {
@@ -123,7 +123,7 @@ struct StoreProcess {
         } catch {
             throw CommandFailure("the agent stopped: \(error)")
         }
-        await centre.close()
+        await cluster.close()
         try? await loops.shutdownGracefully()
         directory.release()
     }
@@ -144,7 +144,7 @@ struct StoreProcess {
     }
 
     /// Before anything else: a second agent is to touch nothing.
-    private func takeDirectory() throws -> HeldDirectory {
+    private func takeDirectory() throws -> LockedAgentDirectory {
         do throws(DatabaseError) {
             return try AgentDirectory(configuration.data).take()
         } catch {
@@ -153,9 +153,9 @@ struct StoreProcess {
     }
 
     private func makeAgent(
-        _ centre: LedgerClientCentre,
+        _ cluster: GRPCClusterConnection,
         _ binding: LedgerBinding,
-        _ directory: HeldDirectory
+        _ directory: LockedAgentDirectory
     ) throws -> AgentService<ProtobufFactCodec> {
         do throws(DatabaseError) {
             let rows = try directory.open(configuration.location)
@@ -163,7 +163,7 @@ struct StoreProcess {
             return try AgentService(
                 rows: rows,
                 codec: ProtobufFactCodec(),
-                centre: centre,
+                cluster: cluster,
                 settings: configuration.settings,
                 takesOver: configuration.takesOver
             )
@@ -200,10 +200,10 @@ struct StoreProcess {
     private static func forward(
         _ request: Request,
         _ timeout: Duration,
-        through centre: LedgerClientCentre
+        through cluster: GRPCClusterConnection
     ) async -> SubmitResult {
         do throws(EstoqueError) {
-            return .answered(try await centre.send(request, timeout: timeout))
+            return .answered(try await cluster.send(request, timeout: timeout))
         } catch {
             if let answer = error.refused { return .answered(answer) }
             return error.isOutcomeUnknown ? .unknown : .noLeader

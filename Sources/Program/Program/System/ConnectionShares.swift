@@ -60,11 +60,11 @@ struct ConnectionShares {
         people.connectionsMax = min(people.connectionsMax, left / 6)
         left -= peopleFiles
         guard left < rpcFiles else { return }
-        rpc.turnedAwayMax = min(rpc.turnedAwayMax, left / 8)
-        rpc.connectionsMax = min(rpc.connectionsMax, left - rpc.turnedAwayMax)
+        rpc.overflowConnectionsMax = min(rpc.overflowConnectionsMax, left / 8)
+        rpc.connectionsMax = min(rpc.connectionsMax, left - rpc.overflowConnectionsMax)
     }
 
     /// Each connection may bring a file, or make the process call a node.
     private var peopleFiles: Int { 2 * people.connectionsMax }
-    private var rpcFiles: Int { rpc.connectionsMax + rpc.turnedAwayMax }
+    private var rpcFiles: Int { rpc.connectionsMax + rpc.overflowConnectionsMax }
 }

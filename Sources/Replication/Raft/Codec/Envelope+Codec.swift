@@ -87,10 +87,10 @@ extension Message {
             bytes.appendFlag(reply.isGranted)
         case .append(let append):
             append.encode(into: &bytes)
-        case .appendReply(.accepted(let match, let room, let applied)):
+        case .appendReply(.accepted(let match, let freeBytes, let applied)):
             bytes.appendFlag(true)
             bytes.appendCounter(match)
-            bytes.appendInteger(room)
+            bytes.appendInteger(freeBytes)
             bytes.appendCounter(applied)
         case .appendReply(.rejected(let previous, let hint)):
             bytes.appendFlag(false)
@@ -167,9 +167,9 @@ extension AppendReply {
         let isAccepted = try cursor.readFlag(from: bytes)
         let index: LogIndex = try cursor.readCounter(from: bytes)
         if isAccepted {
-            let room = try cursor.readUInt64(from: bytes)
+            let freeBytes = try cursor.readUInt64(from: bytes)
             let applied: LogIndex = try cursor.readCounter(from: bytes)
-            self = .accepted(match: index, room: room, applied: applied)
+            self = .accepted(match: index, freeBytes: freeBytes, applied: applied)
         } else {
             self = .rejected(previous: index, hint: try cursor.readPosition(from: bytes))
         }

@@ -7,13 +7,13 @@ extension RaftCore {
     var isUnfit: Bool { now < unfitUntil }
 
     /// What peers are told of the state machine: nothing that they would count on.
-    var toldApplied: LogIndex { isUnfit ? 0 : appliedIndex }
+    var reportedApplied: LogIndex { isUnfit ? 0 : appliedIndex }
 
     /// Up to here entries needn't stay in memory for the state machine; one that waits for a copy reads them later.
     var releasedIndex: LogIndex { lacksState ? commitIndex : appliedIndex }
 
     /// A disk that is full now and then would otherwise take leadership each time that it isn't.
-    mutating func beUnfit() {
+    mutating func markUnfit() {
         unfitUntil = now.advanced(by: 10 * settings.electionTicks)
     }
 
@@ -27,7 +27,7 @@ extension RaftCore {
     /// A voter that lives, and whose state machine keeps up with its log.
     func isFit(_ peer: Progress) -> Bool {
         peer.isVoter && peer.applied > 0 && peer.hasApplied(peer.match, limits)
-            && peer.heardAt.distance(to: now) < settings.electionTicks
+            && peer.lastSeenAt.distance(to: now) < settings.electionTicks
     }
 
     mutating func handOverIfUnfit(_ effects: inout Effects) {

@@ -26,7 +26,7 @@ extension RaftCore {
         var slices = Slices()
         issueWrite(&slices, &effects)
         if role == .leader {
-            for place in peers.indices { replicate(to: place, &slices, &effects) }
+            for slot in peers.indices { replicate(to: slot, &slices, &effects) }
         }
         acknowledge(&effects)
         handOut(&effects)
@@ -85,7 +85,7 @@ extension RaftCore {
         guard let ack = pendingAck else { return }
         pendingAck = nil
         let message = Message.appendReply(
-            .accepted(match: ack.match, room: UInt64(room), applied: toldApplied)
+            .accepted(match: ack.match, freeBytes: UInt64(freeBytes), applied: reportedApplied)
         )
         if settings.has(.acknowledgesBeforeDurable) {
             reply(message, to: ack.to, &effects)

@@ -24,7 +24,7 @@ extension RaftCore {
                 return
             }
         }
-        let taken = prefixWithRoom(of: append.entries)
+        let taken = prefixThatFits(of: append.entries)
         try merge(taken, &effects)
         // What was verified is what this message showed to agree, not the end of the log, which may
         // be a deposed leader's (rule 7).
@@ -49,7 +49,7 @@ extension RaftCore {
         if heartbeat.sequence != 0 {
             reply(
                 .heartbeatReply(
-                    HeartbeatReply(sequence: heartbeat.sequence, applied: toldApplied)
+                    HeartbeatReply(sequence: heartbeat.sequence, applied: reportedApplied)
                 ),
                 to: leader,
                 &effects
@@ -68,14 +68,14 @@ extension RaftCore {
         var start = 0
         if let first = entries.first, first.index <= log.lastIndex {
             start = entries.count
-            for (place, entry) in entries.enumerated() where entry.index >= log.snapshot.index {
+            for (slot, entry) in entries.enumerated() where entry.index >= log.snapshot.index {
                 guard let known = log.term(at: entry.index) else {
-                    start = place
+                    start = slot
                     break
                 }
                 if known != entry.term {
                     try truncate(from: entry.index, &effects)
-                    start = place
+                    start = slot
                     break
                 }
             }
@@ -110,7 +110,7 @@ extension RaftCore {
     }
 
     /// Bytes that can be taken before what is held has become durable and applied (rule 25).
-    var room: Int {
+    var freeBytes: Int {
         let first = max(min(releasedIndex, storage.durableIndex).next, log.window.first)
         return max(
             cannotSettle ? 1 : 0,
@@ -126,14 +126,14 @@ extension RaftCore {
     ///
     /// Entries that are here already cost nothing, and into an empty memory any single one goes, as
     /// it does where nothing settles without it.
-    private func prefixWithRoom(of entries: [Entry]) -> [Entry] {
+    private func prefixThatFits(of entries: [Entry]) -> [Entry] {
         guard let last = entries.last, last.index > log.lastIndex else { return entries }
-        var left = room
+        var left = freeBytes
         let takesOne = left == limits.unsettledBytesMax || cannotSettle
-        for (place, entry) in entries.enumerated() where entry.index > log.lastIndex {
+        for (slot, entry) in entries.enumerated() where entry.index > log.lastIndex {
             left -= entry.payload.count
             if left < 0, !(takesOne && entry.index == log.lastIndex.next) {
-                return Array(entries[..<place])
+                return Array(entries[..<slot])
             }
         }
         return entries

@@ -8,7 +8,7 @@ extension RaftCore {
         isLeaderLate = isLate
         lateElectionAt = nil
         guard isLate, role == .follower, mayCampaign else { return }
-        leaderHeardAt = nil
+        leaderLastSeenAt = nil
         // Others find the same at about the same time, and two who ask at once win nothing.
         lateElectionAt = now.advanced(by: random.ticks(in: 1...settings.electionTicks))
     }

@@ -1,6 +1,6 @@
 /// What a leader does with time, proposals, and what its peers answer.
 extension RaftCore {
-    func place(of peer: NodeID) -> Int? { peers.firstIndex { $0.id == peer } }
+    func slot(of peer: NodeID) -> Int? { peers.firstIndex { $0.id == peer } }
 
     mutating func tickAsLeader(_ effects: inout Effects) {
         guard !isQuorumSilent else {
@@ -23,7 +23,7 @@ extension RaftCore {
     /// CheckQuorum: a leader that a quorum has not answered for an election timeout may have been
     /// replaced, and must not keep its clients waiting (rule 4).
     private var isQuorumSilent: Bool {
-        guard let heard = quorum(own: now, of: { $0.heardAt }) else { return false }
+        guard let heard = quorum(own: now, of: { $0.lastSeenAt }) else { return false }
         return max(heard, silenceCountsFrom).distance(to: now) >= settings.electionTicks
     }
 
@@ -73,35 +73,35 @@ extension RaftCore {
         from sender: NodeID,
         _ effects: inout Effects
     ) {
-        guard role == .leader, let place = place(of: sender) else { return }
-        peers[place].heardAt = now
-        let mode = peers[place].mode
+        guard role == .leader, let slot = slot(of: sender) else { return }
+        peers[slot].lastSeenAt = now
+        let mode = peers[slot].mode
         switch reply {
-        case .accepted(let match, let room, let applied):
+        case .accepted(let match, let freeBytes, let applied):
             guard match <= log.lastIndex else {
                 effects.events.append(.messageIgnored(from: sender, .acknowledgedTooMuch))
                 return
             }
-            let isNews = peers[place].acknowledge(
+            let hasAdvanced = peers[slot].acknowledge(
                 match,
                 firstAvailable: log.snapshot.index.next
             )
-            peers[place].room = Int(clamping: room)
-            if isNews {
+            peers[slot].freeBytes = Int(clamping: freeBytes)
+            if hasAdvanced {
                 mustRecount = true
                 if catchUp?.node == sender { catchUp?.lastProgressAt = now }
             }
-            heard(applied, at: place)
+            heard(applied, at: slot)
         case .rejected(let previous, let hint):
-            guard previous > peers[place].match else {
+            guard previous > peers[slot].match else {
                 // It once acknowledged what it now says that it lacks. A late repeat, or a disk that
                 // lost data; the next heartbeat decides.
                 return
             }
             let common = log.terms.lastPosition(notAbove: hint).index
-            _ = peers[place].refuse(previous: previous, retryFrom: common.next)
+            _ = peers[slot].refuse(previous: previous, retryFrom: common.next)
         }
-        reportMode(of: place, was: mode, &effects)
+        reportMode(of: slot, was: mode, &effects)
     }
 
     mutating func receive(
@@ -109,51 +109,51 @@ extension RaftCore {
         from sender: NodeID,
         _ effects: inout Effects
     ) {
-        guard role == .leader, let place = place(of: sender) else { return }
-        peers[place].heardAt = now
-        peers[place].resume()
-        if reply.sequence > peers[place].answeredSequence, reply.sequence <= reads.sequence {
-            peers[place].answeredSequence = reply.sequence
+        guard role == .leader, let slot = slot(of: sender) else { return }
+        peers[slot].lastSeenAt = now
+        peers[slot].resume()
+        if reply.sequence > peers[slot].answeredSequence, reply.sequence <= reads.sequence {
+            peers[slot].answeredSequence = reply.sequence
             mustRecount = true
         }
-        heard(reply.applied, at: place)
+        heard(reply.applied, at: slot)
         // It lives and lacks something: perhaps an append was lost, so ask where it stands.
-        if peers[place].match < log.lastIndex { peers[place].needsAppend = true }
+        if peers[slot].match < log.lastIndex { peers[slot].needsAppend = true }
     }
 
     /// A peer has said how far its state machine is, which may be what a promotion or a transfer waits for.
-    private mutating func heard(_ applied: LogIndex, at place: Int) {
-        if applied > peers[place].applied, catchUp?.node == peers[place].id {
+    private mutating func heard(_ applied: LogIndex, at slot: Int) {
+        if applied > peers[slot].applied, catchUp?.node == peers[slot].id {
             catchUp?.lastProgressAt = now
         }
-        peers[place].applied = applied
+        peers[slot].applied = applied
     }
 
     mutating func peerUnreachable(_ peer: NodeID, _ effects: inout Effects) {
-        guard role == .leader, let place = place(of: peer) else { return }
-        let mode = peers[place].mode
-        if mode == .replicate { peers[place].probe(from: peers[place].match.next) }
-        reportMode(of: place, was: mode, &effects)
+        guard role == .leader, let slot = slot(of: peer) else { return }
+        let mode = peers[slot].mode
+        if mode == .replicate { peers[slot].probe(from: peers[slot].match.next) }
+        reportMode(of: slot, was: mode, &effects)
     }
 
-    func reportMode(of place: Int, was mode: ReplicationMode, _ effects: inout Effects) {
-        guard peers[place].mode != mode else { return }
-        effects.events.append(.peerModeChanged(peers[place].id, peers[place].mode))
+    func reportMode(of slot: Int, was mode: ReplicationMode, _ effects: inout Effects) {
+        guard peers[slot].mode != mode else { return }
+        effects.events.append(.peerModeChanged(peers[slot].id, peers[slot].mode))
     }
 
     /// Heartbeats carry the newest round of reads, and of the commit index what the peer surely has
     /// (rule 7): more would let it commit an entry of its own that the leader never sent.
     mutating func broadcastHeartbeat(_ effects: inout Effects) {
         heartbeatElapsedTicks = 0
-        for place in peers.indices { sendHeartbeat(to: place, reads.sequence, &effects) }
+        for slot in peers.indices { sendHeartbeat(to: slot, reads.sequence, &effects) }
     }
 
-    mutating func sendHeartbeat(to place: Int, _ sequence: UInt64, _ effects: inout Effects) {
-        let commit = min(peers[place].match, commitIndex)
-        peers[place].toldCommit = max(peers[place].toldCommit, commit)
+    mutating func sendHeartbeat(to slot: Int, _ sequence: UInt64, _ effects: inout Effects) {
+        let commit = min(peers[slot].match, commitIndex)
+        peers[slot].sentCommit = max(peers[slot].sentCommit, commit)
         let heartbeat = Message.heartbeat(Heartbeat(commit: commit, sequence: sequence))
         effects.send.append(
-            Envelope(from: id, to: peers[place].id, term: term, message: heartbeat)
+            Envelope(from: id, to: peers[slot].id, term: term, message: heartbeat)
         )
     }
 }

@@ -8,7 +8,7 @@ extension RaftCore {
         _ effects: inout Effects
     ) throws(FatalViolation) {
         if role == .leader {
-            if let place = place(of: peer) { peers[place].heardAt = now }
+            if let slot = slot(of: peer) { peers[slot].lastSeenAt = now }
         } else if peer == leader, electionElapsedTicks >= settings.heartbeatTicks {
             try heard(from: peer, &effects)
             reply(.appendReply(.stillReceiving), to: peer, &effects)

@@ -22,7 +22,7 @@ extension RaftCore {
                 catchUp = nil
                 result = .accepted(try append(configuration, &effects))
                 for learner in configuration.learners where !before.isMember(learner) {
-                    if let place = place(of: learner) { peers[place].isNewLearner = true }
+                    if let slot = slot(of: learner) { peers[slot].isNewLearner = true }
                 }
             case .failure(let refusal):
                 result = .refused(refusal.reason)
@@ -114,12 +114,12 @@ extension RaftCore {
         in configuration: Configuration,
         _ effects: inout Effects
     ) throws(FatalViolation) {
-        guard let place = place(of: joining.node) else { return }
+        guard let slot = slot(of: joining.node) else { return }
         if catchUp?.node != joining.node {
             catchUp = CatchUp(node: joining.node, target: log.lastIndex, now: now)
         }
-        guard var current = catchUp, peers[place].match >= current.target,
-            peers[place].hasApplied(current.target, limits)
+        guard var current = catchUp, peers[slot].match >= current.target,
+            peers[slot].hasApplied(current.target, limits)
         else { return }
         let isQuick = current.startedAt.distance(to: now) < settings.electionTicks
         if isQuick, let promoted = try? configuration.entering(joining.edits),
@@ -146,10 +146,10 @@ extension RaftCore {
     /// steps, and a busy machine makes them longer; of some of them nothing is heard but that the peer
     /// lives.
     mutating func watchCatchUp(_ effects: inout Effects) {
-        guard let current = catchUp, let place = place(of: current.node) else { return }
-        let heardAt = max(peers[place].heardAt, current.lastProgressAt)
-        let isSilent = heardAt.distance(to: now) >= 10 * settings.electionTicks
-        let patience = peers[place].mode == .snapshot ? 1_000 : 100
+        guard let current = catchUp, let slot = slot(of: current.node) else { return }
+        let lastSeenAt = max(peers[slot].lastSeenAt, current.lastProgressAt)
+        let isSilent = lastSeenAt.distance(to: now) >= 10 * settings.electionTicks
+        let patience = peers[slot].mode == .snapshot ? 1_000 : 100
         let isStuck =
             current.lastProgressAt.distance(to: now) >= patience * settings.electionTicks
         guard isSilent || isStuck else { return }
@@ -181,8 +181,8 @@ extension RaftCore {
     func quorumAtRisk(in voters: [NodeID]) -> MembershipRefusal? {
         let live = voters.count { voter in
             voter == id
-                || place(of: voter).map {
-                    peers[$0].heardAt.distance(to: now) < settings.electionTicks
+                || slot(of: voter).map {
+                    peers[$0].lastSeenAt.distance(to: now) < settings.electionTicks
                 } ?? false
         }
         return live > voters.count / 2 ? nil : .quorumAtRisk(live: live, of: voters.count)

@@ -26,7 +26,7 @@ extension RaftCore {
             guard !active.isMember(node) || isCorrection(address, of: node) else {
                 throw PlanRefused(reason: .alreadySo(node))
             }
-            return try welcome(
+            return try planAdmission(
                 node,
                 address,
                 joining: asLearner ? nil : Joining(node: node),
@@ -38,7 +38,7 @@ extension RaftCore {
             let joining = Joining(node: node, replacing: old)
             return active.learners.contains(node) && !isCorrection(address, of: node)
                 ? try promote(joining, in: active)
-                : try welcome(node, address, joining: joining, in: active)
+                : try planAdmission(node, address, joining: joining, in: active)
         case .promote(let node):
             guard active.isMember(node) else { throw PlanRefused(reason: .unknownNode(node)) }
             guard active.learners.contains(node) else {
@@ -73,10 +73,10 @@ extension RaftCore {
     func isCorrection(_ address: String, of node: NodeID) -> Bool {
         let active = log.activeConfiguration.configuration
         guard !address.isEmpty, address != active.address(of: node),
-            active.learners.contains(node), let place = place(of: node)
+            active.learners.contains(node), let slot = slot(of: node)
         else { return false }
-        let peer = peers[place]
-        return !peer.hasAnswered || peer.heardAt.distance(to: now) >= settings.electionTicks
+        let peer = peers[slot]
+        return !peer.hasAnswered || peer.lastSeenAt.distance(to: now) >= settings.electionTicks
     }
 
     /// Whether a learner's name can be used again after its removal (rule 19).
@@ -84,11 +84,11 @@ extension RaftCore {
     /// Only the leader that added the learner knows that no configuration ever gave it a vote. To
     /// a later leader it looks the same as a demoted voter that is down, whose name must be retired.
     private func hasNeverTakenPart(_ node: NodeID) -> Bool {
-        place(of: node).map { peers[$0].isNewLearner && !peers[$0].hasAnswered } ?? false
+        slot(of: node).map { peers[$0].isNewLearner && !peers[$0].hasAnswered } ?? false
     }
 
     /// A new member, always a learner first, or a learner at a corrected address.
-    private func welcome(
+    private func planAdmission(
         _ node: NodeID,
         _ address: String,
         joining: Joining?,
@@ -112,7 +112,7 @@ extension RaftCore {
         _ joining: Joining,
         in active: Configuration
     ) throws(PlanRefused) -> Configuration {
-        if let place = place(of: joining.node), peers[place].match == log.lastIndex {
+        if let slot = slot(of: joining.node), peers[slot].match == log.lastIndex {
             return try entering(joining.edits, from: active)
         }
         var planned = active
@@ -126,8 +126,8 @@ extension RaftCore {
         from active: Configuration
     ) throws(PlanRefused) -> Configuration {
         let wanted = voters + learners
-        if let gone = wanted.first(where: { active.retired.contains($0) }) {
-            throw PlanRefused(reason: .retired(gone))
+        if let removed = wanted.first(where: { active.retired.contains($0) }) {
+            throw PlanRefused(reason: .retired(removed))
         }
         let edits =
             active.members.filter { !wanted.contains($0) }.map { ConfigurationEdit(.remove, $0) }

@@ -36,8 +36,8 @@ extension RaftCore {
             commitIndex >= termStartIndex || settings.has(.readsBeforeOwnCommit)
         else { return }
         beginRound()
-        for place in peers.indices where peers[place].isVoter || peers[place].isOutgoing {
-            sendHeartbeat(to: place, reads.sequence, &effects)
+        for slot in peers.indices where peers[slot].isVoter || peers[slot].isOutgoing {
+            sendHeartbeat(to: slot, reads.sequence, &effects)
         }
         // A voter alone is its own quorum.
         confirmReads(&effects)

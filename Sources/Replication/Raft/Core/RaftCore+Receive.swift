@@ -11,7 +11,7 @@ extension RaftCore {
         // A pre-vote speaks of a term that nobody has entered: it never raises anyone's.
         switch envelope.message {
         case .preVoteRequest(let request):
-            answer(request, from: envelope.from, askedTerm: envelope.term, &effects)
+            answer(request, from: envelope.from, requestedTerm: envelope.term, &effects)
             return
         case .preVoteReply(let reply) where reply.isGranted:
             guard envelope.term == term.next else { return }
@@ -85,7 +85,7 @@ extension RaftCore {
                 &effects
             )
         case .heartbeat, .snapshot:
-            let noRound = HeartbeatReply(sequence: 0, applied: toldApplied)
+            let noRound = HeartbeatReply(sequence: 0, applied: reportedApplied)
             reply(.heartbeatReply(noRound), to: envelope.from, &effects)
         case .preVoteRequest, .preVoteReply, .voteReply, .appendReply, .heartbeatReply,
             .timeoutNow, .snapshotReply:
@@ -95,15 +95,15 @@ extension RaftCore {
 
     private mutating func answer(
         _ request: PreVoteRequest,
-        from asker: NodeID,
-        askedTerm: Term,
+        from requester: NodeID,
+        requestedTerm: Term,
         _ effects: inout Effects
     ) {
         // In a term already entered the vote may be taken; a later one is free for everybody.
         let isFree =
-            askedTerm > term
-            || (askedTerm == term
-                && (hardState.vote == asker || (hardState.vote == nil && leader == nil)))
+            requestedTerm > term
+            || (requestedTerm == term
+                && (hardState.vote == requester || (hardState.vote == nil && leader == nil)))
         let isGranted =
             isFree && !hasLiveLeader
             && (request.last.isAtLeastAsUpToDate(as: log.last)
@@ -111,7 +111,12 @@ extension RaftCore {
         // A refusal carries this node's own term, which an asker that lags behind adopts (rule 3).
         let reply = Message.preVoteReply(PreVoteReply(isGranted: isGranted))
         effects.send.append(
-            Envelope(from: id, to: asker, term: isGranted ? askedTerm : term, message: reply)
+            Envelope(
+                from: id,
+                to: requester,
+                term: isGranted ? requestedTerm : term,
+                message: reply
+            )
         )
     }
 
@@ -121,10 +126,10 @@ extension RaftCore {
         _ effects: inout Effects
     ) {
         let isFree = hardState.vote == candidate || (hardState.vote == nil && leader == nil)
-        let isKept = owesLease && !request.isForced
+        let withholdsVote = owesLease && !request.isForced
         let isUpToDate =
             request.last.isAtLeastAsUpToDate(as: log.last) || settings.has(.votesForShorterLog)
-        guard isFree, !isKept, isUpToDate else {
+        guard isFree, !withholdsVote, isUpToDate else {
             refuseVote(to: candidate, &effects)
             return
         }

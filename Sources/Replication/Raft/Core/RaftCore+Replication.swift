@@ -19,73 +19,74 @@ extension RaftCore {
         }
     }
 
-    mutating func replicate(to place: Int, _ slices: inout Slices, _ effects: inout Effects) {
-        let mode = peers[place].mode
+    mutating func replicate(to slot: Int, _ slices: inout Slices, _ effects: inout Effects) {
+        let mode = peers[slot].mode
         let sentBefore = effects.send.count
         switch mode {
-        case .probe: sendProbe(to: place, &slices, &effects)
-        case .replicate: sendPipeline(to: place, &slices, &effects)
-        case .snapshot: offerSnapshotAgain(to: place, &effects)
+        case .probe: sendProbe(to: slot, &slices, &effects)
+        case .replicate: sendPipeline(to: slot, &slices, &effects)
+        case .snapshot: offerSnapshotAgain(to: slot, &effects)
         }
-        reportMode(of: place, was: mode, &effects)
-        if effects.send.count == sentBefore { noticeCommit(to: place, &effects) }
+        reportMode(of: slot, was: mode, &effects)
+        if effects.send.count == sentBefore { noticeCommit(to: slot, &effects) }
     }
 
     private mutating func sendProbe(
-        to place: Int,
+        to slot: Int,
         _ slices: inout Slices,
         _ effects: inout Effects
     ) {
-        let peer = peers[place]
+        let peer = peers[slot]
         guard !peer.isPaused, peer.next <= log.lastIndex || peer.match.next < peer.next else {
             return
         }
         guard let previous = position(before: peer.next) else {
-            offerSnapshot(to: place, &effects)
+            offerSnapshot(to: slot, &effects)
             return
         }
         // Where the logs agree is asked without entries if those would have to be read from disk, or
         // if the peer has no room for them.
-        let isHeld = peer.next >= log.window.first && peer.next <= log.lastIndex && peer.room > 0
+        let isHeld =
+            peer.next >= log.window.first && peer.next <= log.lastIndex && peer.freeBytes > 0
         let last = isHeld ? lastFitting(from: peer.next) : previous.index
         send(
             slices.entries(from: peer.next, through: last, of: log.window),
             after: previous,
-            to: place,
+            to: slot,
             &effects
         )
     }
 
     private mutating func sendPipeline(
-        to place: Int,
+        to slot: Int,
         _ slices: inout Slices,
         _ effects: inout Effects
     ) {
-        while peers[place].next <= log.lastIndex, !peers[place].isFull(limits) {
-            let next = peers[place].next
+        while peers[slot].next <= log.lastIndex, !peers[slot].isFull(limits) {
+            let next = peers[slot].next
             guard let previous = position(before: next) else {
-                offerSnapshot(to: place, &effects)
+                offerSnapshot(to: slot, &effects)
                 return
             }
             guard next >= log.window.first else {
-                load(for: place, &effects)
+                load(for: slot, &effects)
                 return
             }
-            let last = peers[place].room > 0 ? lastFitting(from: next) : next
+            let last = peers[slot].freeBytes > 0 ? lastFitting(from: next) : next
             send(
                 slices.entries(from: next, through: last, of: log.window),
                 after: previous,
-                to: place,
+                to: slot,
                 &effects
             )
         }
-        guard peers[place].needsAppend else { return }
+        guard peers[slot].needsAppend else { return }
         // What is on its way may be lost, and by now be gone from the log too.
-        guard let previous = position(before: peers[place].next) else {
-            offerSnapshot(to: place, &effects)
+        guard let previous = position(before: peers[slot].next) else {
+            offerSnapshot(to: slot, &effects)
             return
         }
-        send([], after: previous, to: place, &effects)
+        send([], after: previous, to: slot, &effects)
     }
 
     private func lastFitting(from index: LogIndex) -> LogIndex {
@@ -104,16 +105,16 @@ extension RaftCore {
     private mutating func send(
         _ entries: [Entry],
         after previous: LogPosition,
-        to place: Int,
+        to slot: Int,
         _ effects: inout Effects
     ) {
         let append = Append(previous: previous, commit: commitIndex, entries: entries)
         effects.send.append(
-            Envelope(from: id, to: peers[place].id, term: term, message: .append(append))
+            Envelope(from: id, to: peers[slot].id, term: term, message: .append(append))
         )
         let last = entries.last?.index ?? previous.index
-        peers[place].toldCommit = max(peers[place].toldCommit, min(commitIndex, last))
-        peers[place].sent(through: last, byteCount: payloadBytes(of: entries))
+        peers[slot].sentCommit = max(peers[slot].sentCommit, min(commitIndex, last))
+        peers[slot].sent(through: last, byteCount: payloadBytes(of: entries))
     }
 
     private func payloadBytes(of entries: [Entry]) -> Int {
@@ -129,27 +130,27 @@ extension RaftCore {
     /// Where appends are on their way their answers lead to a next message, which will tell it for
     /// nothing. That is too late for what takes long to apply: a peer that does so at the same time as
     /// its leader doesn't miss the heartbeats.
-    private mutating func noticeCommit(to place: Int, _ effects: inout Effects) {
-        let peer = peers[place]
+    private mutating func noticeCommit(to slot: Int, _ effects: inout Effects) {
+        let peer = peers[slot]
         let commit = min(peer.match, commitIndex)
-        guard commit > peer.toldCommit else { return }
-        let first = max(peer.toldCommit.next, log.window.first)
+        guard commit > peer.sentCommit else { return }
+        let first = max(peer.sentCommit.next, log.window.first)
         let isLong = log.window.byteCount(from: first, through: commit) >= Entry.longPayloadBytes
         guard peer.inFlight.isEmpty || isLong else { return }
-        sendHeartbeat(to: place, 0, &effects)
+        sendHeartbeat(to: slot, 0, &effects)
     }
 
-    private mutating func load(for place: Int, _ effects: inout Effects) {
-        guard peers[place].loadingFrom == nil else { return }
-        let from = peers[place].next
-        peers[place].loadingFrom = from
-        let entriesMax = peers[place].room > 0 ? limits.appendEntriesMax : 1
+    private mutating func load(for slot: Int, _ effects: inout Effects) {
+        guard peers[slot].loadingFrom == nil else { return }
+        let from = peers[slot].next
+        peers[slot].loadingFrom = from
+        let entriesMax = peers[slot].freeBytes > 0 ? limits.appendEntriesMax : 1
         // Into the window: its beginning moves on meanwhile, and the peer would never get there.
-        let stored = max(log.window.first.previous, min(releasedIndex, storage.durableIndex))
-        let through = min(stored, from.advanced(by: entriesMax - 1))
+        let lastLoadable = max(log.window.first.previous, min(releasedIndex, storage.durableIndex))
+        let through = min(lastLoadable, from.advanced(by: entriesMax - 1))
         effects.load.append(
             LoadRequest(
-                peer: peers[place].id,
+                peer: peers[slot].id,
                 from: from,
                 through: through,
                 payloadBytesMax: limits.appendBytesMax
@@ -162,14 +163,14 @@ extension RaftCore {
         _ loaded: LoadedEntries,
         _ effects: inout Effects
     ) throws(FatalViolation) {
-        guard role == .leader, let place = place(of: loaded.peer),
-            peers[place].loadingFrom == loaded.from
+        guard role == .leader, let slot = slot(of: loaded.peer),
+            peers[slot].loadingFrom == loaded.from
         else { return }
-        peers[place].loadingFrom = nil
+        peers[slot].loadingFrom = nil
         // A late acknowledgement may have overtaken the reading: the next flush asks for what follows.
-        guard peers[place].next == loaded.from else { return }
+        guard peers[slot].next == loaded.from else { return }
         guard let last = loaded.entries.last, let previous = position(before: loaded.from) else {
-            offerSnapshot(to: place, &effects)
+            offerSnapshot(to: slot, &effects)
             return
         }
         guard loaded.entries[0].index == loaded.from,
@@ -177,6 +178,6 @@ extension RaftCore {
             log.term(at: last.index) == last.term,
             log.term(at: loaded.from) == loaded.entries[0].term
         else { throw .driverContract(.loadedForeignEntries(loaded.from)) }
-        send(loaded.entries, after: previous, to: place, &effects)
+        send(loaded.entries, after: previous, to: slot, &effects)
     }
 }

@@ -47,7 +47,7 @@ extension RaftCore {
         if role == .leader { throw .twoLeaders(term: term, id, sender) }
         if role != .follower { becomeFollower(&effects) }
         change(leader: sender, &effects)
-        leaderHeardAt = isLeaderLate ? nil : now
+        leaderLastSeenAt = isLeaderLate ? nil : now
         electionsLeft = 0
         leaseOwedUntil = now.advanced(by: settings.electionTicks)
         electionElapsedTicks = 0
@@ -56,8 +56,8 @@ extension RaftCore {
     /// Whether a leader was heard of within the minimum election timeout; a leader hears itself.
     var hasLiveLeader: Bool {
         if role == .leader || owesLease { return true }
-        guard leader != nil, let leaderHeardAt else { return false }
-        return leaderHeardAt.distance(to: now) < settings.electionTicks
+        guard leader != nil, let leaderLastSeenAt else { return false }
+        return leaderLastSeenAt.distance(to: now) < settings.electionTicks
     }
 
     mutating func change(role newRole: Role, _ effects: inout Effects) {
@@ -67,7 +67,7 @@ extension RaftCore {
     }
 
     mutating func change(leader newLeader: NodeID?, _ effects: inout Effects) {
-        if newLeader == nil { leaderHeardAt = nil }
+        if newLeader == nil { leaderLastSeenAt = nil }
         guard leader != newLeader else { return }
         leader = newLeader
         effects.events.append(.leaderChanged(newLeader, term: term))

@@ -8,55 +8,55 @@ extension RaftCore {
     // MARK: - The leader's part
 
     /// Stops sending entries to a peer and has a copy of the state taken for it.
-    mutating func offerSnapshot(to place: Int, _ effects: inout Effects) {
-        let mode = peers[place].mode
-        peers[place].awaitSnapshot(now: now)
-        reportMode(of: place, was: mode, &effects)
-        effects.takeSnapshots.append(peers[place].id)
+    mutating func offerSnapshot(to slot: Int, _ effects: inout Effects) {
+        let mode = peers[slot].mode
+        peers[slot].awaitSnapshot(now: now)
+        reportMode(of: slot, was: mode, &effects)
+        effects.takeSnapshots.append(peers[slot].id)
     }
 
-    mutating func stateWanted(by peer: NodeID, _ effects: inout Effects) {
-        guard role == .leader, !lacksState, let place = place(of: peer) else { return }
-        peers[place].wantsState = true
+    mutating func snapshotWanted(by peer: NodeID, _ effects: inout Effects) {
+        guard role == .leader, !lacksState, let slot = slot(of: peer) else { return }
+        peers[slot].wantsSnapshot = true
         effects.takeSnapshots.append(peer)
     }
 
     mutating func snapshotTaken(_ taken: SnapshotTaken, _ effects: inout Effects) {
-        guard role == .leader, let place = place(of: taken.peer),
-            peers[place].mode == .snapshot || peers[place].wantsState
+        guard role == .leader, let slot = slot(of: taken.peer),
+            peers[slot].mode == .snapshot || peers[slot].wantsSnapshot
         else { return }
         // A copy from before the log's beginning would leave a gap; the peer's silence, or its next
         // heartbeat, leads to another one.
         guard taken.last.index <= commitIndex, log.term(at: taken.last.index) == taken.last.term
         else { return }
         let offer = SnapshotOffer(last: taken.last, configuration: taken.configuration)
-        peers[place].wantsState = false
-        if peers[place].mode == .snapshot { peers[place].offer(offer, now: now) }
+        peers[slot].wantsSnapshot = false
+        if peers[slot].mode == .snapshot { peers[slot].offer(offer, now: now) }
         reply(.snapshot(offer), to: taken.peer, &effects)
     }
 
     mutating func snapshotProgress(of peer: NodeID) {
-        guard role == .leader, let place = place(of: peer), peers[place].mode == .snapshot
+        guard role == .leader, let slot = slot(of: peer), peers[slot].mode == .snapshot
         else { return }
-        peers[place].advanceSnapshot(now: now)
+        peers[slot].advanceSnapshot(now: now)
         if catchUp?.node == peer { catchUp?.lastProgressAt = now }
     }
 
     /// A peer that lives but hasn't got on with what it was offered is offered it again (rule 23),
     /// or another copy if that one is of no more use.
-    mutating func offerSnapshotAgain(to place: Int, _ effects: inout Effects) {
-        guard peers[place].needsAppend,
-            peers[place].offeredAt.distance(to: now) >= settings.electionTicks
+    mutating func offerSnapshotAgain(to slot: Int, _ effects: inout Effects) {
+        guard peers[slot].needsAppend,
+            peers[slot].offeredAt.distance(to: now) >= settings.electionTicks
         else { return }
-        peers[place].needsAppend = false
-        guard let offer = peers[place].offered,
+        peers[slot].needsAppend = false
+        guard let offer = peers[slot].offered,
             log.term(at: offer.last.index) == offer.last.term
         else {
-            offerSnapshot(to: place, &effects)
+            offerSnapshot(to: slot, &effects)
             return
         }
-        peers[place].offer(offer, now: now)
-        reply(.snapshot(offer), to: peers[place].id, &effects)
+        peers[slot].offer(offer, now: now)
+        reply(.snapshot(offer), to: peers[slot].id, &effects)
     }
 
     mutating func receive(
@@ -64,24 +64,24 @@ extension RaftCore {
         from sender: NodeID,
         _ effects: inout Effects
     ) {
-        guard role == .leader, let place = place(of: sender) else { return }
-        peers[place].heardAt = now
+        guard role == .leader, let slot = slot(of: sender) else { return }
+        peers[slot].lastSeenAt = now
         guard reply.isInstalled else {
-            peers[place].withdrawOffer()
+            peers[slot].withdrawOffer()
             return
         }
-        let room = UInt64(clamping: peers[place].room)
+        let freeBytes = UInt64(clamping: peers[slot].freeBytes)
         // How far its state machine is by now, its next answer to a heartbeat tells.
         receive(
-            .accepted(match: reply.match, room: room, applied: peers[place].applied),
+            .accepted(match: reply.match, freeBytes: freeBytes, applied: peers[slot].applied),
             from: sender,
             &effects
         )
         // It took what it was offered, which by now is less than where the log begins.
-        if peers[place].mode == .snapshot, let offer = peers[place].offered,
+        if peers[slot].mode == .snapshot, let offer = peers[slot].offered,
             reply.match >= offer.last.index
         {
-            peers[place].probe(from: peers[place].match.next)
+            peers[slot].probe(from: peers[slot].match.next)
         }
     }
 
@@ -92,7 +92,7 @@ extension RaftCore {
         guard role == .leader else { return nil }
         return
             peers
-            .filter { $0.heardAt.distance(to: now) < 10 * settings.electionTicks }
+            .filter { $0.lastSeenAt.distance(to: now) < 10 * settings.electionTicks }
             .compactMap { peer in
                 peer.mode == .snapshot ? peer.offered?.last.index : peer.match
             }
@@ -111,7 +111,8 @@ extension RaftCore {
         _ effects: inout Effects
     ) {
         let last = offer.last
-        if !isMended(by: last), last.index <= commitIndex || log.term(at: last.index) == last.term {
+        if !isRestored(by: last), last.index <= commitIndex || log.term(at: last.index) == last.term
+        {
             advanceCommit(to: last.index)
             answerInstalled(&effects, to: leader)
             return
@@ -144,7 +145,7 @@ extension RaftCore {
         guard position.index < staged.from || log.term(at: position.index) != position.term
         else { return snapshotFetchFailed(position, &effects) }
         fetching = nil
-        guard position.index > commitIndex || isMended(by: position) else {
+        guard position.index > commitIndex || isRestored(by: position) else {
             if let leader { answerInstalled(&effects, to: leader) }
             return
         }
@@ -213,7 +214,9 @@ extension RaftCore {
     }
 
     /// Whether a copy can stand for a lost state: what was applied, and shown, is never taken back.
-    private func isMended(by copy: LogPosition) -> Bool { lacksState && copy.index >= appliedIndex }
+    private func isRestored(by offered: LogPosition) -> Bool {
+        lacksState && offered.index >= appliedIndex
+    }
 
     /// Whether the exchange for a snapshot is on its way to the disk.
     var isInstalling: Bool { installTicket.map { !storage.isDone($0) } ?? false }

@@ -22,13 +22,13 @@ extension RaftCore {
     }
 
     private var catchUpStatus: CatchUpStatus? {
-        guard let catchUp, let place = place(of: catchUp.node) else { return nil }
+        guard let catchUp, let slot = slot(of: catchUp.node) else { return nil }
         return CatchUpStatus(
             node: catchUp.node,
             round: catchUp.round,
             target: catchUp.target,
-            match: peers[place].match,
-            applied: peers[place].applied
+            match: peers[slot].match,
+            applied: peers[slot].applied
         )
     }
 
@@ -49,7 +49,7 @@ extension RaftCore {
                 match: peer.match,
                 next: peer.next,
                 inFlightAppends: peer.inFlight.count,
-                silentTicks: peer.heardAt.distance(to: now)
+                silentTicks: peer.lastSeenAt.distance(to: now)
             )
         }
     }

@@ -57,12 +57,12 @@ extension RaftCore {
             try applied(through: index)
         case .applyBlocked(let isBlocked):
             isApplyBlocked = isBlocked
-            if isBlocked { beUnfit() }
+            if isBlocked { markUnfit() }
         case .stateLost:
             lacksState = true
-            beUnfit()
-        case .stateWanted(let peer):
-            stateWanted(by: peer, &effects)
+            markUnfit()
+        case .snapshotWanted(let peer):
+            snapshotWanted(by: peer, &effects)
         case .leaderLate(let isLate):
             leaderIsLate(isLate)
         case .othersBusy(let ticks):
@@ -80,7 +80,7 @@ extension RaftCore {
     private mutating func tick(_ effects: inout Effects) {
         now = now.next
         watchStorage(&effects)
-        if isApplyBlocked || lacksState { beUnfit() }
+        if isApplyBlocked || lacksState { markUnfit() }
         if role == .leader {
             tickAsLeader(&effects)
         } else if now > silenceCountsFrom {
@@ -112,7 +112,7 @@ extension RaftCore {
         switch step {
         case .electionTimeout: electionTimerFired(&effects)
         case .campaign: if mayCampaign { campaign(isForced: true, &effects) }
-        case .leaderContactLapsed: leaderHeardAt = nil
+        case .leaderContactLapsed: leaderLastSeenAt = nil
         }
     }
 

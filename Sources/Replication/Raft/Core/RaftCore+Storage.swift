@@ -36,11 +36,11 @@ extension RaftCore {
     /// Ticks never wait for the disk, so such a leader could go on for ever while it stores nothing. It leaves
     /// the place to others, and keeps out of the next elections, which it would win only to be stuck again.
     mutating func watchStorage(_ effects: inout Effects) {
-        overtaking.tick(
+        slowDiskDetector.tick(
             commit: commitIndex,
             last: log.lastIndex,
             durable: storage.durableIndex,
-            patienceTicks: settings.electionTicks / 2
+            timeoutTicks: settings.electionTicks / 2
         )
         let isStalled = oldestWriteAgeTicks >= settings.electionTicks
         if isStalled != isStorageStalled {
@@ -49,12 +49,12 @@ extension RaftCore {
         }
         guard isStalled else { return }
         holdOffUntil = now.advanced(by: 2 * settings.electionTicks)
-        if role == .leader { giveWay(&effects) }
+        if role == .leader { yieldLeadership(&effects) }
     }
 
-    private mutating func giveWay(_ effects: inout Effects) {
+    private mutating func yieldLeadership(_ effects: inout Effects) {
         if oldestWriteAgeTicks < 10 * settings.electionTicks {
-            guard overtaking.isLasting, transfer == nil else { return }
+            guard slowDiskDetector.isDiskSlow, transfer == nil else { return }
             tryHandingOver(&effects)
             guard transfer == nil else { return }
         }

@@ -2,11 +2,11 @@
 extension RaftCore {
     mutating func startTransfer(
         to wanted: NodeID?,
-        reporting isAsked: Bool = true,
+        reporting isRequested: Bool = true,
         _ effects: inout Effects
     ) {
         let outcome = beginTransfer(to: wanted)
-        if isAsked { effects.transferOutcomes.append(outcome) }
+        if isRequested { effects.transferOutcomes.append(outcome) }
         if case .started = outcome { offerTransferIfCaughtUp(&effects) }
     }
 
@@ -30,8 +30,8 @@ extension RaftCore {
     /// Its word alone commits nothing; of what isn't committed when leadership ends nobody learns the outcome.
     mutating func offerTransferIfCaughtUp(_ effects: inout Effects) {
         guard let current = transfer, !current.isOffered, commitIndex == log.lastIndex,
-            let place = place(of: current.target), peers[place].match == log.lastIndex,
-            peers[place].hasApplied(log.lastIndex, limits)
+            let slot = slot(of: current.target), peers[slot].match == log.lastIndex,
+            peers[slot].hasApplied(log.lastIndex, limits)
         else { return }
         transfer?.isOffered = true
         hasOfferedTransfer = true

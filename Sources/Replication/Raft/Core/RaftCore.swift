@@ -28,7 +28,7 @@ public struct RaftCore: Sendable {
     /// Who leads in its term, as far as it knows.
     public internal(set) var leader: NodeID?
     /// When the leader was heard of; nil once that is too long ago to respect it.
-    var leaderHeardAt: Tick?
+    var leaderLastSeenAt: Tick?
     /// What the leader says arrives late, so that hearing it means little.
     var isLeaderLate = false
     var lateElectionAt: Tick?
@@ -39,7 +39,7 @@ public struct RaftCore: Sendable {
     /// No campaign before this moment: the disk was stalled (rule 18).
     var holdOffUntil: Tick = 0
     var isStorageStalled = false
-    var overtaking = Overtaking()
+    var slowDiskDetector = SlowDiskDetector()
     /// The state machine can't apply what it is given.
     var isApplyBlocked = false
     /// It has lost its contents, and waits for a copy (rule 28).

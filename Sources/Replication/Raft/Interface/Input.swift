@@ -28,7 +28,7 @@ public enum Input: Sendable {
     /// The state machine has lost its contents: nothing is handed out until a copy has taken their place.
     case stateLost
     /// A peer says that of its own; a leader offers it a copy, and goes on sending it entries.
-    case stateWanted(peer: NodeID)
+    case snapshotWanted(peer: NodeID)
     /// The leader answers what it is asked long after it was asked, or can't be asked (true), or in time again.
     case leaderLate(Bool)
     /// The others have work that has just kept this node for so many ticks. For as many more, up to ten election

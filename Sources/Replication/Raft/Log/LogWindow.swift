@@ -30,10 +30,10 @@ struct LogWindow: Sendable {
 
     mutating func append(_ entry: Entry) {
         if count + 1 == slots.count { grow() }
-        let place = slot(end)
-        slots[place].entry = entry
+        let slotIndex = slot(end)
+        slots[slotIndex].entry = entry
         end = end.next
-        slots[slot(end)].start = slots[place].start + entry.payload.count
+        slots[slot(end)].start = slots[slotIndex].start + entry.payload.count
     }
 
     /// Drops every entry from the index on.
@@ -91,8 +91,8 @@ struct LogWindow: Sendable {
         let half = slots.count
         slots.append(contentsOf: repeatElement(Slot(), count: half))
         for offset in 0...count {
-            let place = slot(first.advanced(by: offset))
-            slots.swapAt(place & (half - 1), place)
+            let slotIndex = slot(first.advanced(by: offset))
+            slots.swapAt(slotIndex & (half - 1), slotIndex)
         }
     }
 }

@@ -37,8 +37,8 @@ struct StorageQueue: Sendable {
     /// Entries from the index on are no longer those that earlier writes wrote.
     mutating func truncate(from index: LogIndex) {
         durableIndex = min(durableIndex, index.previous)
-        for place in writes.indices {
-            writes[place].through = min(writes[place].through, index.previous)
+        for slot in writes.indices {
+            writes[slot].through = min(writes[slot].through, index.previous)
         }
     }
 

@@ -17,10 +17,10 @@ public struct Append: Hashable, Sendable {
 /// Tells the leader how an append went.
 @frozen
 public enum AppendReply: Hashable, Sendable {
-    /// Everything up to here agrees with the leader's log and is durable; `room` is how many bytes
+    /// Everything up to here agrees with the leader's log and is durable; `freeBytes` is how many bytes
     /// of payload the follower can take beyond what it has not settled yet (rule 25), `applied` how
     /// far its state machine was.
-    case accepted(match: LogIndex, room: UInt64, applied: LogIndex)
+    case accepted(match: LogIndex, freeBytes: UInt64, applied: LogIndex)
     /// The log differs at the position before the entries.
     ///
     /// `previous` is that position's index as it was sent; `hint` is the last position of the

@@ -8,7 +8,7 @@
 struct Progress: Sendable {
     let id: NodeID
     /// It has lost its state, and is owed the next copy whatever its log has.
-    var wantsState = false
+    var wantsSnapshot = false
     var isVoter: Bool
     var isOutgoing: Bool
     private(set) var mode = ReplicationMode.probe
@@ -26,10 +26,10 @@ struct Progress: Sendable {
     /// The peer showed that it lives but lacks something: ask, even with nothing new to send.
     var needsAppend = false
     /// The commit index that it has been told.
-    var toldCommit: LogIndex = 0
+    var sentCommit: LogIndex = 0
     /// When a message of this term came from it.
-    var heardAt: Tick { didSet { hasAnswered = true } }
-    /// Whether any message of this term came from it; until then `heardAt` is only a starting point.
+    var lastSeenAt: Tick { didSet { hasAnswered = true } }
+    /// Whether any message of this term came from it; until then `lastSeenAt` is only a starting point.
     private(set) var hasAnswered = false
     /// Whether this leader added it in the current term, and it has been a learner ever since.
     var isNewLearner = false
@@ -40,21 +40,21 @@ struct Progress: Sendable {
     /// When it was offered, or last seen to be getting on with it.
     private(set) var offeredAt: Tick = 0
     /// The payload bytes that it said it can take.
-    var room = Int.max
+    var freeBytes = Int.max
 
     init(id: NodeID, next: LogIndex, now: Tick) {
         self.id = id
         self.next = next
         isVoter = false
         isOutgoing = false
-        heardAt = now
+        lastSeenAt = now
     }
 
     /// The peer has acknowledged everything up to an index; tells whether that was news.
     mutating func acknowledge(_ index: LogIndex, firstAvailable: LogIndex) -> Bool {
         isPaused = false
         inFlight.release(through: index)
-        let isNews = index > match
+        let hasAdvanced = index > match
         match = max(match, index)
         switch mode {
         case .probe:
@@ -67,7 +67,7 @@ struct Progress: Sendable {
         case .snapshot:
             break
         }
-        return isNews
+        return hasAdvanced
     }
 
     /// An append after `previous` was refused.
@@ -146,7 +146,7 @@ struct Progress: Sendable {
     /// next, written by an older leader: they cost it nothing, but without being sent them it would
     /// never learn that they are ours too, and never settle them.
     func isFull(_ limits: Limits) -> Bool {
-        inFlight.isFull(limits) || !inFlight.isEmpty && inFlight.byteCount >= room
+        inFlight.isFull(limits) || !inFlight.isEmpty && inFlight.byteCount >= freeBytes
     }
 }
 

@@ -58,9 +58,9 @@ extension Configuration {
         guard !isJoint else { throw .joint }
         var result = self
         try result.apply(edits)
-        let gone = voters.count { !result.voters.contains($0) }
-        let come = result.voters.count { !voters.contains($0) }
-        guard gone + come <= 1 else { throw .tooManyVoters }
+        let removed = voters.count { !result.voters.contains($0) }
+        let added = result.voters.count { !voters.contains($0) }
+        guard removed + added <= 1 else { throw .tooManyVoters }
         result.tidy(after: self)
         return result
     }
@@ -108,8 +108,8 @@ extension Configuration {
 
     /// Whoever is no member any more has retired; what is said of members is said of no one else.
     private mutating func tidy(after old: Configuration) {
-        let gone = old.members.filter { !isMember($0) }
-        retired = Self.normalised(retired + gone).filter { !isMember($0) }
+        let removed = old.members.filter { !isMember($0) }
+        retired = Self.normalised(retired + removed).filter { !isMember($0) }
         addresses = addresses.filter { isMember($0.id) }
         if let current = joining,
             !learners.contains(current.node)

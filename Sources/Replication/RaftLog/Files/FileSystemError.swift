@@ -43,13 +43,13 @@ package struct FileSystemError: Error, Hashable, CustomStringConvertible {
     }
 
     package var description: String {
-        let words =
+        let explanation =
             switch reason {
             case .notFound: "no such file"
             case .noSpace: "no space left"
             case .tooManyFiles: "too many open files"
             case .other(let text): text
             }
-        return "\(operation.rawValue) \(path): \(words)"
+        return "\(operation.rawValue) \(path): \(explanation)"
     }
 }

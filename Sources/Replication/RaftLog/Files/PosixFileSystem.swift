@@ -109,11 +109,16 @@ private final class PosixFile: LogFile {
         var code: CInt = 0
         let bytes = [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
             while filled < count {
-                let rest = UnsafeMutableRawBufferPointer(
+                let remainder = UnsafeMutableRawBufferPointer(
                     rebasing: UnsafeMutableRawBufferPointer(buffer)[filled...]
                 )
                 let got = retrying {
-                    pread(descriptor, rest.baseAddress, rest.count, off_t(offset + filled))
+                    pread(
+                        descriptor,
+                        remainder.baseAddress,
+                        remainder.count,
+                        off_t(offset + filled)
+                    )
                 }
                 if got < 0 { code = errno }
                 guard got > 0 else { return }
@@ -128,9 +133,9 @@ private final class PosixFile: LogFile {
         let code = bytes.withUnsafeBytes { buffer -> CInt in
             var done = 0
             while done < buffer.count {
-                let rest = UnsafeRawBufferPointer(rebasing: buffer[done...])
+                let remainder = UnsafeRawBufferPointer(rebasing: buffer[done...])
                 let put = retrying {
-                    pwrite(descriptor, rest.baseAddress, rest.count, off_t(offset + done))
+                    pwrite(descriptor, remainder.baseAddress, remainder.count, off_t(offset + done))
                 }
                 // A regular file that takes nothing without an error has no room for it.
                 guard put > 0 else { return put < 0 ? errno : ENOSPC }

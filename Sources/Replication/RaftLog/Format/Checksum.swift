@@ -32,7 +32,7 @@ struct LogSalt: Hashable, Sendable {
     init(incarnation: UInt64) { directory = Checksum.of(incarnation, seed: 0x4553_5451) }
 
     /// The salt of what is valid only at one offset of one segment: its header, its frames.
-    func place(segment: UInt64, offset: Int) -> UInt32 {
+    func location(segment: UInt64, offset: Int) -> UInt32 {
         Checksum.of(UInt64(offset), seed: Checksum.of(segment, seed: directory))
     }
 }

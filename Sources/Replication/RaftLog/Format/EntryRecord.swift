@@ -62,6 +62,6 @@ struct EntryRecord {
             entry.payload.withUnsafeBytes { record.append(copying: $0) }
         }
         let checksum = Checksum.of(bytes, start + 4..<bytes.count, seed: salt.directory)
-        bytes.store(integer: checksum, at: start)
+        bytes.overwrite(integer: checksum, at: start)
     }
 }

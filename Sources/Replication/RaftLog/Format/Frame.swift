@@ -44,7 +44,7 @@ struct Frame {
             let sequence: UInt64 = cursor.integer(),
             let durableSequence: UInt64 = cursor.integer()
         else { return nil }
-        let seed = salt.place(segment: segment, offset: offset)
+        let seed = salt.location(segment: segment, offset: offset)
         let frame = Self(
             offset: offset,
             payloadBytes: Int(payloadBytes),
@@ -61,15 +61,15 @@ struct Frame {
 
     /// Fills in the header that stands in `bytes` from `start` on, before the payload.
     func seal(_ bytes: inout [UInt8], from start: Int, segment: UInt64, salt: LogSalt) {
-        let seed = salt.place(segment: segment, offset: offset)
+        let seed = salt.location(segment: segment, offset: offset)
         let payload = start + Self.headerBytes..<start + Self.headerBytes + payloadBytes
-        bytes.store(integer: Self.magic, at: start)
-        bytes.store(integer: UInt32(payloadBytes), at: start + 8)
-        bytes.store(integer: Checksum.of(bytes, payload, seed: seed), at: start + 12)
-        bytes.store(integer: sequence, at: start + 16)
-        bytes.store(integer: durableSequence, at: start + 24)
+        bytes.overwrite(integer: Self.magic, at: start)
+        bytes.overwrite(integer: UInt32(payloadBytes), at: start + 8)
+        bytes.overwrite(integer: Checksum.of(bytes, payload, seed: seed), at: start + 12)
+        bytes.overwrite(integer: sequence, at: start + 16)
+        bytes.overwrite(integer: durableSequence, at: start + 24)
         let header = start + 8..<start + Self.headerBytes
-        bytes.store(integer: Checksum.of(bytes, header, seed: seed), at: start + 4)
+        bytes.overwrite(integer: Checksum.of(bytes, header, seed: seed), at: start + 4)
     }
 
     /// The characters "EQFR": not zero, so that prepared space is never a frame.

@@ -46,8 +46,8 @@ enum FramePart {
             }
             return .reset(base: base, oldestSegment: oldest)
         case Code.padding:
-            let rest = cursor.offset..<cursor.end
-            guard cursor.bytes.isZero(rest), cursor.skip(rest.count) else { return nil }
+            let remainder = cursor.offset..<cursor.end
+            guard cursor.bytes.isZero(remainder), cursor.skip(remainder.count) else { return nil }
             return .end
         default:
             return nil

@@ -52,7 +52,7 @@ extension LogIdentity {
         bytes.append(integer: incarnation)
         bytes.append(UInt8(node.name.utf8.count))
         bytes.append(contentsOf: node.name.utf8)
-        bytes.store(integer: Checksum.of(bytes, 8..<bytes.count, seed: 0), at: 4)
+        bytes.overwrite(integer: Checksum.of(bytes, 8..<bytes.count, seed: 0), at: 4)
         return bytes
     }
 

@@ -15,7 +15,7 @@ extension [UInt8] {
     }
 
     /// Overwrites bytes with an integer, little-endian.
-    mutating func store<Value: FixedWidthInteger>(integer value: Value, at offset: Int) {
+    mutating func overwrite<Value: FixedWidthInteger>(integer value: Value, at offset: Int) {
         withUnsafeMutableBytes {
             $0.storeBytes(of: value.littleEndian, toByteOffset: offset, as: Value.self)
         }

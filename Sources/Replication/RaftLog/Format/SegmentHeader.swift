@@ -41,8 +41,8 @@ struct SegmentHeader: Hashable {
         }
         header.append(hardState: hardState)
         header.append(contentsOf: repeatElement(0, count: Self.byteCount - header.count))
-        let seed = salt.place(segment: number, offset: 0)
-        header.store(integer: Checksum.of(header, 8..<Self.byteCount, seed: seed), at: 4)
+        let seed = salt.location(segment: number, offset: 0)
+        header.overwrite(integer: Checksum.of(header, 8..<Self.byteCount, seed: seed), at: 4)
         bytes.replaceSubrange(0..<Self.byteCount, with: header)
     }
 
@@ -61,7 +61,7 @@ struct SegmentHeader: Hashable {
         guard cursor.integer() == magic, let checksum: UInt32 = cursor.integer(),
             let version: UInt16 = cursor.integer()
         else { return nil }
-        let seed = salt.place(segment: number, offset: 0)
+        let seed = salt.location(segment: number, offset: 0)
         guard checksum == Checksum.of(bytes, 8..<byteCount, seed: seed) else {
             // A torn header has an older version, or none.
             guard version <= formatVersion else {

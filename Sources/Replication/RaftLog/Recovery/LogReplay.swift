@@ -50,7 +50,7 @@ struct LogReplay {
         )
         while let part = FramePart.decode(&cursor) {
             if case .end = part { return nil }
-            if let complaint = apply(part) { return complaint }
+            if let fault = apply(part) { return fault }
         }
         return "a part of unknown kind or length"
     }
@@ -75,7 +75,7 @@ struct LogReplay {
             guard record.index == terms.last.next, record.term >= terms.lastTerm ?? .zero else {
                 return "entry \(record.index)@\(record.term) follows entry \(terms.last)"
             }
-            index.append(record.term, at: OffsetIndex.Place(record.range))
+            index.append(record.term, at: OffsetIndex.RecordLocation(record.range))
             if record.kind == .configuration { configurations.append(record.index) }
         case .compaction(let base, let oldest):
             guard base.index >= terms.base.index, base.index <= terms.last, isReached(oldest) else {
@@ -98,7 +98,7 @@ struct LogReplay {
     }
 }
 
-extension OffsetIndex.Place {
+extension OffsetIndex.RecordLocation {
     /// The place of a record; segments are smaller than 4 GiB.
     init(_ range: Range<Int>) {
         self.init(offset: UInt32(range.lowerBound), byteCount: UInt32(range.count))

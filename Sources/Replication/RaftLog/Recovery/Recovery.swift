@@ -37,15 +37,17 @@ struct Recovery {
     let takesDamageForTornTail: Bool
 
     /// Reads, judges and mends.
-    func run(mark: inout SyncedMark) throws(LogError) -> Outcome {
+    func run(watermark: inout SyncWatermark) throws(LogError) -> Outcome {
         do {
             let numbers = try directory.segmentNumbers()
             let run = Self.lastUnbrokenRun(of: numbers)
             var outcome = try scan(run)
-            let rest = run.filter { $0 > outcome.last.number }
-            if !takesDamageForTornTail { try judge(outcome, rest: rest, mark: mark) }
+            let remainder = run.filter { $0 > outcome.last.number }
+            if !takesDamageForTornTail {
+                try checkDurableFrames(outcome, remainder: remainder, watermark: watermark)
+            }
             try checkBeginning(outcome.replay, numbers: numbers, run: run)
-            try mend(&outcome, rest: rest, mark: &mark)
+            try repair(&outcome, remainder: remainder, watermark: &watermark)
             try directory.removeSegments(numbers.filter { $0 < outcome.replay.oldestSegment })
             try directory.fileSystem.syncDirectory(directory.path)
             outcome.report.segments = outcome.replay.index.segments.count
@@ -128,8 +130,8 @@ extension Recovery {
             segment: outcome.last.number,
             salt: salt
         ) {
-            if let complaint = outcome.replay.apply(frame, of: outcome.last.bytes) {
-                throw damaged(outcome.last.file.path, frame.offset, complaint)
+            if let fault = outcome.replay.apply(frame, of: outcome.last.bytes) {
+                throw damaged(outcome.last.file.path, frame.offset, fault)
             }
             outcome.last.frameOffsets.append(frame.offset)
             outcome.last.provenSequence = frame.durableSequence
@@ -143,22 +145,22 @@ extension Recovery {
 
 extension Recovery {
     /// Refuses a log that had durable frames beyond the place where reading ended.
-    private func judge(
+    private func checkDurableFrames(
         _ outcome: Outcome,
-        rest: [UInt64],
-        mark: SyncedMark
+        remainder: [UInt64],
+        watermark: SyncWatermark
     ) throws {
         let sequence = outcome.replay.sequence
         let last = outcome.last
-        guard mark.sequence <= sequence else {
+        guard watermark.sequence <= sequence else {
             throw damaged(
                 last.file.path,
                 last.end,
-                "frame \(sequence + 1) is not valid, but \(mark.sequence) frames were synced"
+                "frame \(sequence + 1) is not valid, but \(watermark.sequence) frames were synced"
             )
         }
         var proof = lateFrame(in: last.bytes, from: last.end, segment: last.number, sequence)
-        for number in rest where proof == nil {
+        for number in remainder where proof == nil {
             let bytes = try read(number).bytes
             let isLater = try header(bytes, number).map { $0.firstSequence > sequence + 1 }
             if isLater == true { proof = "segment \(number)" }
@@ -223,15 +225,15 @@ extension Recovery {
 
 extension Recovery {
     /// Makes sure that everything valid is durable, and everything else is zero or gone.
-    private func mend(
+    private func repair(
         _ outcome: inout Outcome,
-        rest: [UInt64],
-        mark: inout SyncedMark
+        remainder: [UInt64],
+        watermark: inout SyncWatermark
     ) throws {
         let last = outcome.last
         // A frame may have been read from a cache whose sync had failed: the kernel would never
         // write it again by itself. What nothing proves to be durable is therefore rewritten.
-        let proven = max(mark.sequence, last.provenSequence, last.header.firstSequence - 1)
+        let proven = max(watermark.sequence, last.provenSequence, last.header.firstSequence - 1)
         let unproven =
             if last.header.firstSequence > proven {
                 0
@@ -254,9 +256,9 @@ extension Recovery {
             )
         }
         try last.file.sync()
-        try mark.write(outcome.replay.sequence)
-        try mark.sync()
-        for number in rest { try keepOrRemove(number, &outcome) }
+        try watermark.write(outcome.replay.sequence)
+        try watermark.sync()
+        for number in remainder { try keepOrRemove(number, &outcome) }
     }
 
     /// Keeps a segment that was prepared in full; one that a crash left half written goes.

@@ -11,7 +11,7 @@ struct FrameBuilder {
         case compact(LogPosition, oldestSegment: UInt64)
         case truncate(LogIndex)
         /// The place is relative to the frame's start.
-        case append(Term, OffsetIndex.Place)
+        case append(Term, OffsetIndex.RecordLocation)
     }
 
     private let salt: LogSalt
@@ -92,7 +92,9 @@ struct FrameBuilder {
         terms.append(entry.term)
         let range = FramePart.encode(entry, into: &bytes, salt: salt)
         let offset = range.lowerBound - Self.frameStart
-        changes.append(.append(entry.term, OffsetIndex.Place(offset..<offset + range.count)))
+        changes.append(
+            .append(entry.term, OffsetIndex.RecordLocation(offset..<offset + range.count))
+        )
         entryCount += 1
     }
 

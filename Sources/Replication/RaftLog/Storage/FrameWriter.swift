@@ -24,25 +24,29 @@ struct FrameWriter {
     private var fileBytes: Int
     /// To be written with the segment's first frame; `nil` after that.
     private var header: SegmentHeader?
-    private var mark: SyncedMark
+    private var watermark: SyncWatermark
 
     /// Goes on where recovery found the end.
-    init(after outcome: Recovery.Outcome, mark: SyncedMark, incarnation: UInt64, segmentBytes: Int)
-    {
+    init(
+        after outcome: Recovery.Outcome,
+        watermark: SyncWatermark,
+        incarnation: UInt64,
+        segmentBytes: Int
+    ) {
         sequence = outcome.replay.sequence
         durableSequence = sequence
         segment = outcome.last.number
         end = outcome.last.end
         file = outcome.last.file
         fileBytes = outcome.last.bytes.count
-        self.mark = mark
+        self.watermark = watermark
         self.incarnation = incarnation
         self.segmentBytes = segmentBytes
     }
 
     /// Whether the synced mark still has to be written or synced.
-    var hasUnsyncedMark: Bool {
-        (mark.isUnsynced || mark.sequence < durableSequence) && failure == nil
+    var hasUnsyncedWatermark: Bool {
+        (watermark.isUnsynced || watermark.sequence < durableSequence) && failure == nil
     }
 
     /// Fails with the first failure, if there was one.
@@ -75,16 +79,16 @@ extension FrameWriter {
     ///
     /// - Returns: The segment's file.
     mutating func beginSegment(
-        from supply: SegmentSupply,
+        from preallocator: SegmentPreallocator,
         hardState: HardState,
         terms: LogTerms,
         oldestSegment: UInt64
     ) throws(LogError) -> any LogFile {
         precondition(durableSequence == sequence, "a segment proves that all before it is durable")
         // A power cut may take the new header, which leaves only the mark to vouch for the last frame here.
-        try syncMark()
+        try syncWatermark()
         do {
-            file = try supply.take(segment + 1)
+            file = try preallocator.take(segment + 1)
         } catch {
             throw failUnlessFull(error)
         }
@@ -159,18 +163,18 @@ extension FrameWriter {
         do { try file.sync() } catch { throw fail(LogError(error)) }
         durableSequence = sequence
         do {
-            try mark.write(sequence)
+            try watermark.write(sequence)
         } catch {
-            // The frames are durable, and a mark that lags is still true. `syncMark` catches up.
+            // The frames are durable, and a mark that lags is still true. `syncWatermark` catches up.
             if error.reason != .noSpace { throw fail(.disk(error)) }
         }
         return true
     }
 
     /// Makes the mark durable.
-    mutating func syncMark() throws(LogError) {
+    mutating func syncWatermark() throws(LogError) {
         try checkAlive()
-        do { try mark.write(durableSequence) } catch { throw failUnlessFull(error) }
-        do { try mark.sync() } catch { throw fail(LogError(error)) }
+        do { try watermark.write(durableSequence) } catch { throw failUnlessFull(error) }
+        do { try watermark.sync() } catch { throw fail(LogError(error)) }
     }
 }

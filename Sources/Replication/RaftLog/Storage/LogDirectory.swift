@@ -3,7 +3,7 @@ import Raft
 /// The files of one log and their names.
 ///
 /// `identity` says whose it is, `lock` keeps a second process out, `synced` is the
-/// ``SyncedMark``, and each `NUMBER.segment` is a piece of the log. A `NUMBER.spare` was one: its
+/// ``SyncWatermark``, and each `NUMBER.segment` is a piece of the log. A `NUMBER.spare` was one: its
 /// contents mean nothing, and its room is for a segment to come.
 struct LogDirectory: Sendable {
     /// Enough for a steady load; of a log that was kept long, the rest is removed.
@@ -19,7 +19,7 @@ struct LogDirectory: Sendable {
     var identityPath: String { path + "/identity" }
     var identityDraftPath: String { path + "/identity.tmp" }
     var lockPath: String { path + "/lock" }
-    var markPath: String { path + "/synced" }
+    var watermarkPath: String { path + "/synced" }
 
     func segmentPath(_ number: UInt64) -> String { path(number, Self.segmentSuffix) }
 
@@ -145,9 +145,9 @@ extension LogDirectory {
         try segment.write(bytes.span.bytes, at: 0)
         try segment.sync()
 
-        let mark = try fileSystem.open(markPath, create: true)
-        try mark.truncate(to: 0)
-        try mark.sync()
+        let watermark = try fileSystem.open(watermarkPath, create: true)
+        try watermark.truncate(to: 0)
+        try watermark.sync()
         try fileSystem.syncDirectory(path)
         try fileSystem.rename(identityDraftPath, to: identityPath)
         try fileSystem.syncDirectory(path)

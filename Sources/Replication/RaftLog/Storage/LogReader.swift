@@ -63,58 +63,58 @@ package final class LogReader: Sendable {
         through last: LogIndex,
         payloadBytesMax: Int
     ) throws(LogError) -> [Entry] {
-        let (start, stretches) = index.withLock { index in
-            let stretches =
+        let (start, readSpans) = index.withLock { index in
+            let readSpans =
                 first < index.firstIndex
                 ? []
-                : index.stretches(
+                : index.readSpans(
                     from: first,
                     through: Swift.min(last, index.terms.last),
                     payloadBytesMax: payloadBytesMax
                 )
-            return (index.firstIndex, stretches)
+            return (index.firstIndex, readSpans)
         }
         guard first >= start else { throw .compacted(first: start) }
         var entries: [Entry] = []
-        entries.reserveCapacity(stretches.reduce(0) { $0 + $1.places.count })
-        for stretch in stretches {
-            let outcome = Result { () throws(LogError) in try read(stretch, into: &entries) }
-            try checkStillKept(stretch.segment)
+        entries.reserveCapacity(readSpans.reduce(0) { $0 + $1.locations.count })
+        for readSpan in readSpans {
+            let outcome = Result { () throws(LogError) in try read(readSpan, into: &entries) }
+            try checkStillRetained(readSpan.segment)
             try outcome.get()
         }
         return entries
     }
 
     /// What was read of a segment that has been retired meanwhile may be of its file's next use.
-    private func checkStillKept(_ segment: UInt64) throws(LogError) {
+    private func checkStillRetained(_ segment: UInt64) throws(LogError) {
         let (oldest, first) = index.withLock { ($0.segments[0].number, $0.firstIndex) }
         guard segment >= oldest else { throw .compacted(first: first) }
     }
 
     private func read(
-        _ stretch: OffsetIndex.Stretch,
+        _ readSpan: OffsetIndex.ReadSpan,
         into entries: inout [Entry]
     ) throws(LogError) {
-        let range = stretch.range
+        let range = readSpan.range
         let bytes: [UInt8]
         do {
-            bytes = try stretch.file.read(at: range.lowerBound, count: range.count)
+            bytes = try readSpan.file.read(at: range.lowerBound, count: range.count)
         } catch {
             throw LogError(error)
         }
-        var index = stretch.firstIndex
-        for place in stretch.places {
-            let start = place.range.lowerBound - range.lowerBound
+        var index = readSpan.firstIndex
+        for location in readSpan.locations {
+            let start = location.range.lowerBound - range.lowerBound
             let entry = EntryRecord.decodeEntry(
                 bytes,
-                start..<start + place.range.count,
+                start..<start + location.range.count,
                 salt: salt
             )
             guard let entry, entry.index == index else {
                 throw .damaged(
                     LogDamage(
-                        file: stretch.file.path,
-                        offset: place.range.lowerBound,
+                        file: readSpan.file.path,
+                        offset: location.range.lowerBound,
                         detail: "the record of entry \(index) fails its check"
                     )
                 )

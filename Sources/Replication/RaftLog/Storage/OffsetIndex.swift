@@ -6,7 +6,7 @@ import Raft
 /// that `firstIndex + entries.count` is the next one's `firstIndex`. A segment may have none left.
 struct OffsetIndex: Sendable {
     /// Where in its segment an entry's record is.
-    struct Place: Hashable, Sendable {
+    struct RecordLocation: Hashable, Sendable {
         var offset: UInt32
         var byteCount: UInt32
 
@@ -19,9 +19,9 @@ struct OffsetIndex: Sendable {
         let number: UInt64
         let file: any LogFile
         var firstIndex: LogIndex
-        var places: [Place] = []
+        var locations: [RecordLocation] = []
 
-        var endIndex: LogIndex { firstIndex.advanced(by: places.count) }
+        var endIndex: LogIndex { firstIndex.advanced(by: locations.count) }
     }
 
     /// The terms of the same entries.
@@ -40,9 +40,9 @@ struct OffsetIndex: Sendable {
     }
 
     /// Takes note of the next entry, in the newest segment.
-    mutating func append(_ term: Term, at place: Place) {
+    mutating func append(_ term: Term, at location: RecordLocation) {
         terms.append(term)
-        segments[segments.count - 1].places.append(place)
+        segments[segments.count - 1].locations.append(location)
     }
 
     /// Drops all entries from `index` on.
@@ -51,8 +51,8 @@ struct OffsetIndex: Sendable {
         for position in segments.indices.reversed() {
             let surplus = index.distance(to: segments[position].endIndex)
             guard surplus > 0 else { break }
-            let count = segments[position].places.count
-            segments[position].places.removeLast(Swift.min(surplus, count))
+            let count = segments[position].locations.count
+            segments[position].locations.removeLast(Swift.min(surplus, count))
             // Later segments begin where the log ends now, however empty they became.
             segments[position].firstIndex = Swift.min(segments[position].firstIndex, index)
         }
@@ -70,7 +70,7 @@ struct OffsetIndex: Sendable {
         segments.removeFirst(Swift.max(0, segments.count - 1))
         for position in segments.indices {
             segments[position].firstIndex = base.index.next
-            segments[position].places = []
+            segments[position].locations = []
         }
     }
 
@@ -85,8 +85,8 @@ extension OffsetIndex {
     ///
     /// Whole segments only, and never the newest. `nil` if nothing can go.
     func compaction(through index: LogIndex) -> (base: LogPosition, oldestSegment: UInt64)? {
-        let isKept = { (segment: Segment) in segment.endIndex > index.next }
-        let droppable = segments.dropLast().prefix { !isKept($0) }
+        let isRetained = { (segment: Segment) in segment.endIndex > index.next }
+        let droppable = segments.dropLast().prefix { !isRetained($0) }
         guard let newest = droppable.last else { return nil }
         let lastDropped = newest.endIndex.previous
         guard let term = terms.term(at: lastDropped) else { return nil }
@@ -95,15 +95,15 @@ extension OffsetIndex {
     }
 
     /// A stretch of a segment to be read at once, with the entries to be taken out of it.
-    struct Stretch: Sendable {
+    struct ReadSpan: Sendable {
         let segment: UInt64
         let file: any LogFile
         let firstIndex: LogIndex
-        var places: ArraySlice<Place>
+        var locations: ArraySlice<RecordLocation>
 
         /// From the first entry's record to the last one's.
         var range: Range<Int> {
-            guard let first = places.first, let last = places.last else { return 0..<0 }
+            guard let first = locations.first, let last = locations.last else { return 0..<0 }
             return first.range.lowerBound..<last.range.upperBound
         }
     }
@@ -111,38 +111,42 @@ extension OffsetIndex {
     /// The stretches that hold the entries from `first` to `last`, as far as their payloads fit.
     ///
     /// At least one entry if there is one.
-    func stretches(
+    func readSpans(
         from first: LogIndex,
         through last: LogIndex,
         payloadBytesMax: Int
-    ) -> [Stretch] {
-        var result: [Stretch] = []
+    ) -> [ReadSpan] {
+        var result: [ReadSpan] = []
         var room = payloadBytesMax
         var index = first
         var position = Swift.max(0, segments.firstPosition { $0.firstIndex > first } - 1)
         while position < segments.count, index <= last {
             let segment = segments[position]
             let start = segment.firstIndex.distance(to: index)
-            let wanted = Swift.min(segment.places.count, segment.firstIndex.distance(to: last) + 1)
+            let wanted = Swift.min(
+                segment.locations.count,
+                segment.firstIndex.distance(to: last) + 1
+            )
             var end = start
             var isFull = false
             while end < wanted {
-                let payloadBytes = segment.places[end].payloadBytes
+                let payloadBytes = segment.locations[end].payloadBytes
                 isFull = payloadBytes > room && index > first
                 if isFull { break }
                 room -= payloadBytes
                 end += 1
                 index = index.next
-                let isFar = end < wanted && segment.places[end].isFar(from: segment.places[end - 1])
+                let isFar =
+                    end < wanted && segment.locations[end].isFar(from: segment.locations[end - 1])
                 if isFar { break }
             }
             if end > start {
                 result.append(
-                    Stretch(
+                    ReadSpan(
                         segment: segment.number,
                         file: segment.file,
                         firstIndex: segment.firstIndex.advanced(by: start),
-                        places: segment.places[start..<end]
+                        locations: segment.locations[start..<end]
                     )
                 )
             }
@@ -153,7 +157,7 @@ extension OffsetIndex {
     }
 }
 
-extension OffsetIndex.Place {
+extension OffsetIndex.RecordLocation {
     /// Whether so much lies between two entries (others, truncated since) that reading through it
     /// costs more than a second read.
     fileprivate func isFar(from previous: Self) -> Bool {

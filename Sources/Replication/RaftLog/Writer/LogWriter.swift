@@ -17,7 +17,7 @@ package final class LogWriter: Sendable {
     private let queue: Monitor<CommandQueue>
     private let thread: PlatformThread
     private let preparer: PlatformThread
-    private let supply: SegmentSupply
+    private let preallocator: SegmentPreallocator
 
     /// Starts the thread.
     ///
@@ -27,23 +27,24 @@ package final class LogWriter: Sendable {
     ///   - report: Called on the writer's thread, with no lock held. It must not block, nor call
     ///     ``close()``.
     package init(
-        _ store: sending LogStore,
-        exchange: (any SnapshotExchange)? = nil,
+        _ storage: sending LogStorage,
+        installHook: (any SnapshotInstallHook)? = nil,
         report: @escaping @Sendable (LogEvent) -> Void
     ) {
-        reader = store.reader
-        identity = store.identity
-        recovered = store.recovered
-        let supply = store.supply
+        reader = storage.reader
+        identity = storage.identity
+        recovered = storage.recovered
+        let preallocator = storage.preallocator
         let queue = Monitor(CommandQueue())
-        self.supply = supply
+        self.preallocator = preallocator
         self.queue = queue
         // The writer waits for a segment that isn't ready.
         preparer = PlatformThread(name: "log-prepare", priority: .following) {
-            supply.prepareUntilClosed()
+            preallocator.prepareUntilClosed()
         }
         thread = PlatformThread(name: "log-writer", priority: .prompt) {
-            LogWriterLoop(store: store, queue: queue, exchange: exchange, report: report).run()
+            LogWriterLoop(storage: storage, queue: queue, installHook: installHook, report: report)
+                .run()
         }
     }
 
@@ -81,7 +82,7 @@ package final class LogWriter: Sendable {
     /// What was done so far.
     package var metrics: LogMetrics {
         var metrics = queue.update { $0.metrics }
-        metrics.isShortOfSpace = metrics.isShortOfSpace || supply.failure != nil
+        metrics.isShortOfSpace = metrics.isShortOfSpace || preallocator.failure != nil
         return metrics
     }
 

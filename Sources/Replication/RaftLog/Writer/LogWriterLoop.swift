@@ -3,23 +3,23 @@ import Threads
 
 /// What the writer's thread does: take everything, write it as groups, report, until the end.
 final class LogWriterLoop {
-    private let store: LogStore
+    private let storage: LogStorage
     private let queue: Monitor<CommandQueue>
-    private let exchange: (any SnapshotExchange)?
+    private let installHook: (any SnapshotInstallHook)?
     private let report: @Sendable (LogEvent) -> Void
     private var commands: [LogCommand] = []
     private var syncTimes = TimeHistogram()
     private var isWaitingForSpace = false
 
     init(
-        store: LogStore,
+        storage: LogStorage,
         queue: Monitor<CommandQueue>,
-        exchange: (any SnapshotExchange)?,
+        installHook: (any SnapshotInstallHook)?,
         report: @escaping @Sendable (LogEvent) -> Void
     ) {
-        self.store = store
+        self.storage = storage
         self.queue = queue
-        self.exchange = exchange
+        self.installHook = installHook
         self.report = report
     }
 
@@ -34,7 +34,7 @@ final class LogWriterLoop {
                     next = done
                 }
             }
-            try store.close()
+            try storage.close()
         } catch {
             fail(error, at: next)
         }
@@ -45,13 +45,13 @@ final class LogWriterLoop {
     private func take() throws(LogError) -> Bool {
         while true {
             // Idle for a while: time to make the mark durable, with nobody waiting.
-            let timeout = store.isUnsettled ? store.limits.idleInterval : nil
+            let timeout = storage.isUnsettled ? storage.limits.idleInterval : nil
             let hasTaken = queue.wait(timeout: timeout) { queue -> Bool? in
                 if queue.take(into: &commands) { return true }
                 return queue.isClosing ? false : nil
             }
             if let hasTaken { return hasTaken }
-            try store.settle()
+            try storage.settle()
         }
     }
 
@@ -65,11 +65,11 @@ final class LogWriterLoop {
                 setWaitingForSpace(false)
                 return next
             } catch {
-                guard case .noSpace = error, store.failure == nil else { throw error }
+                guard case .noSpace = error, storage.failure == nil else { throw error }
                 if !isWaitingForSpace { report(.waitingForSpace(error)) }
                 setWaitingForSpace(true)
             }
-            let isClosing = queue.wait(timeout: store.limits.spaceRetryInterval) { queue in
+            let isClosing = queue.wait(timeout: storage.limits.spaceRetryInterval) { queue in
                 queue.isClosing ? true : nil
             }
             if isClosing == true { return nil }
@@ -79,16 +79,16 @@ final class LogWriterLoop {
     private func attempt(from position: Int) throws(LogError) -> Int {
         switch commands[position] {
         case .persist(let batch):
-            if let install = batch.install { try exchange?.exchange(install) }
-            let next = try store.appendGroup(of: commands, startingAt: position)
+            if let install = batch.install { try installHook?.replaceFiles(install) }
+            let next = try storage.appendGroup(of: commands, startingAt: position)
             try sync()
-            if let install = batch.install { try exchange?.settle(install) }
-            report(.durable(through: store.durableTicket))
+            if let install = batch.install { try installHook?.settle(install) }
+            report(.durable(through: storage.durableTicket))
             return next
         case .compact(let index):
-            if let base = try store.compact(through: index) { report(.compacted(to: base)) }
+            if let base = try storage.compact(through: index) { report(.compacted(to: base)) }
         case .reset(let base):
-            try store.reset(to: base)
+            try storage.reset(to: base)
             report(.reset(to: base))
         }
         return position + 1
@@ -96,9 +96,9 @@ final class LogWriterLoop {
 
     private func sync() throws(LogError) {
         let start = ContinuousClock.now
-        try store.sync()
+        try storage.sync()
         syncTimes.record(.now - start)
-        let counters = store.counters
+        let counters = storage.counters
         queue.update { queue in
             queue.metrics.counters = counters
             queue.metrics.syncTimes = syncTimes
@@ -113,8 +113,8 @@ final class LogWriterLoop {
 
     /// Reports the one failure, with the first batch that it may have taken.
     private func fail(_ error: LogError, at position: Int) {
-        let rest = commands.dropFirst(position)
-        let tickets = rest.lazy.compactMap { command -> Ticket? in
+        let remainder = commands.dropFirst(position)
+        let tickets = remainder.lazy.compactMap { command -> Ticket? in
             if case .persist(let batch) = command { batch.ticket } else { nil }
         }
         report(.failed(error, firstTicket: tickets.first))
@@ -123,7 +123,7 @@ final class LogWriterLoop {
     /// Leaves the directory free and the queue shut.
     private func end() {
         // Does nothing after a close; after a failure it writes nothing and cannot fail.
-        try? store.close()
+        try? storage.close()
         queue.update { $0.end() }
     }
 }

@@ -12,7 +12,7 @@ package struct PeerNetworkLimits: Sendable {
     /// What may wait for one peer's socket, in bytes; beyond it frames are dropped.
     package var outboundBytesMax = 32 << 20
     /// The largest buffer that is kept for reuse once it is empty, in bytes.
-    package var bufferBytesKept = 256 << 10
+    package var retainedBufferBytesMax = 256 << 10
     /// How many accepted connections may be open at once.
     package var acceptedConnectionsMax = 64
     /// How long a dial may take until TCP is connected.
@@ -28,7 +28,7 @@ package struct PeerNetworkLimits: Sendable {
     /// The longest pause between two dials.
     package var backoffMax = TimeAmount.seconds(1)
     /// A peer that can't be reached for so long is worth a warning.
-    package var absenceToTell = TimeAmount.seconds(10)
+    package var absenceWarningDelay = TimeAmount.seconds(10)
     /// At most one log line about strangers and garbage in this time.
     package var logInterval = TimeAmount.seconds(10)
 

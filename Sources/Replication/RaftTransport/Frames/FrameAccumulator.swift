@@ -7,10 +7,10 @@ import NIOCore
 struct FrameAccumulator {
     private var rest = ByteBuffer()
     private var isLent = false
-    private let bytesKept: Int
+    private let retainedBytesMax: Int
 
-    init(bytesKept: Int) {
-        self.bytesKept = bytesKept
+    init(retainedBytesMax: Int) {
+        self.retainedBytesMax = retainedBytesMax
     }
 
     /// How many bytes wait for the rest of their frame.
@@ -32,7 +32,7 @@ struct FrameAccumulator {
         if isLent {
             isLent = false
             unread.discardReadBytes()
-            let isWorthKeeping = unread.readableBytes > 0 || unread.capacity <= bytesKept
+            let isWorthKeeping = unread.readableBytes > 0 || unread.capacity <= retainedBytesMax
             rest = isWorthKeeping ? unread : ByteBuffer()
         } else if unread.readableBytes > 0 {
             // Copied, because the storage of a fresh read belongs to the socket's pool.

@@ -49,7 +49,9 @@ struct OutboundBuffer {
 
     /// Gives a batch's storage back for reuse, if its write has already ended.
     mutating func recycle(_ batch: consuming ByteBuffer) {
-        guard inFlightByteCount == 0, batch.capacity <= limits.bufferBytesKept else { return }
+        guard inFlightByteCount == 0, batch.capacity <= limits.retainedBufferBytesMax else {
+            return
+        }
         batch.clear()
         spare = batch
     }

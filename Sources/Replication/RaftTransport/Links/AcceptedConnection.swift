@@ -36,7 +36,7 @@ final class AcceptedConnection: FrameEndpoint {
 
     // MARK: frames
 
-    var bufferBytesKept: Int { network.limits.bufferBytesKept }
+    var retainedBufferBytesMax: Int { network.limits.retainedBufferBytesMax }
 
     var payloadBytesMax: Int {
         switch phase {
@@ -49,8 +49,8 @@ final class AcceptedConnection: FrameEndpoint {
         if case .ended = phase { false } else { true }
     }
 
-    func heard() {
-        if !isCut { liveness.heard() }
+    func noteReceived() {
+        if !isCut { liveness.noteReceived() }
     }
 
     func arriving(kind: UInt8) {
@@ -65,7 +65,7 @@ final class AcceptedConnection: FrameEndpoint {
             if kind == FrameKind.hello {
                 answer(payload)
             } else {
-                ended(.outOfPlace(kind: kind))
+                ended(.unexpectedFrame(kind: kind))
             }
         case .ended:
             break
@@ -79,7 +79,7 @@ final class AcceptedConnection: FrameEndpoint {
             inbound.status.bytes += UInt64(FrameHeader.byteCount + payload.byteCount)
             network.deliver(kind: kind, payload: payload, from: inbound.peer)
         } else if kind != FrameKind.keepAlive || payload.byteCount != 0 {
-            ended(.outOfPlace(kind: kind))
+            ended(.unexpectedFrame(kind: kind))
         }
     }
 
@@ -123,7 +123,7 @@ final class AcceptedConnection: FrameEndpoint {
         var frame = channel.allocator.buffer(capacity: 128)
         FrameHeader.append(kind: kind, to: &frame, payload: payload)
         channel.writeAndFlush(frame, promise: nil)
-        liveness.spoke()
+        liveness.noteSent()
     }
 
     // MARK: time and end
@@ -135,7 +135,8 @@ final class AcceptedConnection: FrameEndpoint {
         case .open:
             switch liveness.tick() {
             case .nothing: break
-            case .speak: if !isCut && channel.isWritable { write(FrameKind.keepAlive) { _ in } }
+            case .sendKeepAlive:
+                if !isCut && channel.isWritable { write(FrameKind.keepAlive) { _ in } }
             case .giveUp: ended(.silent)
             }
         case .ended: break

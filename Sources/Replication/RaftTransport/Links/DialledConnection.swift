@@ -46,7 +46,7 @@ final class DialledConnection: FrameEndpoint {
     func flush() {
         guard let batch = outbound.takeBatch() else { return }
         link.countWritten(byteCount: batch.readableBytes)
-        liveness.spoke()
+        liveness.noteSent()
         let written = channel.eventLoop.makePromise(of: Void.self)
         written.futureResult.assumeIsolated().whenSuccess { [self] in
             outbound.batchWritten()
@@ -60,7 +60,7 @@ final class DialledConnection: FrameEndpoint {
     // MARK: handshake
 
     /// Says hello, once TCP is connected.
-    func greet() {
+    func sendHello() {
         guard case .connecting = phase else { return }
         phase = .awaitingWelcome(until: network.now + network.limits.handshakeTimeout)
         let hello = network.rules.hello(to: link.peer)
@@ -84,14 +84,14 @@ final class DialledConnection: FrameEndpoint {
 
     // MARK: frames
 
-    var bufferBytesKept: Int { network.limits.bufferBytesKept }
+    var retainedBufferBytesMax: Int { network.limits.retainedBufferBytesMax }
     var payloadBytesMax: Int { HandshakeFormat.payloadBytesMax }
 
     var isReading: Bool {
         if case .ended = phase { false } else { true }
     }
 
-    func heard() { liveness.heard() }
+    func noteReceived() { liveness.noteReceived() }
 
     func arriving(kind: UInt8) {}
 
@@ -105,12 +105,12 @@ final class DialledConnection: FrameEndpoint {
             if let refusal = Refusal(reading: payload) {
                 ended(.refused(refusal))
             } else {
-                ended(.outOfPlace(kind: kind))
+                ended(.unexpectedFrame(kind: kind))
             }
         case (.open, FrameKind.keepAlive) where payload.byteCount == 0:
             break
         default:
-            ended(.outOfPlace(kind: kind))
+            ended(.unexpectedFrame(kind: kind))
         }
     }
 
@@ -124,13 +124,13 @@ final class DialledConnection: FrameEndpoint {
         case .open:
             switch liveness.tick() {
             case .nothing: break
-            case .speak: speak()
+            case .sendKeepAlive: sendKeepAlive()
             case .giveUp: ended(.silent)
             }
         }
     }
 
-    private func speak() {
+    private func sendKeepAlive() {
         // While a write is stuck, another would not arrive any sooner.
         guard !link.isCut, outbound.byteCount == 0 else { return }
         _ = outbound.append(kind: FrameKind.keepAlive) { _ in }

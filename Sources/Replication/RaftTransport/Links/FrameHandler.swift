@@ -7,10 +7,10 @@ protocol FrameEndpoint: AnyObject {
     /// False once the connection has ended: whatever is still read is thrown away.
     var isReading: Bool { get }
     /// How large an empty buffer may be and still be kept.
-    var bufferBytesKept: Int { get }
+    var retainedBufferBytesMax: Int { get }
 
     /// Some bytes arrived.
-    func heard()
+    func noteReceived()
     /// A long frame has got further by a piece.
     func arriving(kind: UInt8)
     /// A whole and undamaged frame arrived.
@@ -32,7 +32,7 @@ final class FrameHandler<Endpoint: FrameEndpoint>: ChannelInboundHandler {
 
     init(_ endpoint: Endpoint) {
         self.endpoint = endpoint
-        accumulator = FrameAccumulator(bytesKept: endpoint.bufferBytesKept)
+        accumulator = FrameAccumulator(retainedBytesMax: endpoint.retainedBufferBytesMax)
     }
 
     /// Fits out the pipeline of a new channel.
@@ -42,12 +42,12 @@ final class FrameHandler<Endpoint: FrameEndpoint>: ChannelInboundHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         guard endpoint.isReading else { return }
-        endpoint.heard()
-        let pieces = accumulator.byteCount / PeerNetworkLimits.progressBytes
+        endpoint.noteReceived()
+        let chunks = accumulator.byteCount / PeerNetworkLimits.progressBytes
         var bytes = accumulator.join(unwrapInboundIn(data))
         do throws(FrameFault) {
             bytes.moveReaderIndex(forwardBy: try deliver(bytes.readableBytesSpan))
-            if endpoint.isReading, bytes.readableBytes / PeerNetworkLimits.progressBytes > pieces {
+            if endpoint.isReading, bytes.readableBytes / PeerNetworkLimits.progressBytes > chunks {
                 endpoint.arriving(kind: FrameHeader.kind(in: bytes.readableBytesSpan, at: 0))
             }
             accumulator.keep(bytes)

@@ -11,7 +11,7 @@ package enum LinkFailure: Error, Hashable, Sendable {
     /// Damaged or foreign bytes arrived.
     case damaged(FrameFault)
     /// A frame of this kind has no place in the conversation at this point.
-    case outOfPlace(kind: UInt8)
+    case unexpectedFrame(kind: UInt8)
     /// Nothing was heard for longer than ``PeerNetworkLimits/silenceMax``.
     case silent
     /// The other side closed the connection.
@@ -27,7 +27,7 @@ package enum LinkFailure: Error, Hashable, Sendable {
     /// A test cut the way.
     case cut
     /// Too many connections are open.
-    case crowded
+    case tooManyConnections
     /// The network is shutting down.
     case shutDown
 
@@ -39,7 +39,7 @@ package enum LinkFailure: Error, Hashable, Sendable {
         case .refused(let refusal): "refused-\(refusal.reason)"
         case .mistrusted(let refusal): "mistrusted-\(refusal.reason)"
         case .damaged: "damaged"
-        case .outOfPlace: "out-of-place"
+        case .unexpectedFrame: "out-of-place"
         case .silent: "silent"
         case .closed: "closed"
         case .socket: "socket"
@@ -47,7 +47,7 @@ package enum LinkFailure: Error, Hashable, Sendable {
         case .peersChanged: "peers-changed"
         case .dismissed: "dismissed"
         case .cut: "cut"
-        case .crowded: "crowded"
+        case .tooManyConnections: "crowded"
         case .shutDown: "shut-down"
         }
     }
@@ -63,7 +63,7 @@ extension LinkFailure: CustomStringConvertible {
         case .damaged(.checksum): "damaged: a frame was changed on its way"
         case .damaged(let fault):
             "damaged: no node speaks like this; is it a peer port, with TLS at both ends or at neither? (\(fault))"
-        case .outOfPlace(let kind): "out of place: a frame of kind \(kind)"
+        case .unexpectedFrame(let kind): "out of place: a frame of kind \(kind)"
         default: code
         }
     }

@@ -3,9 +3,9 @@
 /// Ticks are counted and no clock is read, so activity costs nothing per frame.
 struct Liveness {
     /// What a tick asks for.
-    enum Advice: Equatable {
+    enum Action: Equatable {
         case nothing
-        case speak
+        case sendKeepAlive
         case giveUp
     }
 
@@ -20,15 +20,15 @@ struct Liveness {
     }
 
     /// Bytes arrived.
-    mutating func heard() { silentTicks = 0 }
+    mutating func noteReceived() { silentTicks = 0 }
 
     /// Bytes were written.
-    mutating func spoke() { quietTicks = 0 }
+    mutating func noteSent() { quietTicks = 0 }
 
-    mutating func tick() -> Advice {
+    mutating func tick() -> Action {
         silentTicks += 1
         quietTicks += 1
         if silentTicks > silentTicksMax { return .giveUp }
-        return quietTicks >= quietTicksMax ? .speak : .nothing
+        return quietTicks >= quietTicksMax ? .sendKeepAlive : .nothing
     }
 }

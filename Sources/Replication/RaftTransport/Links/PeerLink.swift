@@ -26,14 +26,14 @@ final class PeerLink {
     private var redial: Scheduled<Void>?
     private var loggedFailure: String?
     private var absence: Absence?
-    private var hasToldOverflow = false
+    private var hasReportedOverflow = false
     /// The next attempt is in plain text, since the last one by TLS came to nothing.
     private var isPlaintextNext = false
 
     /// Attempts have failed, and none has succeeded since.
     private enum Absence {
         case since(NIODeadline)
-        case told
+        case reported
     }
 
     init(peer: NodeID, address: PeerAddress, network: PeerNetwork) {
@@ -80,7 +80,7 @@ final class PeerLink {
             status.frames += 1
         case .dropped(let reason):
             status.dropped += 1
-            if reason == .overflow { tellOverflow() }
+            if reason == .overflow { reportOverflow() }
         }
         return outcome
     }
@@ -94,13 +94,13 @@ final class PeerLink {
     }
 
     func bufferDrained(to byteCount: Int) {
-        if byteCount <= network.limits.outboundBytesMax / 2 { hasToldOverflow = false }
+        if byteCount <= network.limits.outboundBytesMax / 2 { hasReportedOverflow = false }
     }
 
-    private func tellOverflow() {
-        guard !hasToldOverflow else { return }
-        hasToldOverflow = true
-        network.tell(.overflowed(peer))
+    private func reportOverflow() {
+        guard !hasReportedOverflow else { return }
+        hasReportedOverflow = true
+        network.notify(.overflowed(peer))
         logger.warning("peer takes less than it is sent, frames are dropped")
     }
 
@@ -157,7 +157,7 @@ final class PeerLink {
             else { return fail(.closed) }
             current = connection
             enter(.greeting)
-            connection.greet()
+            connection.sendHello()
         case .failure(let error):
             fail(.unreachable(HostNames.reason(of: error)))
         }
@@ -170,13 +170,13 @@ final class PeerLink {
         open = connection
         backoff.reset()
         isPlaintextNext = false
-        hasToldOverflow = false
+        hasReportedOverflow = false
         loggedFailure = nil
         status.connects += 1
         status.incarnation = welcome.incarnation
         status.version = welcome.version
         enter(.connected)
-        let level: Logger.Level = if case .told = absence { .notice } else { .info }
+        let level: Logger.Level = if case .reported = absence { .notice } else { .info }
         absence = nil
         logger.log(
             level: level,
@@ -213,7 +213,7 @@ final class PeerLink {
     private func enter(_ state: PeerState) {
         status.state = state
         status.since = network.now
-        network.tell(.changed(peer, state))
+        network.notify(.changed(peer, state))
     }
 
     /// One line whenever the reason changes, not one for each attempt.
@@ -222,7 +222,7 @@ final class PeerLink {
         loggedFailure = failure.code
         let metadata = metadata(of: failure)
         switch failure {
-        case .refused, .mistrusted, .damaged, .outOfPlace:
+        case .refused, .mistrusted, .damaged, .unexpectedFrame:
             logger.warning("no connection to peer", metadata: metadata)
         // Before the welcome it is TLS that fails, mostly over a certificate that somebody must mend.
         case .socket where open == nil && network.security?.allowsPlaintext == false:
@@ -235,9 +235,10 @@ final class PeerLink {
     /// A restart is nobody's concern; a wrong address or a firewall lasts, and is told once.
     private func noteAbsence(_ failure: LinkFailure) {
         absence = absence ?? .since(network.now)
-        guard case .since(let start) = absence, network.now - start >= network.limits.absenceToTell
+        guard case .since(let start) = absence,
+            network.now - start >= network.limits.absenceWarningDelay
         else { return }
-        absence = .told
+        absence = .reported
         logger.warning(
             "peer is out of reach: does it run, and is that its peer address?",
             metadata: metadata(of: failure)

@@ -3,9 +3,9 @@ import Ledger
 /// Talking with the cluster: what is asked next, and what answers mean.
 extension AgentCore {
     /// Asks the cluster something.
-    mutating func call(_ purpose: CentreLink.Purpose, _ question: CentreCall.Question) {
+    mutating func call(_ purpose: ClusterLink.Purpose, _ payload: ClusterCall.Payload) {
         let id = link.open(purpose, at: clock.steady)
-        effects.append(.call(CentreCall(id: id, question: question)))
+        effects.append(.call(ClusterCall(id: id, payload: payload)))
     }
 
     /// Asks for whatever is to be asked for now.
@@ -20,9 +20,9 @@ extension AgentCore {
             if !link.has({ $0 == .register }) { register() }
             return
         }
-        try pumpCopy()
+        try pumpMirror()
         try answerRecalls()
-        try giveBackAndAsk()
+        try rebalanceAllotments()
         try pumpFacts()
         try pumpItems()
         try pumpEdits()
@@ -60,26 +60,26 @@ extension AgentCore {
     /// The ledger and the agent don't agree about where they are: registering says.
     mutating func renew() {
         link.renew()
-        for index in waiting.indices { waiting[index].askedIn = nil }
+        for index in waiting.indices { waiting[index].grantCall = nil }
         link.retryAt = clock.steady + link.backoff.next(settings, using: &random)
     }
 
     mutating func take(
-        _ answer: CentreAnswer,
-        to call: CentreLink.OpenCall
+        _ answer: ClusterAnswer,
+        to call: ClusterLink.OpenCall
     ) throws(Rows.Failure) {
         guard head.frozen == nil else { return }
         switch (call.purpose, answer) {
         case (.register, .applied(let answer, credit: _)): try registered(answer)
         case (.submit(let after, let through, _), .applied(let answer, let credit)):
             link.credit = credit ?? link.credit
-            hear(answer)
+            noteLogTime(answer)
             try submitted(answer, after: after, through: through)
         case (.grant(let skus), .applied(let answer, credit: _)):
-            hear(answer)
+            noteLogTime(answer)
             try granted(answer.outcome, skus, call.id)
         case (.edit(let number), .applied(let answer, credit: _)):
-            hear(answer)
+            noteLogTime(answer)
             try finish(edit: number, answer.outcome)
         case (.page, .page(let page)): try take(page)
         case (.items(let edited), .items(let items, ofFirst: let count)):
@@ -88,21 +88,23 @@ extension AgentCore {
         }
     }
 
-    func hears(_ time: LogTime) -> LogTime { max(head.heard, time) }
+    func laterOfLastSeen(_ time: LogTime) -> LogTime { max(head.lastSeenTime, time) }
 
-    private mutating func hear(_ answer: Answer) { head.heard = hears(answer.logTime) }
+    private mutating func noteLogTime(_ answer: Answer) {
+        head.lastSeenTime = laterOfLastSeen(answer.logTime)
+    }
 
     /// Whether there is nothing to tell, and nothing that is being told.
     var isIdle: Bool { head.outboxDepth == 0 && link.submissionCount == 0 }
 
     /// Whether rights can be held against their marks now.
     var mayReview: Bool {
-        head.rightsUnknownThrough == nil && trouble == nil && !link.isGranting
+        head.allotmentsUnknownThrough == nil && trouble == nil && !link.isGranting
     }
 
     /// When something is due, if nothing happens before.
     func nextWake() -> Milliseconds? {
-        if let fullDisk { return fullDisk.nextLook }
+        if let fullDisk { return fullDisk.nextRetry }
         var times = waiting.map(\.deadline)
         times += link.calls.map { $0.since + settings.callTimeout }
         if link.isConnected, head.frozen == nil {
@@ -110,7 +112,7 @@ extension AgentCore {
             if head.outboxDepth > 0 { times.append(link.progressAt + settings.stallAfter) }
             // Only what a tick could then do: otherwise it would be woken again and again.
             if link.isUp, isIdle {
-                times.append((link.lastSubmission ?? clock.steady) + settings.headEvery)
+                times.append((link.lastSubmission ?? clock.steady) + settings.heartbeatInterval)
             }
             if link.isUp, mayReview {
                 let isDue = review.isReviewing || !review.isEmpty

@@ -55,17 +55,19 @@ extension AgentCore {
     }
 
     /// Takes a step that is no fact.
-    mutating func noteCount(_ asked: WaitingSale) throws(Rows.Failure) {
-        if asked.request.countStep == .discard {
-            dropCounted(asked.request)
-        } else if let refusal = try add(part: asked.request) {
-            return try refuse(asked, refusal)
+    mutating func noteCount(_ requested: WaitingSale) throws(Rows.Failure) {
+        if requested.request.countStep == .discard {
+            dropCounted(requested.request)
+        } else if let refusal = try add(part: requested.request) {
+            return try refuse(requested, refusal)
         }
         let answer = TillAnswer.done(
             TillReceipt(epoch: head.epoch, sequence: 0, sale: nil, time: clock.wall, lines: [])
         )
-        try remember(AnsweredTill(request: asked.request.id, digest: asked.digest, answer: answer))
-        for ticket in asked.tickets { effects.append(.answer(ticket: ticket, answer)) }
+        try remember(
+            AnsweredTill(request: requested.request.id, digest: requested.digest, answer: answer)
+        )
+        for ticket in requested.tickets { effects.append(.answer(ticket: ticket, answer)) }
     }
 
     /// An item keeps the book of its first part, so that what is sold afterwards stays sold.
@@ -116,11 +118,11 @@ extension AgentCore {
     /// Books those changes as a fact of their own, in the same commit as the count.
     mutating func correctUnavailable(by changes: [StockLine]) throws(Rows.Failure) {
         guard !changes.isEmpty,
-            case .book(let plan) = try plan(
+            case .accept(let plan) = try plan(
                 MarkUnavailable(lines: changes, reason: Reference(unchecked: "COUNT"))
             )
         else { return }
-        try book(plan, for: nil)
+        try recordFact(plan, for: nil)
     }
 }
 

@@ -5,7 +5,7 @@ import Ledger
 /// Held against the copy; what the copy doesn't know yet, the ledger judges.
 extension AgentCore {
     mutating func plan(_ command: ReturnGoods) throws(Rows.Failure) -> Planned {
-        var told = command
+        var normalized = command
         var isNamed: Set<SKU> = []
         var lines: [FactPlan.Line] = []
         for (index, line) in command.lines.enumerated() {
@@ -16,15 +16,15 @@ extension AgentCore {
                     )
                 )
             }
-            told.lines[index].location = head.location
+            normalized.lines[index].location = head.location
             let gained =
                 command.disposition == .restock
-                ? try coming(line.sku, line.quantity).right : 0
+                ? try coming(line.sku, line.quantity).allotmentUsed : 0
             lines.append(
-                FactPlan.Line(sku: line.sku, quantity: line.quantity, right: gained)
+                FactPlan.Line(sku: line.sku, quantity: line.quantity, allotmentUsed: gained)
             )
         }
-        var plan = FactPlan(command: .returnGoods(told), lines: lines)
+        var plan = FactPlan(command: .returnGoods(normalized), lines: lines)
         if case .sale(let sale) = command.origin,
             let row = try staged.fact(selling: sale),
             case .sell(let sold)? = codec.decode(row.fact, at: head.location)?.command
@@ -32,7 +32,7 @@ extension AgentCore {
             plan.returnedSale = sale
             if let refusal = try excess(of: lines, over: sold, sale) { return .refuse(refusal) }
         }
-        return .book(plan)
+        return .accept(plan)
     }
 
     /// Refuses to take back more than was sold here.
@@ -65,12 +65,12 @@ extension AgentCore {
         }
         let excesses = excesses(merged, over: open)
         guard excesses.isEmpty else { return .refuse(.exceedsOpenQuantity(excesses)) }
-        let told = Fulfill(
+        let normalized = Fulfill(
             reservation: reservation.id,
             lines: merged.stock(at: head.location)
         )
         let lines = merged.lines.map { FactPlan.Line(sku: $0.sku, quantity: $0.quantity) }
-        return .book(FactPlan(command: .fulfill(told), lines: lines))
+        return .accept(FactPlan(command: .fulfill(normalized), lines: lines))
     }
 
     mutating func plan(_ command: ShipTransfer) throws(Rows.Failure) -> Planned {
@@ -86,21 +86,23 @@ extension AgentCore {
         guard excesses.isEmpty, !merged.lines.isEmpty else {
             return .refuse(.exceedsRequested(excesses))
         }
-        let told = ShipTransfer(
+        let normalized = ShipTransfer(
             transfer: transfer.id,
             lines: merged.items,
             document: command.document
         )
-        var plan = FactPlan(command: .shipTransfer(told), lines: [])
+        var plan = FactPlan(command: .shipTransfer(normalized), lines: [])
         for (sku, quantity) in merged.lines {
-            let right = min(quantity, try rights(sku), LedgerLimits.quantityMax)
-            plan.lines.append(FactPlan.Line(sku: sku, quantity: quantity, right: right))
-            guard right < quantity else { continue }
-            plan.shortages.append(shortage(sku, quantity, of: right))
+            let allotmentUsed = min(quantity, try usableAllotment(sku), LedgerLimits.quantityMax)
+            plan.lines.append(
+                FactPlan.Line(sku: sku, quantity: quantity, allotmentUsed: allotmentUsed)
+            )
+            guard allotmentUsed < quantity else { continue }
+            plan.shortages.append(shortage(sku, quantity, of: allotmentUsed))
             let free = try ownFree(sku)
             if free < quantity { plan.missing.append(shortage(sku, quantity, of: free)) }
         }
-        return .book(plan)
+        return .accept(plan)
     }
 
     /// Goods may be here before the copy knows that they were shipped.
@@ -112,15 +114,15 @@ extension AgentCore {
             let settled = line.received + line.rejected + line.lost
             return (line.sku, line.requested - settled - pending.moved(document, line.sku))
         }
-        var told = command
-        if told.lines.isEmpty {
-            told.lines = transfer.lines.compactMap { line in
+        var normalized = command
+        if normalized.lines.isEmpty {
+            normalized.lines = transfer.lines.compactMap { line in
                 let left = line.inTransit - pending.moved(document, line.sku)
                 return left > 0 ? ArrivalLine(sku: line.sku, ok: left) : nil
             }
         }
         let merged = MergedItems(
-            told.lines.map { line in
+            normalized.lines.map { line in
                 // A sum that can't be counted is more than is expected.
                 let (some, isOver) = line.ok.addingReportingOverflow(line.rejected)
                 let (all, isFull) = some.addingReportingOverflow(line.lost)
@@ -129,30 +131,34 @@ extension AgentCore {
         )
         if let sku = merged.overflow { return .refuse(.quantityOverflow(sku, head.location)) }
         let excesses = excesses(merged, over: expected)
-        guard excesses.isEmpty, !told.lines.isEmpty else {
+        guard excesses.isEmpty, !normalized.lines.isEmpty else {
             return .refuse(.exceedsInTransit(excesses))
         }
         var lines: [FactPlan.Line] = []
-        for line in told.lines {
-            let gained = try coming(line.sku, line.ok).right
+        for line in normalized.lines {
+            let gained = try coming(line.sku, line.ok).allotmentUsed
             lines.append(
-                FactPlan.Line(sku: line.sku, quantity: line.ok + line.rejected, right: gained)
+                FactPlan.Line(
+                    sku: line.sku,
+                    quantity: line.ok + line.rejected,
+                    allotmentUsed: gained
+                )
             )
         }
-        return .book(FactPlan(command: .receiveTransfer(told), lines: lines))
+        return .accept(FactPlan(command: .receiveTransfer(normalized), lines: lines))
     }
 
     private func excesses(
-        _ asked: MergedItems,
+        _ requested: MergedItems,
         over open: [(SKU, Quantity)]
     ) -> [Shortage] {
-        asked.lines.compactMap { sku, quantity in
+        requested.lines.compactMap { sku, quantity in
             let left = open.first { $0.0 == sku }?.1 ?? 0
             return quantity > left ? shortage(sku, quantity, of: left) : nil
         }
     }
 
-    private func shortage(_ sku: SKU, _ asked: Quantity, of left: Quantity) -> Shortage {
-        Shortage(sku: sku, location: head.location, requested: asked, available: max(0, left))
+    private func shortage(_ sku: SKU, _ requested: Quantity, of left: Quantity) -> Shortage {
+        Shortage(sku: sku, location: head.location, requested: requested, available: max(0, left))
     }
 }

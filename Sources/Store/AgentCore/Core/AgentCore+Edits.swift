@@ -61,12 +61,12 @@ extension AgentCore {
         }
         guard offer.fields == .price, offer.expectedVersion == nil, offer.basePrice == nil
         else { return malformed("fields", "must be the price alone, based on what is shown") }
-        let asked = Request(
+        let ledgerRequest = Request(
             id: RequestID(unchecked: "check"),
             actor: Actor(unchecked: head.location.text),
             command: .setOffer(offer)
         )
-        if let fault = asked.validate().first { return .malformed(fault) }
+        if let fault = ledgerRequest.validate().first { return .malformed(fault) }
         guard try item(offer.sku) != nil else { return .itemNotFound(offer.sku) }
         return nil
     }

@@ -7,10 +7,11 @@ extension AgentCore {
     }
 
     mutating func pumpItems() throws(Rows.Failure) {
-        let isAsking = link.has { if case .items = $0 { true } else { false } }
-        guard !isAsking, session == nil else { return }
+        let isInFlight = link.has { if case .items = $0 { true } else { false } }
+        guard !isInFlight, session == nil else { return }
         try flush()
-        let edited = try staged.records(.stale, after: nil, limit: CentreCall.itemsMax).compactMap {
+        let edited = try staged.records(.stale, after: nil, limit: ClusterCall.itemsMax).compactMap
+        {
             entry -> EditedItem? in
             guard case .number(let position) = entry.record else { return nil }
             return EditedItem(sku: SKU(unchecked: entry.name), position: position)

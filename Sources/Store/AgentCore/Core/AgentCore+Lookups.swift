@@ -45,14 +45,14 @@ extension AgentCore {
 
     /// What is different about an item at the store, as changed here last; nil when nothing is.
     package mutating func ownOffer(_ sku: SKU) throws(Rows.Failure) -> Offer? {
-        let copied = try offer(sku)
-        guard let edit = edits[sku] else { return copied }
+        let mirrored = try offer(sku)
+        guard let edit = edits[sku] else { return mirrored }
         return Offer(
             sku: sku,
             location: head.location,
             price: edit.edit.price,
-            attributes: copied?.attributes ?? [],
-            version: copied?.version ?? 1
+            attributes: mirrored?.attributes ?? [],
+            version: mirrored?.version ?? 1
         )
     }
 }

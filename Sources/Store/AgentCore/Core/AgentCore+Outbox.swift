@@ -4,13 +4,13 @@ import Ledger
 extension AgentCore {
     /// Sends what isn't sent yet, as long as there is credit.
     mutating func pumpFacts() throws(Rows.Failure) {
-        while link.submissionCount < settings.submissionsMax, link.room > 0, isWorthACall {
+        while link.submissionCount < settings.submissionsMax, link.freeCredit > 0, shouldSubmit {
             try flush()
             let rows = try staged.facts(
                 after: link.sentThrough,
-                limit: min(settings.factsPerSubmission, LedgerLimits.factsMax, link.room)
+                limit: min(settings.factsPerSubmission, LedgerLimits.factsMax, link.freeCredit)
             )
-            let fitting = settings.sendable(rows, behind: link.bytesUnderWay)
+            let fitting = settings.sendable(rows, behind: link.inFlightBytes)
             guard let first = fitting.first else { return }
             submit(fitting, after: link.sentThrough, first.previous)
         }
@@ -19,15 +19,17 @@ extension AgentCore {
     /// While facts are under way, further ones wait for the answer or until they fill a submission.
     ///
     /// A call costs the cluster as much as several facts: the slower it answers, the fewer it gets.
-    private var isWorthACall: Bool {
-        let fewest = link.factsUnderWay == 0 ? 1 : settings.factsPerSubmission
+    private var shouldSubmit: Bool {
+        let fewest = link.inFlightFacts == 0 ? 1 : settings.factsPerSubmission
         return link.sentThrough + UInt64(fewest) <= head.sequence
     }
 
     /// When there has been nothing to tell for a while, says so.
     mutating func pumpHead() throws(Rows.Failure) {
         guard isIdle else { return }
-        if let last = link.lastSubmission, last + settings.headEvery > clock.steady { return }
+        if let last = link.lastSubmission, last + settings.heartbeatInterval > clock.steady {
+            return
+        }
         submit([], after: head.sequence, head.hash)
     }
 
@@ -41,8 +43,8 @@ extension AgentCore {
             previousHash: previous,
             facts: rows,
             // Heard before it was seen that nothing more is to be told.
-            completeThrough: through == head.sequence && head.heard.microseconds > 0
-                ? head.heard : nil
+            completeThrough: through == head.sequence && head.lastSeenTime.microseconds > 0
+                ? head.lastSeenTime : nil
         )
         link.lastSubmission = clock.steady
         link.sentThrough = through
@@ -93,7 +95,7 @@ extension AgentCore {
         head.acknowledgedHash = row.hash
         link.progressAt = clock.steady
         try forget()
-        guard let barrier = head.rightsUnknownThrough, sequence >= barrier, link.isUp else {
+        guard let barrier = head.allotmentsUnknownThrough, sequence >= barrier, link.isUp else {
             return
         }
         // The restored ledger knows all again; now it can say what rights there are.
@@ -105,30 +107,32 @@ extension AgentCore {
     private mutating func forget() throws(Rows.Failure) {
         let hour = Milliseconds(3_600_000)
         let last = head.acknowledgements.last
-        if last.map({ $0.time.advanced(by: hour) <= head.heard }) ?? true {
+        if last.map({ $0.time.advanced(by: hour) <= head.lastSeenTime }) ?? true {
             head.acknowledgements.append(
-                AgentHead.Acknowledgement(sequence: head.acknowledged, time: head.heard)
+                AgentHead.Acknowledgement(sequence: head.acknowledged, time: head.lastSeenTime)
             )
             // Without the oldest one its facts are only kept for longer.
             if head.acknowledgements.count > 400 { head.acknowledgements.removeFirst() }
         }
-        let horizon = head.heard.earlier(by: settings.factsKeptFor)
+        let horizon = head.lastSeenTime.earlier(by: settings.factRetention)
         let old = head.acknowledgements.prefix { $0.time <= horizon }
-        guard let oldest = old.last, head.sequence > settings.factsKept else { return }
-        let through = min(oldest.sequence, head.sequence - settings.factsKept)
-        guard through >= head.firstKept else { return }
+        guard let oldest = old.last, head.sequence > settings.retainedFactsMin else { return }
+        let through = min(oldest.sequence, head.sequence - settings.retainedFactsMin)
+        guard through >= head.firstRetained else { return }
         // A bounded number at a time; the rest with the next ones.
-        var end = min(through, head.firstKept + UInt64(LedgerLimits.factsMax) * 2)
-        for sequence in head.firstKept...end {
+        var end = min(through, head.firstRetained + UInt64(LedgerLimits.factsMax) * 2)
+        for sequence in head.firstRetained...end {
             guard let row = try staged.fact(sequence),
                 case .done(let receipt)? = row.till?.answer
             else { continue }
             if let payment = receipt.payment {
                 // What a wrong clock has put into the future mustn't hold up all others.
-                if (head.heard.earlier(by: settings.receiptsKeptFor)...head.heard).contains(
-                    receipt.time
-                ) {
-                    guard sequence > head.firstKept else { return }
+                if (head.lastSeenTime.earlier(by: settings.receiptRetention)...head.lastSeenTime)
+                    .contains(
+                        receipt.time
+                    )
+                {
+                    guard sequence > head.firstRetained else { return }
                     end = sequence - 1
                     break
                 }
@@ -138,18 +142,18 @@ extension AgentCore {
             for line in receipt.lines { staged.set(nil, .returned(sale, line.sku)) }
         }
         staged.forgetFacts(through: end)
-        head.firstKept = end + 1
+        head.firstRetained = end + 1
         if end == oldest.sequence { head.acknowledgements.removeFirst(old.count) }
     }
 }
 
 extension AgentSettings {
     /// The first of some facts that may follow so many bytes that are under way; behind none, one at least.
-    package func sendable(_ rows: [OutboxRow], behind underWay: Int = 0) -> [OutboxRow] {
-        var bytes = underWay
+    package func sendable(_ rows: [OutboxRow], behind inFlightBytes: Int = 0) -> [OutboxRow] {
+        var bytes = inFlightBytes
         let fitting = rows.prefix { row in
             defer { bytes += row.fact.bytes.count }
-            return bytes == 0 || bytes + row.fact.bytes.count <= bytesUnderWayMax
+            return bytes == 0 || bytes + row.fact.bytes.count <= inFlightBytesMax
         }
         return Array(fitting)
     }

@@ -6,15 +6,15 @@ import Ledger
 /// from the agent's rights first, so that nothing is promised elsewhere that isn't there.
 extension AgentCore {
     mutating func plan(_ request: TillRequest) throws(Rows.Failure) -> Planned {
-        let asked = Request(
+        let ledgerRequest = Request(
             id: request.id,
             actor: Actor(unchecked: head.location.text),
             command: request.command
         )
-        if let fault = asked.validate().first ?? misplaced(request.command) {
+        if let fault = ledgerRequest.validate().first ?? misplaced(request.command) {
             return .refuse(.malformed(fault))
         }
-        if let refusal = try objection(to: request) { return .refuse(refusal) }
+        if let refusal = try countOrBoundRefusal(to: request) { return .refuse(refusal) }
         switch request.command {
         case .sell(let command): return try plan(command, request)
         case .receive(let command): return try plan(command)
@@ -39,7 +39,9 @@ extension AgentCore {
         }
     }
 
-    private mutating func objection(to request: TillRequest) throws(Rows.Failure) -> Refusal? {
+    private mutating func countOrBoundRefusal(
+        to request: TillRequest
+    ) throws(Rows.Failure) -> Refusal? {
         switch request.countStep {
         case .part: return nil
         case .discard: return try outdatedCount(request)
@@ -83,10 +85,12 @@ extension AgentCore {
         for (sku, quantity) in merged.lines {
             guard try item(sku) != nil else { return .refuse(.itemNotFound(sku)) }
             if !request.isInHand, let refusal = try unsellable(sku) { return .refuse(refusal) }
-            let open = try rights(sku)
-            let right = max(0, min(quantity, open))
-            plan.lines.append(FactPlan.Line(sku: sku, quantity: quantity, right: right))
-            if right < quantity {
+            let open = try usableAllotment(sku)
+            let allotmentUsed = max(0, min(quantity, open))
+            plan.lines.append(
+                FactPlan.Line(sku: sku, quantity: quantity, allotmentUsed: allotmentUsed)
+            )
+            if allotmentUsed < quantity {
                 plan.shortages.append(
                     Shortage(
                         sku: sku,
@@ -96,8 +100,8 @@ extension AgentCore {
                     )
                 )
             }
-            if let asked = request.prices.first(where: { $0.sku == sku })?.price {
-                prices.append(asked)
+            if let ledgerRequest = request.prices.first(where: { $0.sku == sku })?.price {
+                prices.append(ledgerRequest)
             } else if let price = try price(sku) {
                 prices.append(price)
             }
@@ -113,7 +117,7 @@ extension AgentCore {
                 sale: sale
             )
         )
-        return .book(plan)
+        return .accept(plan)
     }
 
     private mutating func plan(_ command: Receive) throws(Rows.Failure) -> Planned {
@@ -127,11 +131,11 @@ extension AgentCore {
             if let refusal = try unsellable(sku) { return .refuse(refusal) }
             lines.append(try coming(sku, quantity))
         }
-        let told = Receive(
+        let normalized = Receive(
             lines: merged.stock(at: head.location),
             document: command.document
         )
-        return .book(FactPlan(command: .receive(told), lines: lines))
+        return .accept(FactPlan(command: .receive(normalized), lines: lines))
     }
 
     private mutating func plan(_ command: Adjust) throws(Rows.Failure) -> Planned {
@@ -140,39 +144,45 @@ extension AgentCore {
         if let sku = merged.overflow { return .refuse(.quantityOverflow(sku, head.location)) }
         var lines: [FactPlan.Line] = []
         for (sku, change) in merged.lines { lines.append(try moving(sku, change)) }
-        let told = Adjust(
+        let normalized = Adjust(
             lines: merged.stock(at: head.location),
             reason: command.reason,
             document: command.document
         )
-        return .book(FactPlan(command: .adjust(told), lines: lines))
+        return .accept(FactPlan(command: .adjust(normalized), lines: lines))
     }
 
     private mutating func plan(
         _ command: Count,
         fillsBook: Bool
     ) throws(Rows.Failure) -> Planned {
-        var told = command
+        var normalized = command
         // No bound holds for facts.
-        told.really = false
+        normalized.really = false
         var lines: [FactPlan.Line] = []
         for (index, line) in command.lines.enumerated() {
-            told.lines[index].bookVersion = nil
-            if fillsBook { told.lines[index].book = try ownOnHand(line.sku) }
+            normalized.lines[index].bookVersion = nil
+            if fillsBook { normalized.lines[index].book = try ownOnHand(line.sku) }
             let (change, isOver) =
-                line.counted.subtractingReportingOverflow(told.lines[index].book)
+                line.counted.subtractingReportingOverflow(normalized.lines[index].book)
             guard !isOver else { return .refuse(.quantityOverflow(line.sku, head.location)) }
             // The same difference against today's book lets the ledger see what the agent didn't know of.
             let own = try ownOnHand(line.sku)
             if (0...LedgerLimits.bucketMax).contains(own + change) {
-                (told.lines[index].counted, told.lines[index].book) = (own + change, own)
+                (normalized.lines[index].counted, normalized.lines[index].book) = (
+                    own + change, own
+                )
             }
             let moved = try moving(line.sku, change)
             lines.append(
-                FactPlan.Line(sku: line.sku, quantity: line.counted, right: moved.right)
+                FactPlan.Line(
+                    sku: line.sku,
+                    quantity: line.counted,
+                    allotmentUsed: moved.allotmentUsed
+                )
             )
         }
-        return .book(FactPlan(command: .count(told), lines: lines))
+        return .accept(FactPlan(command: .count(normalized), lines: lines))
     }
 
     mutating func plan(_ command: MarkUnavailable) throws(Rows.Failure) -> Planned {
@@ -185,15 +195,15 @@ extension AgentCore {
                 return .refuse(refusal)
             }
             // What is fit for sale again is everybody's: the ledger grants it anew.
-            let right = change > 0 ? min(change, try rights(sku)) : 0
-            lines.append(FactPlan.Line(sku: sku, quantity: change, right: right))
+            let allotmentUsed = change > 0 ? min(change, try usableAllotment(sku)) : 0
+            lines.append(FactPlan.Line(sku: sku, quantity: change, allotmentUsed: allotmentUsed))
         }
-        let told = MarkUnavailable(
+        let normalized = MarkUnavailable(
             lines: merged.stock(at: head.location),
             reason: command.reason,
             document: command.document
         )
-        return .book(FactPlan(command: .markUnavailable(told), lines: lines))
+        return .accept(FactPlan(command: .markUnavailable(normalized), lines: lines))
     }
 
     /// What was marked unavailable took its rights then: nothing is left to take.
@@ -206,12 +216,12 @@ extension AgentCore {
             if let refusal = try excess(of: quantity, sku) { return .refuse(refusal) }
             lines.append(FactPlan.Line(sku: sku, quantity: quantity))
         }
-        let told = WriteOff(
+        let normalized = WriteOff(
             lines: merged.stock(at: head.location),
             reason: command.reason,
             document: command.document
         )
-        return .book(FactPlan(command: .writeOff(told), lines: lines))
+        return .accept(FactPlan(command: .writeOff(normalized), lines: lines))
     }
 
     /// Refuses more than is unavailable.
@@ -233,8 +243,8 @@ extension AgentCore {
 
     /// Units that come: the agent's to sell; of an item that isn't known, nobody's yet.
     func gain(_ quantity: Quantity, isKnown: Bool) -> Quantity {
-        let isTold = isKnown && head.rightsUnknownThrough == nil && head.epoch > 0
-        return isTold ? -min(max(0, quantity), LedgerLimits.quantityMax) : 0
+        let isGained = isKnown && head.allotmentsUnknownThrough == nil && head.epoch > 0
+        return isGained ? -min(max(0, quantity), LedgerLimits.quantityMax) : 0
     }
 
     mutating func coming(
@@ -245,7 +255,7 @@ extension AgentCore {
         return FactPlan.Line(
             sku: sku,
             quantity: quantity,
-            right: gain(quantity, isKnown: isKnown)
+            allotmentUsed: gain(quantity, isKnown: isKnown)
         )
     }
 
@@ -256,8 +266,8 @@ extension AgentCore {
     ) throws(Rows.Failure) -> FactPlan.Line {
         guard change < 0 else { return try coming(sku, change) }
         let going = change == .min ? Quantity.max : -change
-        let right = min(going, try rights(sku), LedgerLimits.quantityMax)
-        return FactPlan.Line(sku: sku, quantity: change, right: right)
+        let allotmentUsed = min(going, try usableAllotment(sku), LedgerLimits.quantityMax)
+        return FactPlan.Line(sku: sku, quantity: change, allotmentUsed: allotmentUsed)
     }
 }
 

@@ -21,7 +21,7 @@ extension AgentCore {
         if case .refused(let refusal) = answer.outcome { registrationRefusal = refusal }
         switch answer.outcome {
         case .store(let agent) where agent.instance == head.instance:
-            head.heard = hears(answer.logTime)
+            head.lastSeenTime = laterOfLastSeen(answer.logTime)
             try agree(with: agent, at: answer.position)
         case .refused(.storeTaken) where head.epoch > 0: try freeze(.taken)
         case .refused(.storeFrozen): try freeze(.storeFrozen)
@@ -42,7 +42,7 @@ extension AgentCore {
     ) throws(Rows.Failure) {
         guard agent.state == .active else { return try freeze(.storeFrozen) }
         guard agent.lastSequence <= head.sequence else { return try freeze(.oldCopy) }
-        guard agent.lastSequence + 1 >= head.firstKept else { return try freeze(.ledgerLost) }
+        guard agent.lastSequence + 1 >= head.firstRetained else { return try freeze(.ledgerLost) }
         guard let own = try link(at: agent.lastSequence) else {
             return try freeze(.ledgerLost)
         }
@@ -86,7 +86,7 @@ extension AgentCore {
         session = nil
         head.epoch = agent.epoch
         if wentBack {
-            head.rightsUnknownThrough = head.sequence
+            head.allotmentsUnknownThrough = head.sequence
             // They name positions that this ledger may be far from, and all items are copied anyway.
             staged.clear([.stale])
         }
@@ -131,27 +131,27 @@ extension AgentCore {
         _ agent: StoreAgent,
         at position: Position
     ) throws(Rows.Failure) {
-        if let barrier = head.rightsUnknownThrough, head.acknowledged < barrier { return }
+        if let barrier = head.allotmentsUnknownThrough, head.acknowledged < barrier { return }
         if let session {
             // What was copied before the wire broke is as good as ever.
-            guard session.book == nil else { return }
+            guard session.table == nil else { return }
             link.isFollowing = true
             effects.append(.follow(after: session.position))
             return
         }
-        guard let copy = head.copy, !needsCopy, head.rightsUnknownThrough == nil,
-            position.rawValue <= copy.position.rawValue + settings.behindEntriesMax
+        guard let mirror = head.mirror, !needsResync, head.allotmentsUnknownThrough == nil,
+            position.rawValue <= mirror.position.rawValue + settings.behindEntriesMax
         else {
             staged.clear(Set(AgentKey.Kind.next))
-            counts.copies += 1
-            session = CopySession(
+            counts.resyncs += 1
+            session = MirrorSync(
                 base: position,
                 known: agent.lastSequence,
-                isOfRestoredLedger: head.rightsUnknownThrough != nil
+                isOfRestoredLedger: head.allotmentsUnknownThrough != nil
             )
             return
         }
         link.isFollowing = true
-        effects.append(.follow(after: copy.position))
+        effects.append(.follow(after: mirror.position))
     }
 }

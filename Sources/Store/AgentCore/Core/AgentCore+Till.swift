@@ -37,10 +37,10 @@ extension AgentCore {
     }
 
     /// Why nothing can be done just now; nil: it can.
-    var trouble: AgentTrouble? {
+    var trouble: AgentUnavailability? {
         if let frozen = head.frozen { return .frozen(frozen) }
-        if let fullDisk { return .diskFull(fullDisk.place) }
-        if head.copy == nil { return .notReady }
+        if let fullDisk { return .diskFull(fullDisk.directory) }
+        if head.mirror == nil { return .notReady }
         let isFull =
             head.outboxDepth >= settings.outboxRowsMax
             || outbox.bytes >= settings.outboxBytesMax
@@ -73,12 +73,12 @@ extension AgentCore {
         let plan: FactPlan
         switch try self.plan(sale.request) {
         case .refuse(let refusal): return try refuse(sale, refusal)
-        case .book(let made): plan = made
+        case .accept(let made): plan = made
         }
         if sale.request.countStep == .part || sale.request.countStep == .discard {
             return try noteCount(sale)
         }
-        guard !plan.shortages.isEmpty else { return try book(plan, for: sale) }
+        guard !plan.shortages.isEmpty else { return try recordFact(plan, for: sale) }
         switch stage {
         case .first:
             guard waiting.count < settings.waitingMax else {
@@ -88,11 +88,13 @@ extension AgentCore {
                 return
             }
             waiting.append(sale)
-        case _ where sale.request.isInHand: try book(plan, for: sale)
+        case _ where sale.request.isInHand: try recordFact(plan, for: sale)
         case _ where !plan.missing.isEmpty: try refuse(sale, .insufficientStock(plan.missing))
-        case .cutOff where settings.policy == .overdraw || !plan.isSale: try book(plan, for: sale)
+        case .cutOff where settings.policy == .overdraw || !plan.isSale:
+            try recordFact(plan, for: sale)
         // The online share limits what tills sell, not what the store ships.
-        case .granted where !plan.isSale && storeSettings.onlineShare > 0: try book(plan, for: sale)
+        case .granted where !plan.isSale && storeSettings.onlineShare > 0:
+            try recordFact(plan, for: sale)
         case .granted, .cutOff: try refuse(sale, .insufficientStock(plan.shortages))
         }
     }
@@ -140,12 +142,12 @@ extension AgentCore {
     }
 
     /// Makes a fact of what was planned: its row and what it changes, in the commit that is being made.
-    mutating func book(_ plan: FactPlan, for sale: WaitingSale?) throws(Rows.Failure) {
-        let rights = plan.lines.map(\.right)
+    mutating func recordFact(_ plan: FactPlan, for sale: WaitingSale?) throws(Rows.Failure) {
+        let used = plan.lines.map(\.allotmentUsed)
         let fact = Fact(
             command: plan.command,
             rightsEpoch: head.epoch,
-            rights: rights.allSatisfy { $0 == 0 } || plan.isReturnOfRights ? [] : rights,
+            rights: used.allSatisfy { $0 == 0 } || plan.isReturnOfAllotment ? [] : used,
             prices: plan.prices,
             payment: try numbered(sale?.request.payment)
         )
@@ -162,9 +164,9 @@ extension AgentCore {
         }
         if head.outboxDepth == 0 { link.progressAt = clock.steady }
         pending.add(FactEffect(fact))
-        for line in plan.lines where line.right != 0 {
+        for line in plan.lines where line.allotmentUsed != 0 {
             var allotment = try allotment(line.sku)
-            allotment.used += line.right
+            allotment.used += line.allotmentUsed
             set(allotment, line.sku)
         }
         for line in plan.lines { review.add(line.sku) }
@@ -222,7 +224,7 @@ extension AgentCore {
                     sku: line.sku,
                     quantity: line.quantity,
                     price: plan.prices.isEmpty ? nil : plan.prices[index],
-                    overdrawn: plan.isSale ? line.quantity - line.right : 0,
+                    overdrawn: plan.isSale ? line.quantity - line.allotmentUsed : 0,
                     onHand: try ownOnHand(line.sku)
                 )
             )
@@ -242,7 +244,7 @@ extension AgentCore {
         guard plan.isSale else { return }
         counts.sales += 1
         for line in plan.lines {
-            counts.overdrawnUnits += UInt64(line.quantity - line.right)
+            counts.overdrawnUnits += UInt64(line.quantity - line.allotmentUsed)
             demand.note(line.quantity, of: line.sku)
         }
     }

@@ -18,7 +18,7 @@ extension AgentCore {
             unavailable: level.unavailable + pending.unavailable(sku),
             reserved: try ownReserved(sku),
             incoming: level.incoming,
-            rights: try rights(sku)
+            usableAllotment: try usableAllotment(sku)
         )
     }
 
@@ -68,7 +68,7 @@ extension AgentCore {
             outboxBytes: outbox.bytes,
             waiting: waiting.count,
             edits: editCount,
-            isCopying: session != nil,
+            isSyncing: session != nil,
             trouble: trouble,
             registrationRefusal: registrationRefusal,
             counts: counts,
@@ -91,7 +91,7 @@ package struct AgentStock: Equatable, Sendable {
     /// On its way, as far as it is known here.
     package var incoming: Quantity
     /// What may be sold without asking.
-    package var rights: Quantity
+    package var usableAllotment: Quantity
 }
 
 /// How it stands with an agent.
@@ -111,9 +111,9 @@ package struct AgentStatus: Equatable, Sendable {
     /// Edits of prices that wait.
     package var edits: Int
     /// Whether the location is being copied.
-    package var isCopying: Bool
+    package var isSyncing: Bool
     /// Why nothing can be done; nil: it can.
-    package var trouble: AgentTrouble?
+    package var trouble: AgentUnavailability?
     /// Why the ledger didn't register it: another agent has the store, say; nil: it did.
     package var registrationRefusal: Refusal?
     /// Why the last call to the cluster failed, which only the driver knows; nil: it didn't.

@@ -30,13 +30,13 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var random: SeededRandom
     var lastRequest: UInt64 = 0
 
-    var link: CentreLink
-    var session: CopySession?
+    var link: ClusterLink
+    var session: MirrorSync?
     /// The copy there is can't be brought up to date.
-    var needsCopy = false
+    var needsResync = false
     /// The feed has shown that the ledger knows another state of the agent.
     var disagrees = false
-    var pending: PendingBook
+    var pending: PendingChanges
     var outbox: OutboxSizes
     var waiting: [WaitingSale] = []
     var edits: [SKU: NumberedEdit] = [:]
@@ -84,10 +84,10 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         random = SeededRandom(seed: seed)
         let digits = String(random.next() % 78_364_164_096, radix: 36)
         run = String(repeating: "0", count: 7 - digits.utf8.count) + digits
-        link = CentreLink()
+        link = ClusterLink()
         link.progressAt = clock.steady
         demand = DemandMeter(from: clock.steady)
-        pending = PendingBook(after: head.copy?.known ?? 0)
+        pending = PendingChanges(after: head.mirror?.known ?? 0)
         outbox = OutboxSizes()
         cutOffSince = clock.wall
         staged = StagedRows(rows)
@@ -118,12 +118,12 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
             steady: max(clock.steady, self.clock.steady)
         )
         demand.turn(to: self.clock.steady)
-        let before = Unfinished(waiting: waiting, counts: counts)
+        let before = TurnStart(waiting: waiting, counts: counts)
         do throws(Rows.Failure) {
             try work(on: inputs)
         } catch {
-            guard let place = staged.rows.fullDisk(behind: error) else { throw error }
-            try loseRoom(at: place, before, inputs)
+            guard let directory = staged.rows.fullDisk(behind: error) else { throw error }
+            try handleFullDisk(at: directory, before, inputs)
         }
         effects.append(contentsOf: self.effects)
         if let wake = nextWake() { effects.append(.wake(at: wake)) }
@@ -131,7 +131,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
 
     private mutating func work(on inputs: [AgentInput]) throws(Rows.Failure) {
         effects.removeAll(keepingCapacity: true)
-        try lookForRoom()
+        try retryFullDisk()
         for input in inputs { try take(input) }
         guard fullDisk == nil else { return }
         try endWaits()
@@ -176,11 +176,13 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     /// Commits what is staged, with the head as it is.
     mutating func flush() throws(Rows.Failure) {
         var known = savedHead
-        if head.heard < known.heard.advanced(by: settings.heardEvery) { known.heard = head.heard }
-        if staged.isEmpty, let saved = known.copy?.position, let copy = head.copy?.position,
-            copy > saved, copy.rawValue - saved.rawValue < settings.passedEntriesMax
+        if head.lastSeenTime < known.lastSeenTime.advanced(by: settings.ledgerTimeSaveInterval) {
+            known.lastSeenTime = head.lastSeenTime
+        }
+        if staged.isEmpty, let saved = known.mirror?.position, let mirror = head.mirror?.position,
+            mirror > saved, mirror.rawValue - saved.rawValue < settings.passedEntriesMax
         {
-            known.copy?.position = copy
+            known.mirror?.position = mirror
         }
         if head != known {
             staged.set(.head(head), .head)
@@ -191,12 +193,12 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
 
     /// What follows from the rows and is kept in memory.
     mutating func load() throws(Rows.Failure) {
-        var after = min(head.copy?.known ?? 0, head.acknowledged)
+        var after = min(head.mirror?.known ?? 0, head.acknowledged)
         while after < head.sequence {
             let rows = try staged.facts(after: after, limit: 1_000)
             guard let last = rows.last else { break }
             for row in rows {
-                if row.sequence > head.copy?.known ?? 0 {
+                if row.sequence > head.mirror?.known ?? 0 {
                     let fact = codec.decode(row.fact, at: head.location)
                     pending.add(fact.map { FactEffect($0) })
                 }
@@ -251,7 +253,7 @@ struct NumberedEdit: Sendable {
 /// The bytes of the payloads that aren't acknowledged.
 struct OutboxSizes: Sendable {
     private var sizes: [Int] = []
-    private var gone = 0
+    private var droppedCount = 0
     private(set) var bytes: UInt64 = 0
 
     mutating func add(_ size: Int) {
@@ -261,12 +263,12 @@ struct OutboxSizes: Sendable {
 
     /// The first of them are acknowledged.
     mutating func drop(_ count: UInt64) {
-        let end = min(sizes.count, gone + Int(clamping: count))
-        for size in sizes[gone..<end] { bytes -= UInt64(size) }
-        gone = end
-        guard gone > 1_024, gone * 2 > sizes.count else { return }
-        sizes.removeFirst(gone)
-        gone = 0
+        let end = min(sizes.count, droppedCount + Int(clamping: count))
+        for size in sizes[droppedCount..<end] { bytes -= UInt64(size) }
+        droppedCount = end
+        guard droppedCount > 1_024, droppedCount * 2 > sizes.count else { return }
+        sizes.removeFirst(droppedCount)
+        droppedCount = 0
     }
 
     /// The ledger wants facts again that it had acknowledged.

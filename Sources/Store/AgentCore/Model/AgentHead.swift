@@ -3,7 +3,7 @@ package import Ledger
 /// The row that says who the agent is and how far it has come; changed with every commit that moves
 /// any of it.
 ///
-/// Invariant: `firstKept − 1 ≤ acknowledged ≤ sequence`.
+/// Invariant: `firstRetained − 1 ≤ acknowledged ≤ sequence`.
 package struct AgentHead: Equatable, Sendable {
     /// Why the agent sells no more until somebody sets the store up anew.
     package enum Frozen: UInt8, Sendable {
@@ -30,7 +30,7 @@ package struct AgentHead: Equatable, Sendable {
     }
 
     /// The copy of the location, complete as of a position of the log.
-    package struct Copy: Equatable, Sendable {
+    package struct Mirror: Equatable, Sendable {
         /// Everything up to it is in the copy.
         package var position: Position
         /// The agent's own facts up to this one are in it too.
@@ -63,17 +63,17 @@ package struct AgentHead: Equatable, Sendable {
     /// Its link.
     package var acknowledgedHash = FactHash.start
     /// The first fact whose row is kept.
-    package var firstKept: UInt64 = 1
+    package var firstRetained: UInt64 = 1
     /// The latest time of the ledger that was heard of.
-    package var heard = LogTime(microseconds: 0)
+    package var lastSeenTime = LogTime(microseconds: 0)
     /// Rising; about one an hour.
     package var acknowledgements: [Acknowledgement] = []
     /// Nil: there is none yet.
-    package var copy: Copy?
+    package var mirror: Mirror?
     /// While a restored ledger is told again what it had been told: the last fact before that.
     ///
     /// Until it is told, nobody knows what rights there are.
-    package var rightsUnknownThrough: UInt64?
+    package var allotmentsUnknownThrough: UInt64?
     /// The number of the last edit of a price.
     package var lastEdit: UInt64 = 0
     /// The number of the last answer that is kept apart from facts.

@@ -23,14 +23,14 @@ package struct Takings: Equatable, Sendable {
 
     mutating func add(_ receipt: TillReceipt) {
         guard let payment = receipt.payment else { return }
-        let kept = payment.tenders + [Payment.Part(label: Payment.cash, amount: -payment.change)]
+        let net = payment.tenders + [Payment.Part(label: Payment.cash, amount: -payment.change)]
         guard receipt.sale != nil else {
             returns += 1
-            return refunded.add(kept, payment.currency)
+            return refunded.add(net, payment.currency)
         }
         sales += 1
         for line in receipt.lines { overdrawnUnits += line.overdrawn }
-        taken.add(kept, payment.currency)
+        taken.add(net, payment.currency)
         discounts.add(payment.discounts, payment.currency)
     }
 }

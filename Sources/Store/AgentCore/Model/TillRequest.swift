@@ -41,11 +41,11 @@ package struct TillRequest: Equatable, Sendable {
             }
             digest = (digest ^ UInt64(bitPattern: price.price.amount)) &* 0x100_0000_01B3
         }
-        var rest: [UInt8] = isInHand ? [0] : []
-        if let countStep { rest.append(countStep.rawValue) }
-        for line in damaged { rest += "\(line.sku.text)=\(line.quantity);".utf8 }
-        payment?.encode(into: &rest)
-        for byte in rest { digest = (digest ^ UInt64(byte)) &* 0x100_0000_01B3 }
+        var remainder: [UInt8] = isInHand ? [0] : []
+        if let countStep { remainder.append(countStep.rawValue) }
+        for line in damaged { remainder += "\(line.sku.text)=\(line.quantity);".utf8 }
+        payment?.encode(into: &remainder)
+        for byte in remainder { digest = (digest ^ UInt64(byte)) &* 0x100_0000_01B3 }
         return digest
     }
 }
@@ -69,11 +69,11 @@ package enum TillAnswer: Equatable, Sendable {
     /// A rule said no; the same request is told the same again.
     case refused(Refusal)
     /// Not now: nothing was done, and nothing is remembered.
-    case unavailable(AgentTrouble)
+    case unavailable(AgentUnavailability)
 }
 
 /// Why the agent can do nothing just now.
-package enum AgentTrouble: Equatable, Sendable {
+package enum AgentUnavailability: Equatable, Sendable {
     /// It has no copy of its location yet.
     case notReady
     /// It sells no more until the store is set up anew.

@@ -189,18 +189,18 @@ extension AgentHead {
         writer.add(hash)
         writer.add(acknowledged)
         writer.add(acknowledgedHash)
-        writer.add(firstKept)
-        writer.add(heard)
+        writer.add(firstRetained)
+        writer.add(lastSeenTime)
         writer.add(UInt64(acknowledgements.count))
         for acknowledgement in acknowledgements {
             writer.add(acknowledgement.sequence)
             writer.add(acknowledgement.time)
         }
-        writer.add(ifAny: copy) { writer, copy in
-            writer.add(copy.position.rawValue)
-            writer.add(copy.known)
+        writer.add(ifAny: mirror) { writer, mirror in
+            writer.add(mirror.position.rawValue)
+            writer.add(mirror.known)
         }
-        writer.add(ifAny: rightsUnknownThrough) { $0.add($1) }
+        writer.add(ifAny: allotmentsUnknownThrough) { $0.add($1) }
         writer.add(lastEdit)
         writer.add(lastAnswer)
     }
@@ -220,8 +220,8 @@ extension AgentHead {
         hash = try reader.hash()
         acknowledged = try reader.number()
         acknowledgedHash = try reader.hash()
-        firstKept = try reader.number()
-        heard = try reader.time()
+        firstRetained = try reader.number()
+        lastSeenTime = try reader.time()
         let count = try reader.number()
         guard count <= 1_000 else { throw AgentCodecError(what: "too many acknowledgements") }
         for _ in 0..<count {
@@ -229,15 +229,15 @@ extension AgentHead {
                 Acknowledgement(sequence: try reader.number(), time: try reader.time())
             )
         }
-        copy = try reader.ifAny { reader throws(AgentCodecError) in
-            Copy(position: Position(try reader.number()), known: try reader.number())
+        mirror = try reader.ifAny { reader throws(AgentCodecError) in
+            Mirror(position: Position(try reader.number()), known: try reader.number())
         }
-        rightsUnknownThrough = try reader.ifAny { reader throws(AgentCodecError) in
+        allotmentsUnknownThrough = try reader.ifAny { reader throws(AgentCodecError) in
             try reader.number()
         }
         lastEdit = try reader.number()
         lastAnswer = try reader.number()
-        guard firstKept <= acknowledged + 1, acknowledged <= sequence else {
+        guard firstRetained <= acknowledged + 1, acknowledged <= sequence else {
             throw AgentCodecError(what: "a head that contradicts itself")
         }
     }

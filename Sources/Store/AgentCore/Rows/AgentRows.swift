@@ -63,7 +63,7 @@ package struct AgentWrites: Equatable, Sendable {
     /// Facts up to it are forgotten.
     package var forgottenThrough: UInt64?
     /// Whether the rows of the copy that was being made join the old one, each in the place of its namesake.
-    package var promotesCopy = false
+    package var promotesMirror = false
 
     package init() {}
 

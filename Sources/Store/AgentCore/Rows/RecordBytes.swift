@@ -20,17 +20,17 @@ struct RecordWriter {
     }
     mutating func add(_ number: Int64) { add(UInt64(bitPattern: number)) }
     mutating func add(_ time: LogTime) { add(time.microseconds) }
-    mutating func add(_ piece: [UInt8]) {
-        add(UInt64(piece.count))
-        bytes.append(contentsOf: piece)
+    mutating func add(_ chunk: [UInt8]) {
+        add(UInt64(chunk.count))
+        bytes.append(contentsOf: chunk)
     }
     mutating func add(_ text: String) { add(Array(text.utf8)) }
     mutating func add(_ identifier: some ClientIdentifier) { add(identifier.text) }
     mutating func add(_ hash: FactHash) { bytes.append(contentsOf: hash.bytes) }
     mutating func add(_ record: some LedgerRecord) {
-        var piece: [UInt8] = []
-        record.encode(into: &piece)
-        add(piece)
+        var chunk: [UInt8] = []
+        record.encode(into: &chunk)
+        add(chunk)
     }
     mutating func add<Value>(
         ifAny value: Value?,
@@ -89,14 +89,14 @@ struct RecordReader {
     mutating func time() throws(AgentCodecError) -> LogTime {
         LogTime(microseconds: try number())
     }
-    mutating func piece() throws(AgentCodecError) -> [UInt8] {
+    mutating func chunk() throws(AgentCodecError) -> [UInt8] {
         let count: Int = try narrow()
         return try take(count)
     }
     mutating func text() throws(AgentCodecError) -> String {
-        let piece = try piece()
-        let text = String(decoding: piece, as: UTF8.self)
-        guard Array(text.utf8) == piece else { throw AgentCodecError(what: "bad text") }
+        let chunk = try chunk()
+        let text = String(decoding: chunk, as: UTF8.self)
+        guard Array(text.utf8) == chunk else { throw AgentCodecError(what: "bad text") }
         return text
     }
     mutating func identifier<Identifier: ClientIdentifier>() throws(AgentCodecError)
@@ -114,9 +114,9 @@ struct RecordReader {
         return hash
     }
     mutating func record<Record: LedgerRecord>() throws(AgentCodecError) -> Record {
-        let piece = try piece()
+        let chunk = try chunk()
         do throws(LedgerCodecError) {
-            return try Record.decode(piece.span.bytes)
+            return try Record.decode(chunk.span.bytes)
         } catch {
             throw AgentCodecError(what: "a bad record: \(error)")
         }

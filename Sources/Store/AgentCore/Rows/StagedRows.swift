@@ -95,6 +95,6 @@ struct StagedRows<Rows: AgentRows> {
         writes.records = writes.records.filter { !kinds.contains($0.key.kind) }
     }
 
-    /// See ``AgentWrites/promotesCopy``; with whatever is staged.
-    mutating func promote() { writes.promotesCopy = true }
+    /// See ``AgentWrites/promotesMirror``; with whatever is staged.
+    mutating func promote() { writes.promotesMirror = true }
 }

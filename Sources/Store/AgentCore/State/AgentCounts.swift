@@ -15,7 +15,7 @@ package struct AgentCounts: Equatable, Sendable {
     /// How often the connection was torn down because nothing was acknowledged.
     package var redials: UInt64 = 0
     /// How often the location was copied anew.
-    package var copies: UInt64 = 0
+    package var resyncs: UInt64 = 0
     /// Edits of prices that the ledger refused.
     package var editsRefused: UInt64 = 0
     /// Grants that were asked for.

@@ -22,8 +22,8 @@ struct DemandMeter: Sendable {
         hoursCounted = min(Quantity(Self.hours), hoursCounted + Quantity(passed))
         current = hour
         for (sku, counts) in sold {
-            let kept = counts.dropLast(min(passed, counts.count))
-            let turned = Array(repeating: 0, count: min(passed, Self.hours)) + kept
+            let recent = counts.dropLast(min(passed, counts.count))
+            let turned = Array(repeating: 0, count: min(passed, Self.hours)) + recent
             let isIdle = turned.allSatisfy { $0 == 0 }
             sold[sku] = isIdle ? nil : Array(turned.prefix(Self.hours))
         }

@@ -7,7 +7,7 @@ struct FactPlan: Sendable {
         /// Units, as the till counts them.
         let quantity: Quantity
         /// What is used of the rights, or gained (below zero).
-        var right: Quantity = 0
+        var allotmentUsed: Quantity = 0
     }
 
     var command: Command
@@ -25,12 +25,12 @@ struct FactPlan: Sendable {
 
     var isSale: Bool { if case .sell = command { true } else { false } }
     /// Such a fact says in its lines what it gives back.
-    var isReturnOfRights: Bool { if case .returnAllotment = command { true } else { false } }
+    var isReturnOfAllotment: Bool { if case .returnAllotment = command { true } else { false } }
 }
 
 /// What a till asks for can be booked, or why not.
 enum Planned: Sendable {
-    case book(FactPlan)
+    case accept(FactPlan)
     case refuse(Refusal)
 }
 
@@ -41,19 +41,19 @@ struct MergedItems: Sendable {
     private(set) var overflow: SKU?
 
     init(_ pairs: [(sku: SKU, quantity: Quantity)]) {
-        var places: [SKU: Int] = [:]
+        var indexes: [SKU: Int] = [:]
         for (sku, quantity) in pairs {
-            guard let place = places[sku] else {
-                places[sku] = lines.count
+            guard let slot = indexes[sku] else {
+                indexes[sku] = lines.count
                 lines.append((sku, quantity))
                 continue
             }
-            let (sum, isOver) = lines[place].quantity.addingReportingOverflow(quantity)
+            let (sum, isOver) = lines[slot].quantity.addingReportingOverflow(quantity)
             guard !isOver else {
                 overflow = sku
                 return
             }
-            lines[place].quantity = sum
+            lines[slot].quantity = sum
         }
     }
 

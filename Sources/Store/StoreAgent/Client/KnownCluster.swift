@@ -13,7 +13,7 @@ struct KnownCluster {
     private var streams: Set<UInt64> = []
     private var lastStream: UInt64 = 0
 
-    mutating func learn(_ id: Reference?, askedAt doubts: Int) {
+    mutating func learn(_ id: Reference?, requestedAt doubts: Int) {
         if doubts == self.doubts, !streams.isEmpty { self.id = id }
     }
 
@@ -29,7 +29,7 @@ struct KnownCluster {
     }
 
     /// Only its first message shows that a stream has reached a node.
-    mutating func heard(on stream: UInt64) {
+    mutating func noteReceived(on stream: UInt64) {
         if streams.insert(stream).inserted { doubt() }
     }
 

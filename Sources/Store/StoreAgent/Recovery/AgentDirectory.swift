@@ -21,23 +21,23 @@ package struct AgentDirectory: Sendable {
     /// It also completes a database swap that was interrupted, so that the caller never sees half of one.
     ///
     /// - Throws: Who has it, or why it can't be made.
-    package func take() throws(DatabaseError) -> HeldDirectory {
+    package func take() throws(DatabaseError) -> LockedAgentDirectory {
         let held = try lock()
         try translated { () throws(FileSystemError) in try DatabaseSwap(in: self).finish() }
         return held
     }
 
     /// Makes the directory if it isn't there, locks it, and closes it to other users.
-    func lock() throws(DatabaseError) -> HeldDirectory {
+    func lock() throws(DatabaseError) -> LockedAgentDirectory {
         try translated { () throws(FileSystemError) in try files.createDirectory(path) }
-        let held = try HeldDirectory(self, files)
+        let held = try LockedAgentDirectory(self, files)
         // Earlier releases left the database readable. Files of another owner fail to open right afterwards.
         _ = PrivateFiles.restrictDataDirectory(path, owning: ["agent.sqlite*", "next*", "old-*"])
         return held
     }
 
     /// Takes a directory that must have a database.
-    package func takeExisting() throws(DatabaseError) -> HeldDirectory {
+    package func takeExisting() throws(DatabaseError) -> LockedAgentDirectory {
         let isSwapping = try translated { () throws(FileSystemError) in
             try DatabaseSwap(in: self).hasBegun()
         }
@@ -51,7 +51,7 @@ package struct AgentDirectory: Sendable {
         guard try exists(database) else {
             throw DatabaseError(.unrecognizedFile, "there is no agent's database in \(path)")
         }
-        return try HeldDirectory(self, files)
+        return try LockedAgentDirectory(self, files)
     }
 
     private func exists(_ path: String) throws(DatabaseError) -> Bool {

@@ -61,11 +61,11 @@ struct DatabaseSwap {
             try files.syncDirectory(path)
         }
         guard try files.exists(ready) else { return nil }
-        var kept: String?
+        var movedTo: String?
         if try files.exists(ready + "/old"), try !files.list(ready + "/old").isEmpty {
             let name = oldDirectory(try lastOldNumber() + 1)
             try files.rename(ready + "/old", to: name)
-            kept = name
+            movedTo = name
         }
         try moveDatabase(from: ready, to: path)
         if try files.exists(ready + "/lock") { try files.remove(ready + "/lock") }
@@ -73,7 +73,7 @@ struct DatabaseSwap {
             throw FileSystemError(.remove, directory, .other(String(cString: strerror(errno))))
         }
         try files.syncDirectory(path)
-        return kept
+        return movedTo
     }
 
     /// The directory of the database that was replaced last, if there is one.

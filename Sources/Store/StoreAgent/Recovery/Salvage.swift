@@ -32,7 +32,7 @@ package struct Salvage: Sendable {
     package func run(_ client: EstoqueClient) async throws -> Report {
         let held = try directory.takeExisting()
         defer { held.release() }
-        let rows = try held.open(location, isToBeWhole: false)
+        let rows = try held.open(location, checksIntegrity: false)
         let head = try rows.head()
         var report = Report(epoch: head.epoch, told: 0, last: head.sequence)
         var sequence = head.acknowledged

@@ -9,19 +9,19 @@ extension [AgentInput] {
     /// A node tells what an agent has missed faster than that can write it, so tills go ahead of the rest of it; all
     /// else keeps its order.
     mutating func takeTurn() -> [AgentInput] {
-        var (turn, rest) = ([AgentInput](), [AgentInput]())
-        var room = Self.changesPerTurn
+        var (turn, remainder) = ([AgentInput](), [AgentInput]())
+        var budget = Self.changesPerTurn
         for input in self {
             switch input {
             case .till: turn.append(input)
-            case _ where room <= 0: rest.append(input)
+            case _ where budget <= 0: remainder.append(input)
             case .changes(let rows, after: _, through: _):
-                room -= rows.reduce(0) { $0 + 1 + $1.levels.count }
+                budget -= rows.reduce(0) { $0 + 1 + $1.levels.count }
                 turn.append(input)
             default: turn.append(input)
             }
         }
-        self = rest
+        self = remainder
         return turn
     }
 }

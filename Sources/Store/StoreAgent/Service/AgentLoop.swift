@@ -10,9 +10,9 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
     typealias Core = AgentCore<SQLiteAgentRows, Codec>
 
     /// A look at the core, or the news that there is none any more.
-    struct Look: Sendable {
+    struct Query: Sendable {
         let run: @Sendable (inout Core) throws(DatabaseError) -> Void
-        let fail: @Sendable (AgentEnd) -> Void
+        let fail: @Sendable (AgentExit) -> Void
     }
 
     /// Inputs that may wait for the thread.
@@ -21,23 +21,23 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
     /// What waits for the thread.
     private struct Inbox: Sendable {
         var inputs: [AgentInput] = []
-        var looks: [Look] = []
+        var queries: [Query] = []
         var isStopping = false
         /// Why the thread has ended; nil: it runs.
-        var end: AgentEnd?
+        var end: AgentExit?
 
-        var isEmpty: Bool { inputs.isEmpty && looks.isEmpty }
+        var isEmpty: Bool { inputs.isEmpty && queries.isEmpty }
     }
 
     private let inbox = Monitor(Inbox())
     private let onEffect: @Sendable (AgentEffect) -> Void
-    private let onEnd: @Sendable (AgentEnd) -> Void
+    private let onEnd: @Sendable (AgentExit) -> Void
     private let readClock: @Sendable () -> AgentClock
 
     init(
         readClock: @escaping @Sendable () -> AgentClock,
         onEffect: @escaping @Sendable (AgentEffect) -> Void,
-        onEnd: @escaping @Sendable (AgentEnd) -> Void
+        onEnd: @escaping @Sendable (AgentExit) -> Void
     ) {
         self.readClock = readClock
         self.onEffect = onEffect
@@ -48,9 +48,9 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
     func start(_ core: sending Core) {
         let box = HandedOver(core)
         PlatformThread(name: "agent") { [self] in
-            let (end, looks) = run(box)
+            let (end, queries) = run(box)
             // The core has gone by now, and its file is closed: whoever waits may do with it as they like.
-            finish(end, looks)
+            finish(end, queries)
         }
     }
 
@@ -59,7 +59,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
         case taken
         /// More waits already than may.
         case full
-        case ended(AgentEnd)
+        case ended(AgentExit)
     }
 
     /// Hands an input over.
@@ -74,12 +74,12 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
     }
 
     /// Has a look at the core between two commits.
-    func post(_ look: Look) {
-        let end = inbox.update { inbox -> AgentEnd? in
-            if inbox.end == nil { inbox.looks.append(look) }
+    func post(_ query: Query) {
+        let end = inbox.update { inbox -> AgentExit? in
+            if inbox.end == nil { inbox.queries.append(query) }
             return inbox.end
         }
-        if let end { look.fail(end) }
+        if let end { query.fail(end) }
     }
 
     /// Ends the thread after the tills that have come by now.
@@ -88,15 +88,15 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
     }
 
     /// Waits for the end of the thread.
-    func join() -> AgentEnd {
+    func join() -> AgentExit {
         inbox.wait { $0.end }
     }
 
     /// Works until it is to stop, or the disk fails; gives why, and who has seen nothing.
-    private func run(_ box: HandedOver<Core>) -> (end: AgentEnd, looks: [Look]) {
+    private func run(_ box: HandedOver<Core>) -> (end: AgentExit, queries: [Query]) {
         guard var core = box.take() else { return (.stopped, []) }
         var wake: Milliseconds?
-        var looks: [Look] = []
+        var queries: [Query] = []
         while true {
             let now = readClock().steady
             let pause = wake.map { wake in
@@ -108,30 +108,30 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
                 guard !inbox.isEmpty || inbox.isStopping else { return nil }
                 var taken = inbox
                 taken.inputs = inbox.inputs.takeTurn()
-                inbox.looks = []
+                inbox.queries = []
                 return taken
             }
             do throws(DatabaseError) {
-                looks = taken?.looks ?? []
+                queries = taken?.queries ?? []
                 try turn(&core, taken?.inputs ?? [], &wake)
-                while let look = looks.first {
-                    looks.removeFirst()
-                    try look.run(&core)
+                while let query = queries.first {
+                    queries.removeFirst()
+                    try query.run(&core)
                 }
             } catch {
-                return (.failed(error), looks)
+                return (.failed(error), queries)
             }
             if taken?.isStopping == true { return (.stopped, []) }
         }
     }
 
-    private func finish(_ end: AgentEnd, _ looks: [Look]) {
+    private func finish(_ end: AgentExit, _ queries: [Query]) {
         let late = inbox.update { inbox in
-            let late = inbox.looks
+            let late = inbox.queries
             inbox = Inbox(isStopping: true, end: end)
             return late
         }
-        for look in looks + late { look.fail(end) }
+        for query in queries + late { query.fail(end) }
         onEnd(end)
     }
 

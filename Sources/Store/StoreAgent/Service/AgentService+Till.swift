@@ -17,9 +17,9 @@ extension AgentService {
         prices: [ItemPrice] = [],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
+    ) async throws(AgentExit) -> TillAnswer {
         let sell = Sell(lines: here(lines), document: document)
-        return try await ask(TillRequest(id: id, command: .sell(sell), prices: prices))
+        return try await submit(TillRequest(id: id, command: .sell(sell), prices: prices))
     }
 
     /// Goods arrived.
@@ -27,16 +27,16 @@ extension AgentService {
         _ lines: [ItemLine],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
-        try await ask(.receive(Receive(lines: here(lines), document: document)), id)
+    ) async throws(AgentExit) -> TillAnswer {
+        try await submit(.receive(Receive(lines: here(lines), document: document)), id)
     }
 
     /// What was sold came back, here.
     package func returnGoods(
         _ command: ReturnGoods,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
-        try await ask(.returnGoods(command), id)
+    ) async throws(AgentExit) -> TillAnswer {
+        try await submit(.returnGoods(command), id)
     }
 
     /// A stock-take against the books that were shown; without them, against the agent's own now.
@@ -44,7 +44,7 @@ extension AgentService {
         _ lines: [(sku: SKU, counted: Quantity, book: Quantity?)],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
+    ) async throws(AgentExit) -> TillAnswer {
         let count = Count(
             lines: lines.map {
                 CountLine(
@@ -56,7 +56,7 @@ extension AgentService {
             },
             document: document
         )
-        return try await ask(
+        return try await submit(
             TillRequest(
                 id: id,
                 command: .count(count),
@@ -71,9 +71,9 @@ extension AgentService {
         reason: Reference?,
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
+    ) async throws(AgentExit) -> TillAnswer {
         let adjust = Adjust(lines: here(lines), reason: reason, document: document)
-        return try await ask(.adjust(adjust), id)
+        return try await submit(.adjust(adjust), id)
     }
 
     /// Goods are damaged or on hold; below zero: no longer.
@@ -82,9 +82,9 @@ extension AgentService {
         reason: Reference?,
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
-        let mark = MarkUnavailable(lines: here(lines), reason: reason, document: document)
-        return try await ask(.markUnavailable(mark), id)
+    ) async throws(AgentExit) -> TillAnswer {
+        let watermark = MarkUnavailable(lines: here(lines), reason: reason, document: document)
+        return try await submit(.markUnavailable(watermark), id)
     }
 
     /// Damaged goods are gone for good.
@@ -93,9 +93,9 @@ extension AgentService {
         reason: Reference?,
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
+    ) async throws(AgentExit) -> TillAnswer {
         let writeOff = WriteOff(lines: here(lines), reason: reason, document: document)
-        return try await ask(.writeOff(writeOff), id)
+        return try await submit(.writeOff(writeOff), id)
     }
 
     /// A reservation is picked up; no lines: all that is open here.
@@ -103,8 +103,8 @@ extension AgentService {
         _ reservation: ReservationID,
         _ lines: [ItemLine] = [],
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
-        try await ask(.fulfill(Fulfill(reservation: reservation, lines: here(lines))), id)
+    ) async throws(AgentExit) -> TillAnswer {
+        try await submit(.fulfill(Fulfill(reservation: reservation, lines: here(lines))), id)
     }
 
     /// Goods of a transfer left; no lines: all that hasn't.
@@ -113,9 +113,9 @@ extension AgentService {
         _ lines: [ItemLine] = [],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
+    ) async throws(AgentExit) -> TillAnswer {
         let ship = ShipTransfer(transfer: transfer, lines: lines, document: document)
-        return try await ask(.shipTransfer(ship), id)
+        return try await submit(.shipTransfer(ship), id)
     }
 
     /// Goods of a transfer arrived; no lines: all that is in transit, fit to be sold.
@@ -124,9 +124,9 @@ extension AgentService {
         _ lines: [ArrivalLine] = [],
         document: Reference? = nil,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
+    ) async throws(AgentExit) -> TillAnswer {
         let arrival = ReceiveTransfer(transfer: transfer, lines: lines, document: document)
-        return try await ask(.receiveTransfer(arrival), id)
+        return try await submit(.receiveTransfer(arrival), id)
     }
 
     /// What an item costs at the store; nil: what it costs everywhere.
@@ -134,16 +134,16 @@ extension AgentService {
         _ sku: SKU,
         _ price: Money?,
         id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
+    ) async throws(AgentExit) -> TillAnswer {
         let offer = SetOffer(sku: sku, location: location, price: price, fields: .price)
-        return try await ask(.setOffer(offer), id)
+        return try await submit(.setOffer(offer), id)
     }
 
-    private func ask(
+    private func submit(
         _ command: Command,
         _ id: RequestID
-    ) async throws(AgentEnd) -> TillAnswer {
-        try await ask(TillRequest(id: id, command: command))
+    ) async throws(AgentExit) -> TillAnswer {
+        try await submit(TillRequest(id: id, command: command))
     }
 
     private func here(_ lines: [ItemLine]) -> [StockLine] {

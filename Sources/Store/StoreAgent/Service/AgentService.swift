@@ -12,8 +12,8 @@ package final class AgentService<Codec: FactCodec>: Sendable {
 
     package let location: LocationID
     private let loop: AgentLoop<Codec>
-    let centre: any StoreCentre
-    private let tills: TillDesk
+    let cluster: any ClusterConnection
+    private let tills: PendingTillReplies
     private let effects: AsyncStream<AgentEffect>
     private let feed = Mutex<UInt64>(0)
     /// How often it is looked which cluster it is that answers.
@@ -33,7 +33,7 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     package init(
         rows: sending SQLiteAgentRows,
         codec: Codec,
-        centre: any StoreCentre,
+        cluster: any ClusterConnection,
         settings: AgentSettings,
         takesOver: Bool = false,
         findEvery: Duration = .seconds(5)
@@ -48,10 +48,10 @@ package final class AgentService<Codec: FactCodec>: Sendable {
             clock: AgentClock.read()
         )
         location = core.head.location
-        self.centre = centre
+        self.cluster = cluster
         self.findEvery = findEvery
         let (effects, sink) = AsyncStream<AgentEffect>.makeStream()
-        let tills = TillDesk()
+        let tills = PendingTillReplies()
         self.effects = effects
         self.tills = tills
         loop = AgentLoop(
@@ -74,14 +74,14 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     /// Talks with the cluster until the task is cancelled, or the disk fails; to be called once.
     ///
     /// - Throws: The disk's failure.
-    package func serve() async throws(AgentEnd) {
+    package func serve() async throws(AgentExit) {
         await withTaskCancellationHandler {
             await withDiscardingTaskGroup { group in
                 group.addTask { await self.keepFinding() }
                 var following: Task<Void, Never>?
                 for await effect in effects {
                     switch effect {
-                    case .call(let call): group.addTask { await self.carry(call) }
+                    case .call(let call): group.addTask { await self.send(call) }
                     case .follow(after: let position):
                         let number = feed.withLock { number in
                             number += 1
@@ -92,7 +92,7 @@ package final class AgentService<Codec: FactCodec>: Sendable {
                         let task = Task { await self.follow(after: position, number) }
                         following = task
                         group.addTask { await task.value }
-                    case .redial: group.addTask { await self.centre.redial() }
+                    case .redial: group.addTask { await self.cluster.redial() }
                     case .answer, .wake: break
                     }
                 }
@@ -110,18 +110,18 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     /// Ends the agent: `serve` returns.
     package func stop() { loop.stop() }
 
-    private func carry(_ call: CentreCall) async {
-        let answer = await centre.answer(call)
+    private func send(_ call: ClusterCall) async {
+        let answer = await cluster.answer(call)
         loop.post(.answered(call: call.id, answer))
     }
 
     private func follow(after position: Position, _ number: UInt64) async {
-        let told = Mutex(position)
-        let loss = await centre.follow(after: position) { rows, through in
+        let reported = Mutex(position)
+        let loss = await cluster.follow(after: position) { rows, through in
             guard self.feed.withLock({ $0 }) == number else { return false }
-            let after = told.withLock { told in
-                defer { told = through }
-                return told
+            let after = reported.withLock { reported in
+                defer { reported = through }
+                return reported
             }
             return self.loop.post(.changes(rows, after: after, through: through)) == .taken
         }
@@ -133,7 +133,7 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     private func keepFinding() async {
         while !Task.isCancelled {
             do {
-                loop.post(.connected(to: try await centre.find()))
+                loop.post(.connected(to: try await cluster.find()))
             } catch {
                 loop.post(.disconnected)
             }
@@ -150,19 +150,19 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     /// - Parameter request: With its id: the same one again gets the same answer.
     /// - Returns: What the till is told, once that is on the disk.
     /// - Throws: That the agent has ended; nobody knows then whether it was done.
-    package func ask(_ request: TillRequest) async throws(AgentEnd) -> TillAnswer {
+    package func submit(_ request: TillRequest) async throws(AgentExit) -> TillAnswer {
         let result = await withCheckedContinuation { waiter in
-            ask(request) { waiter.resume(returning: $0) }
+            submit(request) { waiter.resume(returning: $0) }
         }
         return try result.get()
     }
 
     /// The same without waiting, so that the requests of one caller keep their order.
-    func ask(
+    func submit(
         _ request: TillRequest,
-        tell: @escaping @Sendable (Result<TillAnswer, AgentEnd>) -> Void
+        reply: @escaping @Sendable (Result<TillAnswer, AgentExit>) -> Void
     ) {
-        guard let ticket = tills.open(tell) else { return }
+        guard let ticket = tills.open(reply) else { return }
         switch loop.post(.till(ticket: ticket, request)) {
         case .taken: break
         case .full: tills.answer(ticket, .unavailable(.tooManyWaiting))
@@ -174,13 +174,13 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     package func describe(_ location: Location) { loop.post(.described(location)) }
 
     /// Looks at the core, between two commits.
-    func look<Value: Sendable>(
+    func query<Value: Sendable>(
         _ body: @escaping @Sendable (inout Core) throws(DatabaseError) -> Value
-    ) async throws(AgentEnd) -> Value {
+    ) async throws(AgentExit) -> Value {
         let result = await withCheckedContinuation {
-            (continuation: CheckedContinuation<Result<Value, AgentEnd>, Never>) in
+            (continuation: CheckedContinuation<Result<Value, AgentExit>, Never>) in
             loop.post(
-                AgentLoop<Codec>.Look(
+                AgentLoop<Codec>.Query(
                     run: { core throws(DatabaseError) in
                         do throws(DatabaseError) {
                             continuation.resume(returning: .success(try body(&core)))
@@ -197,38 +197,38 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     }
 
     /// Takes a look for each step, so that whatever has come meanwhile goes between them.
-    func walk<Value>(
+    func scan<Value>(
         from value: Value,
         by step:
-            @escaping @Sendable (inout Core, inout AgentWalk<Value>) throws(DatabaseError) -> Void
-    ) async throws(AgentEnd) -> Value {
-        var walk = AgentWalk(from: value)
-        while !walk.isDone {
-            walk = try await look { [walk] core throws(DatabaseError) in
-                var walk = walk
-                try step(&core, &walk)
-                return walk
+            @escaping @Sendable (inout Core, inout AgentScan<Value>) throws(DatabaseError) -> Void
+    ) async throws(AgentExit) -> Value {
+        var scan = AgentScan(from: value)
+        while !scan.isDone {
+            scan = try await query { [scan] core throws(DatabaseError) in
+                var scan = scan
+                try step(&core, &scan)
+                return scan
             }
         }
-        return walk.value
+        return scan.value
     }
 }
 
 /// Tills that wait for their answers.
-private final class TillDesk: Sendable {
-    typealias Waiter = @Sendable (Result<TillAnswer, AgentEnd>) -> Void
+private final class PendingTillReplies: Sendable {
+    typealias Waiter = @Sendable (Result<TillAnswer, AgentExit>) -> Void
 
     private struct State: Sendable {
         var last: UInt64 = 0
         var waiting: [UInt64: Waiter] = [:]
-        var end: AgentEnd?
+        var end: AgentExit?
     }
 
     private let state = Mutex(State())
 
     /// A ticket for a till; nil: it was told that the agent has ended.
     func open(_ waiter: @escaping Waiter) -> UInt64? {
-        let (ticket, end) = state.withLock { state -> (UInt64, AgentEnd?) in
+        let (ticket, end) = state.withLock { state -> (UInt64, AgentExit?) in
             state.last += 1
             if state.end == nil { state.waiting[state.last] = waiter }
             return (state.last, state.end)
@@ -244,7 +244,7 @@ private final class TillDesk: Sendable {
     }
 
     /// Nobody is answered any more.
-    func close(_ end: AgentEnd) {
+    func close(_ end: AgentExit) {
         let waiting = state.withLock { state in
             state.end = end
             defer { state.waiting = [:] }

@@ -79,7 +79,7 @@ extension ScriptCluster {
         let match = madeUp.number(.match).map { LogIndex($0) }
         if madeUp.flag(.ok) ?? (match != nil) {
             let room = UInt64(Limits().unsettledBytesMax)
-            return .accepted(match: match ?? 0, room: room, applied: match ?? 0)
+            return .accepted(match: match ?? 0, freeBytes: room, applied: match ?? 0)
         }
         let peer = receiver.core.peerStatuses.first { $0.id == sender }
         let hint = match.map { index in

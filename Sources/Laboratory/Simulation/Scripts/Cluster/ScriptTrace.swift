@@ -23,7 +23,7 @@ enum ScriptTrace {
         case .applied(let index): "applied through=\(index)"
         case .applyBlocked(let isBlocked): "apply-blocked=\(isBlocked)"
         case .stateLost: "state-lost"
-        case .stateWanted(let peer): "state-wanted peer=\(peer)"
+        case .snapshotWanted(let peer): "state-wanted peer=\(peer)"
         case .leaderLate(let isLate): "leader-late=\(isLate)"
         case .othersBusy(let ticks): "others-busy ticks=\(ticks)"
         case .compacted(let index): "compacted through=\(index)"

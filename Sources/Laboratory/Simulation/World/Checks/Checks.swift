@@ -67,7 +67,7 @@ struct Checks {
     /// A node found its log again.
     ///
     /// - Returns: How many writes were lost that had been issued and never reported as durable.
-    mutating func recovered(_ node: SimulatedNode, _ log: LogStore) throws(Violation) -> Int {
+    mutating func recovered(_ node: SimulatedNode, _ log: LogStorage) throws(Violation) -> Int {
         let found = log.recovered
         var hash = committed.trail.hash(at: found.base.index)
         do {

@@ -34,7 +34,7 @@ final class SimulatedNode {
     var heldBack: [WorldEvent] = []
 
     // The log's writer.
-    var log: LogStore?
+    var log: LogStorage?
     var commands: [LogCommand] = []
     /// The first command that is not written.
     var nextCommand = 0

@@ -67,7 +67,7 @@ enum TraceText {
     private static func words(for message: PeerMessage) -> String {
         switch message {
         case .clockQuery: "asks for the time"
-        case .stateWanted(let index): "wants a state that has \(index)"
+        case .snapshotWanted(let index): "wants a state that has \(index)"
         case .clockReply(_, let wall): "shows the time \(wall)"
         case .forward(let id, let entry): "forwards request \(id), \(entry.count) bytes"
         case .forwardReply(let id, let result): "request \(id): \(words(for: result))"

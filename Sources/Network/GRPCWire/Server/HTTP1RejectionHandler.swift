@@ -1,0 +1,40 @@
+import NIOCore
+
+/// Tells browsers and curl where they are, who have come to a port for gRPC.
+///
+/// What the server says first waits for the client's first bytes: HTTP/1 has no place for it. Then this handler is gone.
+final class HTTP1RejectionHandler: ChannelInboundHandler, RemovableChannelHandler {
+    typealias InboundIn = ByteBuffer
+    typealias OutboundOut = ByteBuffer
+
+    private static let methods = ["GET ", "HEAD", "POST", "PUT ", "PATC", "DELE", "OPTI"]
+    private static let message =
+        "This port speaks gRPC. Browsers and curl go to the node's HTTP address (--http-address).\n"
+
+    private let coalescer: OutboundCoalescer
+
+    init(holding coalescer: OutboundCoalescer) {
+        self.coalescer = coalescer
+        coalescer.isHeld = true
+    }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        let beginning = unwrapInboundIn(data).readableBytesView.prefix(4)
+        guard Self.methods.contains(where: { beginning.elementsEqual($0.utf8) }) else {
+            coalescer.isHeld = false
+            context.fireChannelRead(data)
+            context.pipeline.syncOperations.removeHandler(context: context, promise: nil)
+            return
+        }
+        let answer = """
+            HTTP/1.1 400 Bad Request\r
+            content-type: text/plain; charset=utf-8\r
+            content-length: \(Self.message.utf8.count)\r
+            connection: close\r
+            \r
+            \(Self.message)
+            """
+        context.writeAndFlush(wrapOutboundOut(ByteBuffer(string: answer)), promise: nil)
+        context.close(promise: nil)
+    }
+}

@@ -1,0 +1,34 @@
+package import NIOCore
+import Synchronization
+
+/// A connection as ``ConnectionLimiter`` sees it: at work, or idle since some time; confined to its event loop.
+package final class TrackedConnection {
+    /// Since when it is idle, for any thread to read.
+    final class IdleSince: Sendable {
+        private let nanoseconds = Atomic<UInt64>(0)
+
+        /// The distant future while it is at work.
+        var since: NIODeadline {
+            get { .uptimeNanoseconds(nanoseconds.load(ordering: .relaxed)) }
+            set { nanoseconds.store(newValue.uptimeNanoseconds, ordering: .relaxed) }
+        }
+    }
+
+    package let channel: any Channel
+    let idleSince = IdleSince()
+
+    /// Between the head of a request and the end of its answer.
+    package var isServingRequest = false { didSet { changed() } }
+    /// Its ``BufferShare`` isn't empty.
+    var hasBufferedBytes = false { didSet { changed() } }
+
+    /// Idle from now on: who never says a word is so from the start.
+    package init(_ channel: any Channel) {
+        self.channel = channel
+        changed()
+    }
+
+    package var isIdle: Bool { !isServingRequest && !hasBufferedBytes }
+
+    private func changed() { idleSince.since = isIdle ? channel.eventLoop.now : .distantFuture }
+}

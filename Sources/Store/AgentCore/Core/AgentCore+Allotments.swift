@@ -1,0 +1,181 @@
+import Ledger
+
+/// Keeping rights between the marks: asking for more below the low one, giving back above the high one.
+extension AgentCore {
+    private static var linesMax: Int { LedgerLimits.factLinesMax }
+
+    /// Returns what the ledger has recalled.
+    ///
+    /// A customer is waiting, so this doesn't queue behind grants or reviews.
+    mutating func answerRecalls() throws(Rows.Failure) {
+        guard !review.recalls.isEmpty, head.allotmentsUnknownThrough == nil, trouble == nil else {
+            return
+        }
+        if settings.has(.ignoresRecalls) { review.recalls = [:] }
+        var given: [StockLine] = []
+        for (sku, wanted) in review.recalls.sorted(by: { $0.key < $1.key }) {
+            let quantity = min(wanted, try allotment(sku).open, LedgerLimits.quantityMax)
+            if quantity > 0 {
+                given.append(StockLine(sku: sku, location: head.location, quantity: quantity))
+            }
+            review.delayRefill(of: sku, until: clock.steady + settings.refillDelay)
+        }
+        review.recalls = [:]
+        for start in stride(from: 0, to: given.count, by: Self.linesMax) {
+            let lines = Array(given[start...].prefix(Self.linesMax))
+            try giveBack(lines, keepingThem: settings.has(.keepsRecalledUnits))
+        }
+    }
+
+    /// One request at a time: what tills wait for first, then what is low.
+    mutating func rebalanceAllotments() throws(Rows.Failure) {
+        guard mayReview else { return }
+        review.endRefillDelays(at: clock.steady)
+        if !waiting.isEmpty { try requestGrantForWaiting() }
+        guard !link.isGranting else { return }
+        try refillReview()
+        guard !review.isEmpty else { return }
+        var requested: [ItemLine] = []
+        var given: [StockLine] = []
+        for sku in review.take(Self.linesMax) {
+            let open = try allotment(sku).open
+            let (low, high) = watermarks(sku)
+            let excess = min(open - min(high, try allotmentToKeep(sku)), LedgerLimits.quantityMax)
+            if excess > 0 {
+                given.append(
+                    StockLine(sku: sku, location: head.location, quantity: excess)
+                )
+            } else if open < low, try level(sku).available > 0,
+                !review.isRefillDelayed(sku), !review.isDry(sku, at: clock.steady),
+                try unsellable(sku) == nil
+            {
+                requested.append(ItemLine(sku: sku, quantity: high - open))
+            }
+        }
+        try giveBack(given)
+        requestGrant(requested)
+    }
+
+    /// The most that the agent should hold of an item, whatever the demand.
+    private mutating func allotmentToKeep(_ sku: SKU) throws(Rows.Failure) -> Quantity {
+        let usable = try usableAllotment(sku)
+        // A copy that lacks the last grant may also lack the stock that justified it.
+        guard try level(sku).allotted >= allotment(sku).open + pending.used(sku, in: head.epoch)
+        else { return usable }
+        return max(0, min(usable, storeSettings.allotmentMax(onHand: try ownOnHand(sku))))
+    }
+
+    private mutating func giveBack(
+        _ lines: [StockLine],
+        keepingThem: Bool = false
+    ) throws(Rows.Failure) {
+        guard !lines.isEmpty else { return }
+        let plan = FactPlan(
+            command: .returnAllotment(ReturnAllotment(lines: lines)),
+            lines: lines.map {
+                FactPlan.Line(
+                    sku: $0.sku,
+                    quantity: $0.quantity,
+                    allotmentUsed: keepingThem ? 0 : $0.quantity
+                )
+            }
+        )
+        try recordFact(plan, for: nil)
+    }
+
+    private mutating func requestGrant(_ lines: [ItemLine]) {
+        guard !lines.isEmpty else { return }
+        let command = GrantAllotment(
+            location: head.location,
+            epoch: head.epoch,
+            lines: lines.map {
+                ItemLine(sku: $0.sku, quantity: min($0.quantity, LedgerLimits.quantityMax))
+            }
+        )
+        let request = Request(
+            id: mintRequest(),
+            actor: Actor(unchecked: head.location.text),
+            command: .grantAllotment(command)
+        )
+        counts.grants += 1
+        call(.grant(lines.map(\.sku)), .command(request))
+    }
+
+    /// Asks for what is missing to those who wait, and for the usual stock beyond it.
+    private mutating func requestGrantForWaiting() throws(Rows.Failure) {
+        let candidates = waiting
+        waiting = []
+        // Rights may have come since by another way.
+        for sale in candidates { try attempt(sale, .first) }
+        guard !waiting.isEmpty else { return }
+        var wanted: [(sku: SKU, quantity: Quantity)] = []
+        var indexes: [SKU: Int] = [:]
+        var included: [Int] = []
+        for index in waiting.indices {
+            guard case .accept(let plan) = try plan(waiting[index].request) else { continue }
+            let lines = plan.lines.map { (sku: $0.sku, quantity: $0.quantity) }
+            let new = lines.count { indexes[$0.sku] == nil }
+            guard wanted.count + new <= Self.linesMax else { break }
+            for (sku, quantity) in lines {
+                guard let slot = indexes[sku] else {
+                    indexes[sku] = wanted.count
+                    wanted.append((sku, quantity))
+                    continue
+                }
+                let sum = wanted[slot].quantity + quantity
+                wanted[slot].quantity = min(sum, LedgerLimits.quantityMax)
+            }
+            included.append(index)
+        }
+        var lines: [ItemLine] = []
+        for (sku, quantity) in wanted {
+            let open = try usableAllotment(sku)
+            guard open < quantity else { continue }
+            let refill = review.isRefillDelayed(sku) ? 0 : watermarks(sku).high
+            lines.append(ItemLine(sku: sku, quantity: quantity - open + refill))
+        }
+        requestGrant(lines)
+        guard let call = link.calls.last, link.isGranting else { return }
+        for index in included { waiting[index].grantCall = call.id }
+    }
+
+    mutating func granted(
+        _ outcome: Outcome,
+        _ skus: [SKU],
+        _ call: UInt64
+    ) throws(Rows.Failure) {
+        let dryUntil = clock.steady + settings.emptyGrantDelay
+        switch outcome {
+        case .allotments(let epoch, let views) where epoch == head.epoch:
+            for view in views { try raise(view) }
+            let given = Set(views.map(\.sku))
+            for sku in skus where !given.contains(sku) { review.note(dry: sku, until: dryUntil) }
+        case .refused(.staleEpoch), .refused(.storeNotRegistered): return renew()
+        case .refused(.storeFrozen): return try freeze(.storeFrozen)
+        case .refused(.itemArchived(let sku)), .refused(.itemNotFound(let sku)):
+            // The others may be had without it.
+            review.note(dry: sku, until: clock.steady + settings.reviewEvery)
+            for other in skus where other != sku { review.add(other) }
+        default: for sku in skus { review.note(dry: sku, until: dryUntil) }
+        }
+        let decided = waiting.filter { $0.grantCall == call }
+        waiting.removeAll { $0.grantCall == call }
+        for sale in decided { try attempt(sale, .granted) }
+    }
+
+    /// From time to time every item of the copy is looked at, a page at a time.
+    private mutating func refillReview() throws(Rows.Failure) {
+        if !review.isReviewing, review.nextReview <= clock.steady {
+            review.isReviewing = true
+            review.cursor = nil
+        }
+        guard review.isReviewing, review.isEmpty else { return }
+        try flush()
+        let page = try staged.records(.level, after: review.cursor, limit: Self.linesMax)
+        for entry in page { review.add(SKU(unchecked: entry.name)) }
+        review.cursor = page.last?.name
+        guard page.isEmpty else { return }
+        review.isReviewing = false
+        review.nextReview = clock.steady + settings.reviewEvery
+    }
+}

@@ -1,0 +1,250 @@
+import Ledger
+
+/// The copy of the location: made from pages, kept by the feed.
+///
+/// A copy is made beside the old one: the pages first, each at a position of its own, then the feed
+/// from before the first page until it is past the last. Whatever changed in between is in the feed,
+/// so then all rows are as of one position, and it is known which own facts are in them.
+///
+/// Tills wait while its rows take the places of the old ones, so it has only those that differ.
+extension AgentCore {
+    /// Asks for the next page.
+    mutating func pumpMirror() throws(Rows.Failure) {
+        guard let session, let table = session.table, !link.has({ $0 == .page }) else { return }
+        call(.page, .page(table, token: session.token, atLeast: session.base))
+    }
+
+    mutating func take(_ page: MirrorPage) throws(Rows.Failure) {
+        guard var session, let table = session.table else { return }
+        try stage(page.rows, &session)
+        session.through = max(session.through, page.position)
+        session.token = page.nextToken
+        if page.nextToken == nil { session.table = MirrorTable(rawValue: table.rawValue + 1) }
+        let isComplete = session.table == nil
+        self.session = session
+        guard isComplete else { return }
+        link.isFollowing = true
+        effects.append(.follow(after: session.base))
+        if session.through <= session.position { try promote() }
+    }
+
+    private mutating func stage(
+        _ rows: MirrorPage.Rows,
+        _ session: inout MirrorSync
+    ) throws(Rows.Failure) {
+        switch rows {
+        case .items(let items):
+            for item in items { try stage(.item(item), .nextItem, item.sku.text, session) }
+        case .offers(let offers):
+            for offer in offers { try stage(.offer(offer), .nextOffer, offer.sku.text, session) }
+        case .levels(let views):
+            for view in views {
+                try stage(.level(view.level.buckets), .nextLevel, view.sku.text, session)
+            }
+        case .reservations(let reservations):
+            for found in reservations {
+                try stage(.reservation(found), .nextReservation, found.id.text, session)
+            }
+        case .transfers(let transfers):
+            for found in transfers {
+                try stage(.transfer(found), .nextTransfer, found.id.text, session)
+            }
+        case .allotments(let views):
+            for view in views where view.allotment.epoch == head.epoch {
+                if session.isOfRestoredLedger {
+                    set(view.allotment, view.sku)
+                } else {
+                    try raise(view)
+                }
+                session.recalls[view.sku] = view.allotment.recalled
+            }
+        }
+    }
+
+    /// Keeps a row of a page, unless the old copy's is the same and stays.
+    private mutating func stage(
+        _ record: AgentRecord,
+        _ kind: AgentKey.Kind,
+        _ name: String,
+        _ session: MirrorSync
+    ) throws(Rows.Failure) {
+        if let old = kind.promoted, !session.dropped.contains(old),
+            try staged.record(AgentKey(old, name)) == record
+        {
+            return
+        }
+        staged.set(record, AgentKey(kind, name))
+    }
+
+    /// Hears of rights: they only rise within an epoch, so late and repeated words change nothing.
+    mutating func raise(_ view: AllotmentView) throws(Rows.Failure) {
+        guard view.allotment.epoch == head.epoch else { return }
+        var allotment = try allotment(view.sku)
+        guard view.allotment.granted > allotment.granted else { return }
+        allotment.granted = view.allotment.granted
+        set(allotment, view.sku)
+        review.add(view.sku)
+    }
+
+    /// Takes what the feed told; the feed is where the copy is, or the copy is made anew.
+    mutating func take(
+        _ rows: [FeedRow],
+        after: Position,
+        through: Position
+    ) throws(Rows.Failure) {
+        guard head.frozen == nil, link.isFollowing else { return }
+        let position: Position
+        if let session {
+            position = session.position
+        } else {
+            guard let mirror = head.mirror else { return }
+            position = mirror.position
+        }
+        guard through > position else { return }
+        guard after <= position else { return lose(.compacted) }
+        disagrees = false
+        for row in rows where row.position > position {
+            try apply(row)
+            guard head.frozen == nil else { return }
+        }
+        if session != nil {
+            session?.position = through
+            if let session, session.table == nil, session.through <= through { try promote() }
+        } else {
+            head.mirror?.position = through
+        }
+        if disagrees { renew() }
+    }
+
+    /// The feed has ended: it is followed again, or the location copied anew.
+    mutating func lose(_ loss: FeedLoss) {
+        if loss == .compacted {
+            needsResync = true
+            session = nil
+        }
+        if link.isUp { renew() }
+    }
+
+    /// The copy is complete.
+    private mutating func promote() throws(Rows.Failure) {
+        guard let session else { return }
+        head.mirror = AgentHead.Mirror(position: session.position, known: session.known)
+        head.allotmentsUnknownThrough = nil
+        staged.clear(session.dropped)
+        staged.promote()
+        try flush()
+        self.session = nil
+        needsResync = false
+        pending.drop(through: session.known)
+        for (sku, quantity) in session.recalls.sorted(by: { $0.key < $1.key }) {
+            recall(quantity, of: sku)
+        }
+        review.nextReview = clock.steady
+        link.reportSoon()
+    }
+
+    /// What isn't on its way back already is to be given back.
+    private mutating func recall(_ quantity: Quantity, of sku: SKU) {
+        let wanted = quantity - pending.givenBack(sku)
+        review.recalls[sku] = wanted > 0 ? wanted : nil
+    }
+
+    private mutating func apply(_ row: FeedRow) throws(Rows.Failure) {
+        let isNext = session != nil
+        head.lastSeenTime = laterOfLastSeen(row.logTime)
+        if let mark = row.fact, mark.epoch >= head.firstEpoch {
+            if mark.epoch > head.epoch {
+                disagrees = true
+            } else if mark.sequence > head.sequence {
+                return try freeze(.oldCopy)
+            } else {
+                know(mark.sequence)
+            }
+        }
+        for view in row.levels {
+            if row.isCount, row.fact == nil, !isNext { try followCount(view) }
+            staged.set(
+                .level(view.level.buckets),
+                AgentKey(isNext ? .nextLevel : .level, view.sku.text)
+            )
+            if !isNext { review.add(view.sku) }
+        }
+        // Until the ledger knows that all earlier sales have arrived, it can't order later ones against the count.
+        if row.isCount, row.fact == nil { link.reportSoon() }
+        if let store = row.store { take(store.settings) }
+        if let sku = row.editedItem { note(edited: sku, at: row.position) }
+        if let offer = row.offer { try take(offer, isNext ? .nextOffer : .offer) }
+        if let found = row.reservation { try take(found, isNext) }
+        if let found = row.transfer { try take(found, isNext) }
+        if let store = row.store, store.instance != head.instance || store.epoch > head.epoch {
+            disagrees = true
+        }
+        guard let allotments = row.allotments else { return }
+        if allotments.epoch > head.epoch { disagrees = true }
+        for view in allotments.views where allotments.epoch == head.epoch {
+            try raise(view)
+            guard allotments.isRecall else { continue }
+            if isNext {
+                session?.recalls[view.sku] = view.allotment.recalled
+            } else {
+                recall(view.allotment.recalled, of: view.sku)
+            }
+        }
+    }
+
+    mutating func take(_ settings: StoreSettings) {
+        if settings.onlineShare != storeSettings.onlineShare { review.nextReview = clock.steady }
+        storeSettings = settings
+    }
+
+    /// Own facts up to this one are in the levels that the feed tells of.
+    private mutating func know(_ sequence: UInt64) {
+        if session != nil {
+            let known = session?.known ?? 0
+            session?.known = max(known, sequence)
+        } else if let known = head.mirror?.known, sequence > known {
+            head.mirror?.known = sequence
+            pending.drop(through: sequence)
+        }
+    }
+
+    mutating func take(_ offer: Offer, _ kind: AgentKey.Kind) throws(Rows.Failure) {
+        let key = AgentKey(kind, offer.sku.text)
+        if case .offer(let known)? = try staged.record(key), known.version >= offer.version {
+            return
+        }
+        staged.set(.offer(offer), key)
+    }
+
+    private mutating func take(
+        _ found: Reservation,
+        _ isNext: Bool
+    ) throws(Rows.Failure) {
+        let key = AgentKey(isNext ? .nextReservation : .reservation, found.id.text)
+        if case .reservation(let known)? = try staged.record(key),
+            known.version >= found.version
+        {
+            return
+        }
+        let isOpen = found.state == .held || found.state == .confirmed
+        let isHere = found.lines.contains { $0.location == head.location && $0.open > 0 }
+        staged.set(isOpen && isHere ? .reservation(found) : nil, key)
+    }
+
+    private mutating func take(_ found: Transfer, _ isNext: Bool) throws(Rows.Failure) {
+        let key = AgentKey(isNext ? .nextTransfer : .transfer, found.id.text)
+        if case .transfer(let known)? = try staged.record(key), known.version >= found.version {
+            return
+        }
+        staged.set(found.isOpen ? .transfer(found) : nil, key)
+    }
+}
+
+extension StockLevel {
+    /// All that the feed tells of a level, and all that an agent needs of it.
+    fileprivate var buckets: StockLevel {
+        var level = self
+        (level.safetyStock, level.backorderLimit, level.version) = (0, 0, 0)
+        return level
+    }
+}

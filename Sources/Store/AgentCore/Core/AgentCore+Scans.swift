@@ -1,0 +1,74 @@
+package import Ledger
+
+/// A read of more rows than a sale should wait for: it is made in steps, and tills are answered between them.
+package struct AgentScan<Value: Sendable>: Sendable {
+    /// What the steps so far have found.
+    package fileprivate(set) var value: Value
+    package fileprivate(set) var isDone = false
+    /// The name of the last row that it has seen.
+    fileprivate var after: String?
+    /// The last fact at its first step.
+    fileprivate var sequence: UInt64?
+
+    package init(from value: Value) { self.value = value }
+
+    /// Without a name there are no further rows.
+    fileprivate mutating func advance(after name: String?) {
+        after = name
+        isDone = name == nil
+    }
+}
+
+/// The steps of walks; each reads for a few milliseconds at most.
+extension AgentCore {
+    package static var titlesPerStep: Int { 2_000 }
+    package static var allotmentsPerStep: Int { 500 }
+    package static var receiptsPerStep: Int { 64 }
+
+    /// Items by words of their title, or the beginning of their SKU; a code finds its item alone.
+    package mutating func findItems(
+        matching text: String,
+        limit: Int,
+        _ scan: inout AgentScan<[AgentStock]>
+    ) throws(Rows.Failure) {
+        try flush()
+        let found =
+            if scan.after == nil, let item = try staged.item(withCode: ItemCode(text)) {
+                AgentSearch.Found(items: [item], last: nil)
+            } else {
+                try staged.items(
+                    matching: text,
+                    after: scan.after,
+                    among: Self.titlesPerStep,
+                    limit: limit - scan.value.count
+                )
+            }
+        for item in found.items { scan.value.append(try stock(of: item)) }
+        scan.advance(after: found.last)
+    }
+
+    /// Units that may be sold without asking, of all items.
+    package mutating func addOpenUnits(_ scan: inout AgentScan<Quantity>) throws(Rows.Failure) {
+        try flush()
+        let page = try staged.records(.allotment, after: scan.after, limit: Self.allotmentsPerStep)
+        for entry in page { scan.value += usableAllotment(in: entry.record) }
+        scan.advance(after: page.last?.name)
+    }
+
+    /// The receipts that a day, YYMMDD, had when the walk began.
+    package mutating func addTakings(
+        of day: String,
+        _ scan: inout AgentScan<Takings>
+    ) throws(Rows.Failure) {
+        try flush()
+        let (prefix, last) = (receiptPrefix(of: day), scan.sequence ?? head.sequence)
+        let page =
+            try staged.records(.receipt, after: scan.after ?? prefix, limit: Self.receiptsPerStep)
+            .prefix { $0.name.hasPrefix(prefix) }
+        for case .number(let sequence) in page.map(\.record) where sequence <= last {
+            if let receipt = try receipt(at: sequence) { scan.value.add(receipt) }
+        }
+        scan.sequence = last
+        scan.advance(after: page.last?.name)
+    }
+}

@@ -1,0 +1,29 @@
+import LedgerAPI
+import LedgerClient
+import Synchronization
+
+/// How many rows an agent asks for at once: facts and tills wait behind them for as long as they take the line.
+final class AdaptivePageSize: Sendable {
+    private let portion: Mutex<Portion>
+
+    init(_ bounds: ClosedRange<Int>, timeout: Duration) {
+        portion = Mutex(Portion(bounds, in: .seconds(1), timeout: timeout))
+    }
+
+    /// Makes a call for so many rows, and learns from its time; nothing from one that had hardly any.
+    func call<Value>(
+        _ request: (Int) async throws(EstoqueError) -> (Value, isFull: Bool)
+    ) async throws(EstoqueError) -> Value {
+        let rows = portion.withLock { $0.rows }
+        let startedAt = ContinuousClock.now
+        func noteTime() { portion.withLock { $0.note(rows, took: .now - startedAt) } }
+        do {
+            let (value, isFull) = try await request(rows)
+            if isFull { noteTime() }
+            return value
+        } catch {
+            if error.code == .deadlineExceeded { noteTime() }
+            throw error
+        }
+    }
+}

@@ -1,0 +1,287 @@
+package import AgentCore
+package import Ledger
+import LedgerAPI
+package import LedgerClient
+import Synchronization
+
+/// The cluster behind a client of its own, which is made anew when the connection is torn down.
+package final class GRPCClusterConnection: ClusterConnection {
+    private static let feedSilenceTimeout = Duration.seconds(30)
+    private let makeClient: @Sendable () -> EstoqueClient
+    private let current: Mutex<EstoqueClient>
+    private let known = Mutex(KnownCluster())
+    private let failure = Mutex<String?>(nil)
+    private let pages: AdaptivePageSize
+    private let edits: AdaptivePageSize
+    private let location: LocationID
+    private let timeout: Duration
+    private let binding: LedgerBinding?
+
+    /// A way to the cluster for the agent of a location.
+    ///
+    /// - Parameters:
+    ///   - location: The store.
+    ///   - timeout: After so long a call is given up; less than what the agent's core waits.
+    ///   - binding: Keeps the agent away from any ledger but its own.
+    ///   - makeClient: Makes a client that speaks for the agent.
+    package init(
+        at location: LocationID,
+        timeout: Duration = .seconds(8),
+        binding: LedgerBinding? = nil,
+        makeClient: @escaping @Sendable () -> EstoqueClient
+    ) {
+        self.makeClient = makeClient
+        current = Mutex(makeClient())
+        self.location = location
+        self.timeout = timeout
+        self.binding = binding
+        pages = AdaptivePageSize(64...500, timeout: timeout)
+        edits = AdaptivePageSize(16...ClusterCall.itemsMax, timeout: timeout)
+    }
+
+    private var client: EstoqueClient { current.withLock { $0 } }
+
+    package var lastFailure: String? { failure.withLock { $0 } }
+
+    /// Closes the connections.
+    package func close() async { await client.close() }
+
+    /// Sends a request of a till that only the cluster can answer, over the agent's own connection.
+    package func send(
+        _ request: Request,
+        timeout: Duration
+    ) async throws(EstoqueError) -> Answer {
+        try await client.send(request, timeout: timeout)
+    }
+
+    /// Who may do anything at the store.
+    package func access() async throws(EstoqueError) -> [AccessGrant] {
+        try await client.storeAccess(at: location, timeout: timeout)
+    }
+
+    /// What the catalogue says of the store.
+    package func shop() async throws(EstoqueError) -> Location {
+        try await client.location(location, timeout: timeout).value
+    }
+
+    /// Asks the leader which cluster it leads, unless that is known.
+    package func find() async throws -> Reference? {
+        let (id, doubts) = known.withLock { ($0.id, $0.doubts) }
+        if let id { return id }
+        let found: Reference?
+        do {
+            let status = try await client.leaderStatus(timeout: timeout)
+            try binding?.check(status.ledgerID)
+            found = Reference(status.clusterID)
+        } catch {
+            failure.withLock { $0 = "\(error)" }
+            throw error
+        }
+        known.withLock { $0.learn(found, requestedAt: doubts) }
+        return found
+    }
+
+    /// Carries a call to the cluster.
+    package func answer(_ call: ClusterCall) async -> ClusterAnswer {
+        // A ledger takes facts only from a registered agent, so this is the one way into another ledger.
+        if binding != nil, case .command(let request) = call.payload,
+            case .registerStore = request.command
+        {
+            known.withLock { $0.doubt() }
+            do { _ = try await find() } catch { return .failed }
+        }
+        do throws(EstoqueError) {
+            let answer = try await perform(call.payload)
+            note(nil)
+            return answer
+        } catch {
+            known.withLock { $0.doubt() }
+            note(error.refused == nil ? error : nil)
+            return error.refused.map { .applied($0) } ?? .failed
+        }
+    }
+
+    private func note(_ error: EstoqueError?) { failure.withLock { $0 = error?.description } }
+
+    private func perform(_ payload: ClusterCall.Payload) async throws(EstoqueError) -> ClusterAnswer
+    {
+        switch payload {
+        case .command(let request): .applied(try await client.send(request, timeout: timeout))
+        case .submit(let submission): try await submit(submission)
+        case .page(let table, let token, atLeast: let position):
+            .page(try await page(table, token, position))
+        case .items(let skus, atLeast: let position): try await items(skus, position)
+        }
+    }
+
+    private func submit(
+        _ submission: OutboxSubmission
+    ) async throws(EstoqueError) -> ClusterAnswer {
+        let facts = FactSubmission(
+            location: submission.location,
+            epoch: submission.epoch,
+            firstSequence: submission.firstSequence,
+            previousHash: submission.previousHash,
+            facts: submission.facts.map { row in
+                WrittenFact(
+                    claimedTime: row.claimedTime,
+                    kind: row.fact.kind,
+                    version: row.fact.version,
+                    payload: row.fact.bytes
+                )
+            },
+            completeThrough: submission.completeThrough
+        )
+        let taken = try await client.submitFacts(
+            facts,
+            id: submission.request,
+            timeout: timeout
+        )
+        let answer = Answer(
+            position: taken.position,
+            logTime: taken.logTime,
+            outcome: .facts(taken.value.receipt),
+            replayed: taken.isReplay
+        )
+        return .applied(answer, credit: taken.value.credit)
+    }
+
+    private func items(
+        _ skus: [SKU],
+        _ position: Position
+    ) async throws(EstoqueError) -> ClusterAnswer {
+        let consistency = ReadConsistency.session(minPosition: position)
+        do throws(EstoqueError) {
+            return try await edits.call { rows throws(EstoqueError) in
+                let first = Array(skus.prefix(rows))
+                let items = try await client.items(first, consistency, timeout: timeout).value
+                return (.items(items, ofFirst: first.count), isFull: first.count == rows)
+            }
+        } catch {
+            // A node of an earlier version gives one at a time.
+            guard error.code == .unimplemented, let sku = skus.first else { throw error }
+            return .items(try await item(sku, consistency).map { [$0] } ?? [], ofFirst: 1)
+        }
+    }
+
+    private func item(
+        _ sku: SKU,
+        _ consistency: ReadConsistency
+    ) async throws(EstoqueError) -> Item? {
+        do throws(EstoqueError) {
+            return try await client.item(sku, consistency, timeout: timeout).value.item
+        } catch {
+            guard error.reason == .itemNotFound else { throw error }
+            return nil
+        }
+    }
+
+    private func page(
+        _ table: MirrorTable,
+        _ token: String?,
+        _ position: Position
+    ) async throws(EstoqueError) -> MirrorPage {
+        try await pages.call { rows throws(EstoqueError) in
+            let request = PageRequest(
+                size: rows,
+                token: token,
+                minPosition: position,
+                timeout: timeout
+            )
+            let found = try await page(table, request)
+            return (found, isFull: found.nextToken != nil)
+        }
+    }
+
+    private func page(
+        _ table: MirrorTable,
+        _ page: PageRequest
+    ) async throws(EstoqueError) -> MirrorPage {
+        switch table {
+        case .items:
+            let found = try await client.searchItems(
+                includeArchived: true,
+                pageSize: page.size,
+                pageToken: page.token,
+                minPosition: page.minPosition,
+                timeout: page.timeout
+            )
+            return Self.page(found) { .items($0) }
+        case .offers: return Self.page(try await client.offers(at: location, page)) { .offers($0) }
+        case .levels: return Self.page(try await client.levels(at: location, page)) { .levels($0) }
+        case .allotments:
+            return Self.page(try await client.allotments(at: location, page)) { .allotments($0) }
+        case .reservations:
+            let found = try await client.openReservations(at: location, page)
+            return Self.page(found) { .reservations($0) }
+        case .transfers:
+            let found = try await client.openTransfers(at: location, page)
+            return Self.page(found) { .transfers($0) }
+        }
+    }
+
+    private static func page<Row: Sendable>(
+        _ found: ReadResult<Page<Row>>,
+        _ rows: ([Row]) -> MirrorPage.Rows
+    ) -> MirrorPage {
+        MirrorPage(
+            position: found.position,
+            rows: rows(found.value.rows),
+            nextToken: found.value.nextPageToken
+        )
+    }
+
+    /// Follows the location's changes, at another node when one is lost: positions are the same on all.
+    ///
+    /// It ends when nobody has told anything for `feedSilenceTimeout`.
+    package func follow(
+        after position: Position,
+        onChanges: @escaping @Sendable ([FeedRow], Position) -> Bool
+    ) async -> FeedLoss {
+        let feed = Mutex(Feed(through: position))
+        while !Task.isCancelled {
+            do throws(EstoqueError) {
+                let through = feed.withLock { $0.through }
+                let stream = known.withLock { $0.newStream() }
+                defer { known.withLock { $0.ended(stream) } }
+                try await client.follow(after: through, of: location) {
+                    [self] entries, through in
+                    known.withLock { $0.noteReceived(on: stream) }
+                    let goesOn = onChanges(
+                        entries.compactMap { FeedRow($0, at: location) },
+                        through
+                    )
+                    feed.withLock { $0 = Feed(through: through, isWanted: goesOn) }
+                    return goesOn
+                }
+            } catch {
+                // Cut off for longer than the ledger's retention: the agent copies its location anew.
+                if error.code == .outOfRange { return .compacted }
+            }
+            let reached = feed.withLock { $0 }
+            guard reached.isWanted, reached.lastSeenAt + Self.feedSilenceTimeout > .now else {
+                break
+            }
+            // Apart from all others that lost the same node. A cancelled sleep ends the loop.
+            try? await Task.sleep(for: .seconds(1) * Double.random(in: 0...1))
+        }
+        return .broken
+    }
+
+    /// How far a feed is.
+    private struct Feed {
+        var through: Position
+        var lastSeenAt = ContinuousClock.now
+        var isWanted = true
+    }
+
+    /// Goes on with a new client; what the old one has under way fails.
+    package func redial() async {
+        let new = makeClient()
+        let old = current.withLock { current in
+            defer { current = new }
+            return current
+        }
+        await old.close()
+    }
+}

@@ -1,0 +1,295 @@
+package import AgentCore
+package import Ledger
+package import LedgerDatabase
+
+/// The rows of an agent in a SQLite file; used by one thread at a time.
+package struct SQLiteAgentRows: AgentRows {
+    /// What the disk or SQLite says.
+    package typealias Failure = DatabaseError
+
+    private let connection: Connection
+    private let path: String
+    private let statements: Statements
+    private let watermark: FactWatermark?
+    private let codes = CodeIndex()
+
+    init(_ connection: Connection, _ path: String) throws(DatabaseError) {
+        self.connection = connection
+        self.path = path
+        statements = try Statements(connection)
+        watermark = FactWatermark(beside: path)
+    }
+
+    /// The rows of a file as they are, without a look at what they say.
+    package init(unchecked path: String) throws(DatabaseError) {
+        try self.init(Connection(path: path, mode: .write, busyMilliseconds: 0), path)
+    }
+
+    /// Who the agent is, and how far it has come.
+    package func head() throws(DatabaseError) -> AgentHead {
+        guard case .head(let head)? = try record(.head) else {
+            throw DatabaseError(.corrupt, "\(path) doesn't say whose it is")
+        }
+        return head
+    }
+
+    package func record(_ key: AgentKey) throws(DatabaseError) -> AgentRecord? {
+        let statement = statements.record
+        defer { statement.reset() }
+        statement.bind(1, Int64(key.kind.rawValue))
+        statement.bind(2, key.name)
+        guard try statement.step() else { return nil }
+        return try Self.record(key.kind, statement.bytes(0))
+    }
+
+    private static func record(
+        _ kind: AgentKey.Kind,
+        _ bytes: [UInt8]
+    ) throws(DatabaseError) -> AgentRecord {
+        do throws(AgentCodecError) {
+            return try AgentRecord(kind, bytes)
+        } catch {
+            throw DatabaseError(.corrupt, error.what)
+        }
+    }
+
+    /// Those of a kind.
+    package func records(
+        _ kind: AgentKey.Kind,
+        after name: String?,
+        limit: Int
+    ) throws(DatabaseError) -> [AgentEntry] {
+        let statement = statements.records
+        defer { statement.reset() }
+        statement.bind(1, Int64(kind.rawValue))
+        // No name is empty.
+        statement.bind(2, name ?? "")
+        statement.bind(3, Int64(limit))
+        var entries: [AgentEntry] = []
+        while try statement.step() {
+            let record = try Self.record(kind, statement.bytes(1))
+            entries.append(AgentEntry(name: statement.text(0), record: record))
+        }
+        return entries
+    }
+
+    package func item(withCode code: ItemCode) throws(DatabaseError) -> Item? {
+        for name in codes.names(of: code) {
+            if case .item(let item)? = try record(AgentKey(.item, name)), item.has(code) {
+                return item
+            }
+        }
+        return nil
+    }
+
+    /// Learns the codes of the items that the file had when it was opened.
+    package func readCodes() throws(DatabaseError) {
+        let statement = try connection.prepare(
+            "SELECT name, label FROM record WHERE kind IN (?, ?) AND instr(label, char(10))"
+        )
+        statement.bind(1, Int64(AgentKey.Kind.item.rawValue))
+        statement.bind(2, Int64(AgentKey.Kind.nextItem.rawValue))
+        while try statement.step() { codes.note(label: statement.text(1), of: statement.text(0)) }
+    }
+
+    /// Items by words of their titles, or the beginning of their SKU.
+    package func items(
+        matching text: String,
+        after name: String?,
+        among count: Int,
+        limit: Int
+    ) throws(DatabaseError) -> AgentSearch.Found {
+        let words = AgentSearch.words(text)
+        let isInTitle = words.indices.map {
+            " AND instr(label, ?\($0 + 4)) BETWEEN 1 AND instr(label || char(10), char(10))"
+        }
+        let statement = try connection.prepare(
+            """
+            SELECT name, CASE WHEN substr(name, 1, length(?3)) = ?3 OR (1\(isInTitle.joined()))
+            THEN value END FROM record WHERE kind = ?1 AND name > ?2 ORDER BY name
+            """
+        )
+        statement.bind(1, Int64(AgentKey.Kind.item.rawValue))
+        statement.bind(2, name ?? "")
+        statement.bind(3, text)
+        for (index, word) in words.enumerated() { statement.bind(Int32(index) + 4, word) }
+        var items: [Item] = []
+        for _ in 0..<count {
+            guard try statement.step() else { return AgentSearch.Found(items: items, last: nil) }
+            guard !statement.isNull(1),
+                case .item(let item) = try Self.record(.item, statement.bytes(1))
+            else { continue }
+            items.append(item)
+            if items.count >= limit { return AgentSearch.Found(items: items, last: nil) }
+        }
+        return AgentSearch.Found(items: items, last: statement.text(0))
+    }
+
+    package func fact(_ sequence: UInt64) throws(DatabaseError) -> OutboxRow? {
+        let statement = statements.fact
+        defer { statement.reset() }
+        statement.bind(1, sequence)
+        return try statement.step() ? try OutboxRow(statement) : nil
+    }
+
+    /// Facts in their order.
+    package func facts(after sequence: UInt64, limit: Int) throws(DatabaseError) -> [OutboxRow] {
+        let statement = statements.facts
+        defer { statement.reset() }
+        statement.bind(1, sequence)
+        statement.bind(2, Int64(limit))
+        var rows: [OutboxRow] = []
+        while try statement.step() { rows.append(try OutboxRow(statement)) }
+        return rows
+    }
+
+    /// The fact that a request was answered with.
+    package func fact(answering request: RequestID) throws(DatabaseError) -> OutboxRow? {
+        try fact(statements.factOfRequest, request.text)
+    }
+
+    /// The fact that tells of a sale.
+    package func fact(selling sale: SaleID) throws(DatabaseError) -> OutboxRow? {
+        try fact(statements.factOfSale, sale.text)
+    }
+
+    private func fact(_ statement: Statement, _ name: String) throws(DatabaseError) -> OutboxRow? {
+        defer { statement.reset() }
+        statement.bind(1, name)
+        return try statement.step() ? try OutboxRow(statement) : nil
+    }
+
+    /// The first and the last fact that are kept, and how many.
+    func span() throws(DatabaseError) -> (first: UInt64, last: UInt64, count: UInt64) {
+        let statement = try connection.prepare(
+            "SELECT ifnull(min(sequence), 0), ifnull(max(sequence), 0), count(*) FROM outbox"
+        )
+        guard try statement.step() else { throw DatabaseError(.corrupt, "no row of sums") }
+        return (statement.unsigned(0), statement.unsigned(1), statement.unsigned(2))
+    }
+
+    /// Changes the rows in one transaction, which is on the disk when it returns.
+    ///
+    /// On a full disk the write-ahead log may still have room of its own, once the database has all of it.
+    package func commit(_ writes: AgentWrites) throws(DatabaseError) {
+        do throws(DatabaseError) {
+            try write(writes)
+        } catch {
+            guard error.code == .full, (try? connection.execute(Self.emptyLog)) != nil else {
+                throw error
+            }
+            try write(writes)
+        }
+        if case .head(let head)?? = writes.records[.head] { watermark?.note(head) }
+    }
+
+    /// The last fact that this database is known to have had.
+    func writtenThrough(_ head: AgentHead) -> UInt64 { watermark?.sequence(of: head) ?? 0 }
+
+    private static let emptyLog = "PRAGMA wal_checkpoint(RESTART)"
+
+    /// The directory of the file, if its disk is full.
+    package func fullDisk(behind failure: DatabaseError) -> String? {
+        guard failure.code == .full else { return nil }
+        return path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
+    }
+
+    private func write(_ writes: AgentWrites) throws(DatabaseError) {
+        try connection.transaction { () throws(DatabaseError) in
+            for kind in writes.cleared.sorted(by: { $0.rawValue < $1.rawValue }) {
+                try clear(kind)
+            }
+            for (key, record) in writes.records.sorted(by: { $0.key < $1.key }) {
+                if let record {
+                    try put(record, key)
+                } else {
+                    statements.delete.bind(1, Int64(key.kind.rawValue))
+                    statements.delete.bind(2, key.name)
+                    try statements.delete.run()
+                }
+            }
+            for row in writes.facts { try put(row) }
+            if let through = writes.forgottenThrough {
+                statements.forget.bind(1, through)
+                try statements.forget.run()
+            }
+            if writes.promotesMirror { try promote() }
+        }
+    }
+
+    func put(_ record: AgentRecord, _ key: AgentKey) throws(DatabaseError) {
+        let statement = statements.put
+        statement.bind(1, Int64(key.kind.rawValue))
+        statement.bind(2, key.name)
+        var label = ""
+        if case .item(let item) = record { label = AgentSearch.label(item) }
+        codes.note(label: label, of: key.name)
+        statement.bind(3, label)
+        statement.bind(4, record.encoded())
+        try statement.run()
+    }
+
+    private func put(_ row: OutboxRow) throws(DatabaseError) {
+        let statement = statements.putFact
+        statement.bind(1, row.sequence)
+        statement.bind(2, row.epoch)
+        statement.bind(3, row.previous.bytes)
+        statement.bind(4, row.hash.bytes)
+        statement.bind(5, row.fact.kind)
+        statement.bind(6, row.fact.version)
+        statement.bind(7, row.fact.bytes)
+        statement.bind(8, row.claimedTime.microseconds)
+        for column in 9...11 as ClosedRange<Int32> { statement.bindNull(column) }
+        if let till = row.till {
+            statement.bind(9, till.request.text)
+            if case .done(let receipt) = till.answer, let sale = receipt.sale {
+                statement.bind(10, sale.text)
+            }
+            statement.bind(11, till.encoded())
+        }
+        try statement.run()
+    }
+
+    private func clear(_ kind: AgentKey.Kind) throws(DatabaseError) {
+        statements.clear.bind(1, Int64(kind.rawValue))
+        try statements.clear.run()
+    }
+
+    private func promote() throws(DatabaseError) {
+        for kind in AgentKey.Kind.next {
+            guard let promoted = kind.promoted else { continue }
+            statements.promote.bind(1, Int64(promoted.rawValue))
+            statements.promote.bind(2, Int64(kind.rawValue))
+            try statements.promote.run()
+        }
+    }
+}
+
+extension OutboxRow {
+    /// The row that a statement stands on.
+    fileprivate init(_ statement: Statement) throws(DatabaseError) {
+        guard let previous = FactHash(bytes: statement.bytes(2)),
+            let hash = FactHash(bytes: statement.bytes(3)),
+            let epoch = UInt32(exactly: statement.integer(1)),
+            let kind = UInt32(exactly: statement.integer(4)),
+            let version = UInt32(exactly: statement.integer(5))
+        else { throw DatabaseError(.corrupt, "a bad fact in the outbox") }
+        var till: AnsweredTill?
+        if !statement.isNull(8) {
+            do throws(AgentCodecError) {
+                till = try AnsweredTill(statement.bytes(8))
+            } catch {
+                throw DatabaseError(.corrupt, error.what)
+            }
+        }
+        self.init(
+            sequence: statement.unsigned(0),
+            epoch: epoch,
+            previous: previous,
+            hash: hash,
+            fact: EncodedFact(kind: kind, version: version, bytes: statement.bytes(6)),
+            claimedTime: LogTime(microseconds: statement.unsigned(7)),
+            till: till
+        )
+    }
+}

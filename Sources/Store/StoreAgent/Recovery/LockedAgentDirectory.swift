@@ -1,0 +1,92 @@
+import Glibc
+package import Ledger
+package import LedgerDatabase
+import RaftLog
+
+/// An agent's directory in the hands of this process, until it is given back or the process is gone.
+package struct LockedAgentDirectory: Sendable {
+    private let directory: AgentDirectory
+    private let lock: any FileLock
+
+    init(_ directory: AgentDirectory, _ files: PosixFileSystem) throws(DatabaseError) {
+        self.directory = directory
+        let path = directory.path + "/lock"
+        let lock = try translated { () throws(FileSystemError) in try files.lock(path) }
+        guard let lock else {
+            throw Self.inUse(directory, by: try? files.open(path, create: false).read())
+        }
+        self.lock = lock
+        // The lock is what counts: without room on the disk the name of who has it is missing.
+        try? files.open(path, create: false).replace(with: "\(getpid())")
+        // What has the database open without this lock: an earlier version's agent, or somebody's tool.
+        if let process = Self.user(of: directory.database) {
+            lock.release()
+            throw Self.inUse(directory, by: process > 0 ? "\(process)" : nil)
+        }
+    }
+
+    /// Opens the database of the store, or makes it.
+    ///
+    /// - Parameters:
+    ///   - location: The store.
+    ///   - instance: The name for a database that has to be made; a random one by default.
+    ///   - checksIntegrity: Whether a damaged one is refused.
+    /// - Returns: Its rows.
+    /// - Throws: What is wrong with it.
+    package func open(
+        _ location: LocationID,
+        instance: Reference? = nil,
+        checksIntegrity: Bool = true
+    ) throws(DatabaseError) -> SQLiteAgentRows {
+        var random = SystemRandomNumberGenerator()
+        return try AgentFile.open(
+            directory.database,
+            location: location,
+            instance: instance ?? AgentFile.mintInstance(using: &random),
+            checksIntegrity: checksIntegrity
+        )
+    }
+
+    /// Gives the directory back; the database must be closed by then.
+    package func release() { lock.release() }
+
+    private static func inUse(_ directory: AgentDirectory, by process: String?) -> DatabaseError {
+        let process = process.flatMap { Int($0) }.map { "process \($0)" } ?? "another process"
+        return DatabaseError(
+            .busy,
+            "\(directory.path) is in use by \(process): a store's directory has one agent at a time; "
+                + "stop that one first, or name another directory"
+        )
+    }
+
+    /// The process that has SQLite's lock on a database; 0 where its number can't be seen from here.
+    ///
+    /// - Precondition: this process hasn't the database open: it would lose its own locks.
+    private static func user(of database: String) -> pid_t? {
+        let descriptor = Glibc.open(database, O_RDWR | O_CLOEXEC)
+        guard descriptor >= 0 else { return nil }
+        defer { close(descriptor) }
+        var range = flock()
+        range.l_type = Int16(F_WRLCK)
+        range.l_whence = Int16(SEEK_SET)
+        // Where SQLite keeps its locks (sqlite.org/fileformat2.html, "The Lock-Byte Page").
+        range.l_start = 0x4000_0000
+        range.l_len = 512
+        guard fcntl(descriptor, F_GETLK, &range) == 0, range.l_type != Int16(F_UNLCK) else {
+            return nil
+        }
+        return range.l_pid
+    }
+}
+
+extension LogFile {
+    fileprivate func read() throws(FileSystemError) -> String {
+        String(decoding: try read(at: 0, count: 32), as: UTF8.self)
+    }
+
+    fileprivate func replace(with text: String) throws(FileSystemError) {
+        let bytes = Array(text.utf8)
+        try truncate(to: 0)
+        try write(bytes.span.bytes, at: 0)
+    }
+}

@@ -1,0 +1,16 @@
+package import LedgerDatabase
+
+/// Why an agent's thread has ended.
+package enum AgentExit: Error, Equatable, Sendable, CustomStringConvertible {
+    /// It was asked to.
+    case stopped
+    /// The disk failed: what was told is on it, and nothing more is told.
+    case failed(DatabaseError)
+
+    package var description: String {
+        switch self {
+        case .stopped: "it was asked to"
+        case .failed(let error): "its database failed: \(error)"
+        }
+    }
+}

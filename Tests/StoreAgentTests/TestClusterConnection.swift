@@ -1,0 +1,99 @@
+import AgentCore
+import AgentTesting
+import Ledger
+import StoreAgent
+import Testing
+
+/// A cluster in this process that can be cut off.
+actor TestClusterConnection: ClusterConnection {
+    struct Unreachable: Error {}
+
+    static let location = LocationID(unchecked: "shop")
+    static let tea = SKU(unchecked: "TEA")
+
+    nonisolated let lastFailure: String? = nil
+    private var cluster = InMemoryCluster()
+    private var isReachable = true
+    private var bells: [Int: AsyncStream<Void>.Continuation] = [:]
+    private(set) var lastBell = 0
+    private var failsNextCall = false
+    private var areFeedsStuck = false
+    private(set) var redials = 0
+
+    init() {
+        cluster.location = Self.location
+        cluster.apply(
+            .upsertItem(
+                UpsertItem(sku: Self.tea, title: "Green tea", price: 250, currency: "EUR")
+            )
+        )
+        cluster.apply(.upsertLocation(UpsertLocation(id: Self.location, name: "Shop")))
+        cluster.apply(
+            .receive(
+                Receive(lines: [
+                    StockLine(sku: Self.tea, location: Self.location, quantity: 1_000)
+                ])
+            )
+        )
+    }
+
+    func find() throws -> Reference? {
+        guard isReachable else { throw Unreachable() }
+        return Reference(unchecked: "cluster")
+    }
+
+    func answer(_ call: ClusterCall) -> ClusterAnswer {
+        defer { failsNextCall = false }
+        guard isReachable, !failsNextCall else { return .failed }
+        let answer = cluster.answer(call.payload)
+        for bell in bells.values { bell.yield() }
+        return answer
+    }
+
+    func follow(
+        after position: Position,
+        onChanges: @escaping @Sendable ([FeedRow], Position) -> Bool
+    ) async -> FeedLoss {
+        let (rings, bell) = AsyncStream<Void>.makeStream()
+        lastBell += 1
+        let number = lastBell
+        bells[number] = bell
+        defer { bells[number] = nil }
+        bell.yield()
+        var told = position
+        for await _ in rings {
+            guard isReachable else { return .broken }
+            let end = cluster.state.header.position
+            guard told < end, !areFeedsStuck else { continue }
+            let rows = cluster.feed(of: Self.location, after: told, through: end)
+            told = end
+            guard onChanges(rows, end) else { return .broken }
+        }
+        return .broken
+    }
+
+    func redial() { redials += 1 }
+
+    func set(isReachable: Bool) {
+        self.isReachable = isReachable
+        for bell in bells.values { bell.yield() }
+    }
+
+    /// As a line does that is full: no message of a feed gets through, nor the next answer.
+    func clog() {
+        areFeedsStuck = true
+        failsNextCall = true
+    }
+
+    var openFeeds: Int { bells.count }
+
+    func apply(_ command: Command) -> Outcome {
+        let outcome = cluster.apply(command)
+        for bell in bells.values { bell.yield() }
+        return outcome
+    }
+
+    var level: StockLevel { cluster.level(Self.tea, Self.location) }
+    var factCount: UInt64 { cluster.agent(Self.location)?.factCount ?? 0 }
+    var violations: [LedgerViolation] { LedgerAudit.check(cluster.state) }
+}
