@@ -1,6 +1,6 @@
 package import Ledger
 package import LedgerClient
-package import NIOCore
+import NIOCore
 import Synchronization
 
 /// Says that it is enough.
@@ -31,8 +31,6 @@ package struct PacedWriter: Sendable {
         var dueSeconds: [Int] = []
         package var failures = 0
         var seconds = 0.0
-        /// When each position was acknowledged.
-        package var acknowledged: [Int: NIODeadline] = [:]
 
         package var perSecond: Double { Double(latencies.count) / max(seconds, 0.001) }
 
@@ -89,7 +87,6 @@ package struct PacedWriter: Sendable {
                 total.latencies += mine.latencies
                 total.dueSeconds += mine.dueSeconds
                 total.failures += mine.failures
-                total.acknowledged.merge(mine.acknowledged) { first, _ in first }
             }
         }
         total.seconds = Double((NIODeadline.now() - begun).nanoseconds) / 1e9
@@ -108,14 +105,12 @@ package struct PacedWriter: Sendable {
             try? await Task.sleep(for: .nanoseconds(wait.nanoseconds))
         }
         guard stop?.isSet != true else { return }
-        let place = stock[turn &* 7_919 % stock.count]
-        let line = StockLine(sku: place.sku, location: place.location, quantity: 1)
+        let level = stock[turn &* 7_919 % stock.count]
+        let line = StockLine(sku: level.sku, location: level.location, quantity: 1)
         do {
-            let answer = try await client.send(.sell(Sell(lines: [line])), id: .mint())
-            let now = NIODeadline.now()
-            result.latencies.append((now - due).nanoseconds)
+            _ = try await client.send(.sell(Sell(lines: [line])), id: .mint())
+            result.latencies.append((NIODeadline.now() - due).nanoseconds)
             result.dueSeconds.append(turn / rate)
-            result.acknowledged[Int(answer.position.rawValue)] = now
         } catch {
             result.failures += 1
         }

@@ -11,7 +11,7 @@ import NIOPosix
 @main
 struct FactBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Facts of many stores at once, beside other writes. See Benchmarks/facts."
+        abstract: "Facts of many stores at once, beside other writes. See Benchmarks/run facts."
     )
 
     @Option(help: "gRPC addresses of the nodes, with commas between.")
@@ -30,7 +30,7 @@ struct FactBench: AsyncParsableCommand {
     var skus = 1_000
     @Option(help: "Other writes a second.")
     var rate = 500
-    @Option(help: "Seconds of peace to compare with.")
+    @Option(help: "Seconds for which the other writes are first measured alone.")
     var seconds = 10
     @Option(help: "Orders that were promised all of each item at each store: every fact oversells.")
     var orders = 0
@@ -63,7 +63,7 @@ struct FactBench: AsyncParsableCommand {
         let stock = (0..<skus).map { (sku: Self.sku($0), location: Self.other) }
         let writer = PacedWriter(client: client, stock: stock, rate: rate)
         _ = await writer.run(seconds: 2)
-        let peace = await writer.run(seconds: seconds)
+        let idle = await writer.run(seconds: seconds)
         let stop = StopFlag()
         async let beside = writer.run(seconds: 600, until: stop)
         let begun = NIODeadline.now()
@@ -84,15 +84,15 @@ struct FactBench: AsyncParsableCommand {
             ("factsPerSecond", Double(tally.facts) / took),
             ("submissions", Double(tally.submissions)), ("retries", Double(tally.retries)),
             ("longestLagSeconds", tally.longestLag / .seconds(1)),
-            ("writesPerSecondInPeace", peace.perSecond),
-            ("writeP50MillisecondsInPeace", peace.milliseconds(0.5)),
-            ("writeP99MillisecondsInPeace", peace.milliseconds(0.99)),
+            ("writesPerSecondWhenIdle", idle.perSecond),
+            ("writeP50MillisecondsWhenIdle", idle.milliseconds(0.5)),
+            ("writeP99MillisecondsWhenIdle", idle.milliseconds(0.99)),
             ("writesPerSecondMeanwhile", during.perSecond),
             ("writeP50MillisecondsMeanwhile", during.milliseconds(0.5)),
             ("writeP99MillisecondsMeanwhile", during.milliseconds(0.99)),
             ("longestWriteMillisecondsMeanwhile", during.milliseconds(1)),
-            ("ratioOfP99", during.milliseconds(0.99) / max(0.001, peace.milliseconds(0.99))),
-            ("writeFailures", Double(peace.failures + during.failures)),
+            ("ratioOfP99", during.milliseconds(0.99) / max(0.001, idle.milliseconds(0.99))),
+            ("writeFailures", Double(idle.failures + during.failures)),
             ("levelsThatDiffer", Double(differences)),
         ])
         guard differences == 0 else { throw ExitCode.failure }

@@ -8,7 +8,7 @@ import LedgerClient
 @main
 struct SaleBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Sales by four callers, at a steady rate, or in bulk. See Benchmarks/chain."
+        abstract: "Sales by four callers, at a steady rate, or in bulk, for Benchmarks/run."
     )
 
     @Option(help: "gRPC addresses of the nodes, with commas between; the first is asked.")

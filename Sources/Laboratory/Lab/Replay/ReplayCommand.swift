@@ -15,7 +15,7 @@ struct ReplayCommand: AsyncParsableCommand {
             reservation of all its lines that is confirmed and fulfilled; cancellations come back, \
             other negative lines are adjustments. Then all nodes must hold the same, with nothing \
             left reserved. --totals writes what the ledger holds of each item at each location, to \
-            be compared with another program's sums, as Benchmarks/online-retail does.
+            be compared with another program's sums, as Benchmarks/run online-retail does.
 
             Example: estoque replay online-retail.csv.xz --totals totals.csv --output json
             """
