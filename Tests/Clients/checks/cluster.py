@@ -162,11 +162,11 @@ class Cluster:
             self.wait_ready(node, 30)
 
     @contextlib.contextmanager
-    def joiner(self, name, *settings):
-        """A further node that waits to be added; it ends with the block."""
+    def extra_node(self, name, members=None, **options):
+        """Starts a node that is killed at the end of the block. Without `members` it is a cluster of its own."""
         reserved = reserve_ports(3)
         node = Node(name, self.nodes[0].directory, [one.getsockname()[1] for one in reserved])
-        node.start(self.binary, self.members, joining=self.leader().status().cluster_id, settings=settings)
+        node.start(self.binary, members or f"{name}=127.0.0.1:{node.peer_port}", **options)
         try:
             yield node
         finally:
@@ -177,22 +177,16 @@ class Cluster:
             for one in reserved:
                 one.close()
 
+    def joiner(self, name, *settings):
+        """A further node that waits to be added; it ends with the block."""
+        return self.extra_node(name, self.members, joining=self.leader().status().cluster_id, settings=settings)
+
     @contextlib.contextmanager
     def alone(self, name, *settings, files=FILES):
         """A node that is a cluster of its own, with settings of its own; it ends with the block."""
-        reserved = reserve_ports(3)
-        node = Node(name, self.nodes[0].directory, [one.getsockname()[1] for one in reserved])
-        node.start(self.binary, f"{name}=127.0.0.1:{node.peer_port}", settings=settings, files=files)
-        try:
+        with self.extra_node(name, settings=settings, files=files) as node:
             self.wait_ready(node, 30)
             yield node
-        finally:
-            node.channel.close()
-            node.process.kill()
-            node.process.wait()
-            (node.directory / f"{name}.pid").unlink()
-            for one in reserved:
-                one.close()
 
     def wait_ready(self, node, seconds):
         deadline = time.monotonic() + seconds

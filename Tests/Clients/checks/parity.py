@@ -11,7 +11,7 @@ import grpc
 from estoque.v1 import books_pb2, cluster_pb2, commands_pb2, ledger_pb2_grpc, reads_pb2, types_pb2
 from checks.access import METHODS, ROLES, ROUTES, SERVICES, WRITES, called, grant, places
 from checks.asking import ask, failing, line, make, new_id, stocked, taken_apart
-from checks.cluster import Node, listens, reserve_ports
+from checks.cluster import listens
 from checks.http_reads import http_ask
 from checks.runner import check, eventually
 
@@ -51,22 +51,12 @@ class AsAdmin(grpc.UnaryUnaryClientInterceptor):
 @contextlib.contextmanager
 def with_roles(cluster, name, *settings):
     """A node with roles, and an admin's view of it."""
-    reserved = reserve_ports(3)
-    node = Node(name, cluster.nodes[0].directory, [one.getsockname()[1] for one in reserved])
-    node.start(cluster.binary, f"{name}=127.0.0.1:{node.peer_port}", settings=("--access", "roles", *settings))
-    try:
+    with cluster.extra_node(name, settings=("--access", "roles", *settings)) as node:
         eventually(lambda: listens(node.rpc_port) and listens(node.http_port)
                    and http_ask(node, "/readyz/write").status == 200, 30, f"{name} takes writes")
         node.token = (node.directory / name / "admin.token").read_text().strip()
         channel = grpc.intercept_channel(node.channel, AsAdmin(node.token))
         yield node, types.SimpleNamespace(channel=channel, ledger=ledger_pb2_grpc.LedgerServiceStub(channel))
-    finally:
-        node.channel.close()
-        node.process.kill()
-        node.process.wait()
-        (node.directory / f"{name}.pid").unlink()
-        for one in reserved:
-            one.close()
 
 
 def bearer(token):
