@@ -260,7 +260,7 @@ let testing: [Target] = [
 
 /// Load generators for `Benchmarks/run`.
 let benchmarks: [Target] = [
-    executable("StoreBench", in: "Benchmarks", imports: ["Ledger", "LedgerDatabase"]),
+    executable("DatabaseBench", in: "Benchmarks", imports: ["Ledger", "LedgerDatabase"]),
     module("BenchSupport", in: "Benchmarks", imports: ["Ledger", "LedgerClient", .nioCore]),
     executable(
         "FactBench",
@@ -274,11 +274,6 @@ let benchmarks: [Target] = [
         "SaleBench",
         in: "Benchmarks",
         imports: ["BenchSupport", "Ledger", "LedgerClient", .argumentParser]
-    ),
-    executable(
-        "WatchBench",
-        in: "Benchmarks",
-        imports: ["BenchSupport", "Ledger", "LedgerClient", .argumentParser, .nioCore, .nioPosix]
     ),
 ]
 
