@@ -1,5 +1,5 @@
 import GRPCWire
-import LedgerHTTP
+import NodeHTTP
 import Testing
 
 @testable import Program

@@ -1,6 +1,6 @@
 import Foundation
 import LedgerAPI
-import LedgerHTTP
+import NodeHTTP
 import NIOCore
 import TestSupport
 import Testing

@@ -1,7 +1,7 @@
 import Foundation
 import Ledger
 import LedgerDatabase
-import LedgerHTTP
+import NodeHTTP
 import NIOCore
 import Raft
 import RaftLog

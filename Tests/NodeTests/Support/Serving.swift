@@ -1,4 +1,4 @@
-import LedgerHTTP
+import NodeHTTP
 import Logging
 import NIOCore
 import NIOPosix

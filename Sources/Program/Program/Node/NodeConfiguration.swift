@@ -2,9 +2,9 @@ import ArgumentParser
 import Foundation
 import GRPCWire
 import LedgerDatabase
-import LedgerHTTP
 import Logging
 import Node
+import NodeHTTP
 import NodeRPC
 import Raft
 import RaftTransport

@@ -4,11 +4,11 @@ import Foundation
 import GRPCWire
 import Ledger
 import LedgerAPI
-import LedgerHTTP
 import Logging
 import NIOCore
 import NIOPosix
 import Node
+import NodeHTTP
 import NodeRPC
 import RaftTransport
 import SecureWire

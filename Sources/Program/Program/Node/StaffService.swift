@@ -1,4 +1,4 @@
-import LedgerHTTP
+import NodeHTTP
 import Logging
 import NIOCore
 import Node
@@ -13,7 +13,7 @@ struct StaffService: Service {
 
     init(
         at address: PeerAddress,
-        limits: TillLimits,
+        limits: ListenerLimits,
         security wire: SecureWire?,
         directory: String,
         node ledgerNode: any LedgerNode,

@@ -1,5 +1,5 @@
 import AgentCore
-import LedgerHTTP
+import NodeHTTP
 import Logging
 import ServiceLifecycle
 import StoreAgent

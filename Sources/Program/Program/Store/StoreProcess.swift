@@ -5,11 +5,11 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import LedgerDatabase
-import LedgerHTTP
 import Logging
 import NIOCore
 import NIOPosix
 import Node
+import NodeHTTP
 import NodeRPC
 import RaftTransport
 import SecureWire
@@ -86,7 +86,7 @@ struct StoreProcess {
             desk: desk,
             host: configuration.http.host,
             port: configuration.http.port,
-            limits: shares.people,
+            limits: TillLimits(listener: shares.people),
             doorkeeper: doorkeeper,
             prepareChannel: try preparation(of: configuration.http, for: .http),
             forward: forward,

@@ -1,6 +1,6 @@
 import GRPCWire
-import LedgerHTTP
 import Logging
+import NodeHTTP
 
 /// The limits of a process's servers, cut down so that all their connections together leave it files of its own.
 ///
@@ -9,7 +9,7 @@ struct ConnectionShares {
     /// A node's HTTP port.
     private(set) var http: HTTPLimits
     /// The staff's port of a node, or the tills' of an agent.
-    private(set) var people = TillLimits()
+    private(set) var people = ListenerLimits()
     private(set) var rpc: GRPCLimits
 
     /// For segments of the log, databases, peers and event loops.

@@ -1,0 +1,91 @@
+package import NIOCore
+
+extension ByteBuffer {
+    /// A JSON string with its quotes (RFC 8259, 7): quotes, backslashes and controls are escaped,
+    /// the rest is UTF-8 as it is.
+    package mutating func writeJSONString(_ text: String) {
+        writeInteger(UInt8(ascii: "\""))
+        if text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C }) {
+            writeString(text)
+        } else {
+            for byte in text.utf8 { writeJSONEscaped(byte) }
+        }
+        writeInteger(UInt8(ascii: "\""))
+    }
+
+    private mutating func writeJSONEscaped(_ byte: UInt8) {
+        switch byte {
+        case UInt8(ascii: "\""): writeStaticString("\\\"")
+        case UInt8(ascii: "\\"): writeStaticString("\\\\")
+        case UInt8(ascii: "\n"): writeStaticString("\\n")
+        case UInt8(ascii: "\r"): writeStaticString("\\r")
+        case UInt8(ascii: "\t"): writeStaticString("\\t")
+        case 0..<0x20:
+            writeStaticString("\\u")
+            writeDigits(4, of: UInt64(byte), radix: 16)
+        default: writeInteger(byte)
+        }
+    }
+
+    /// A signed integer in decimal.
+    package mutating func writeDecimal(_ value: Int64) {
+        if value < 0 { writeInteger(UInt8(ascii: "-")) }
+        writeDecimal(value.magnitude)
+    }
+
+    /// An unsigned integer in decimal.
+    package mutating func writeDecimal(_ value: UInt64) {
+        var count = 1
+        var rest = value / 10
+        while rest > 0 { (count, rest) = (count + 1, rest / 10) }
+        writeDigits(count, of: value, radix: 10)
+    }
+
+    private mutating func writeDigits(_ count: Int, of value: UInt64, radix: UInt64) {
+        writeWithUnsafeMutableBytes(minimumWritableBytes: count) { bytes in
+            var rest = value
+            for place in (0..<count).reversed() {
+                let digit = UInt8(truncatingIfNeeded: rest % radix)
+                bytes[place] = digit + (digit < 10 ? UInt8(ascii: "0") : UInt8(ascii: "a") - 10)
+                rest /= radix
+            }
+            return count
+        }
+    }
+
+    /// `true` or `false`.
+    package mutating func writeJSONBool(_ value: Bool) {
+        if value { writeStaticString("true") } else { writeStaticString("false") }
+    }
+
+    /// 64 bits as 16 hexadecimal digits.
+    mutating func writeHex(_ value: UInt64) { writeDigits(16, of: value, radix: 16) }
+
+    /// A name with what stands before it, and a string or null.
+    package mutating func writeText(_ name: StaticString, _ text: String?) {
+        writeStaticString(name)
+        if let text { writeJSONString(text) } else { writeStaticString("null") }
+    }
+
+    /// A further member that is a number.
+    package mutating func writeNumber(_ name: StaticString, _ value: Int64) {
+        writeStaticString(",\"")
+        writeStaticString(name)
+        writeStaticString("\":")
+        writeDecimal(value)
+    }
+
+    package mutating func writeList<Element>(
+        _ name: StaticString,
+        _ elements: [Element],
+        _ write: (inout ByteBuffer, Element) -> Void
+    ) {
+        writeStaticString(name)
+        writeStaticString("[")
+        for (index, element) in elements.enumerated() {
+            if index > 0 { writeStaticString(",") }
+            write(&self, element)
+        }
+        writeStaticString("]")
+    }
+}

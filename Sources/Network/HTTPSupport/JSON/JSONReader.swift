@@ -1,0 +1,200 @@
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// Reads JSON in one pass over its bytes.
+///
+/// Beyond RFC 8259 it takes a comma behind the last element, a byte order mark, UTF-16 and UTF-32. Of two members with
+/// one name the first counts.
+package struct JSONReader {
+    /// Why bytes are no JSON object.
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
+    }
+
+    /// Objects and lists inside each other; no request needs half as many.
+    static let depthMax = 16
+
+    private let bytes: [UInt8]
+    private var index: Int
+
+    package static func object(in bytes: [UInt8]) throws(Failure) -> BodyValue {
+        let bytes = inUTF8(bytes)
+        var reader = JSONReader(bytes: bytes, index: bytes.starts(with: "\u{FEFF}".utf8) ? 3 : 0)
+        guard reader.next() == UInt8(ascii: "{") else { throw reader.unexpected }
+        let value = try reader.value(depth: 1)
+        guard reader.next() == nil else { throw reader.unexpected }
+        return value
+    }
+
+    /// An encoding is known by the first character, which is a mark or ASCII.
+    private static func inUTF8(_ bytes: [UInt8]) -> [UInt8] {
+        let encoding: String.Encoding
+        guard bytes.count >= 4 else { return bytes }
+        switch (bytes[0], bytes[1], bytes[2], bytes[3]) {
+        case (0, 0, _, _): encoding = .utf32BigEndian
+        case (_, 0, 0, 0), (0xFF, 0xFE, 0, 0): encoding = .utf32LittleEndian
+        case (0, _, _, _), (0xFE, 0xFF, _, _): encoding = .utf16BigEndian
+        case (_, 0, _, _), (0xFF, 0xFE, _, _): encoding = .utf16LittleEndian
+        default: return bytes
+        }
+        return String(bytes: bytes, encoding: encoding).map { Array($0.utf8) } ?? bytes
+    }
+
+    // MARK: Values
+
+    private mutating func value(depth: Int) throws(Failure) -> BodyValue {
+        switch next() {
+        case UInt8(ascii: "{"):
+            var members: [String: BodyValue] = [:]
+            try enter(depth)
+            while !take("}") {
+                let name = try text()
+                guard take(":") else { throw unexpected }
+                let value = try value(depth: depth + 1)
+                if members[name] == nil { members[name] = value }
+                guard take(",") || next() == UInt8(ascii: "}") else { throw unexpected }
+            }
+            return .object(members)
+        case UInt8(ascii: "["):
+            var values: [BodyValue] = []
+            try enter(depth)
+            while !take("]") {
+                values.append(try value(depth: depth + 1))
+                guard take(",") || next() == UInt8(ascii: "]") else { throw unexpected }
+            }
+            return .list(values)
+        case UInt8(ascii: "\""): return .text(try text())
+        case UInt8(ascii: "t"): return try word("true", .bool(true))
+        case UInt8(ascii: "f"): return try word("false", .bool(false))
+        case UInt8(ascii: "n"): return try word("null", .null)
+        default: return try number()
+        }
+    }
+
+    private mutating func enter(_ depth: Int) throws(Failure) {
+        guard depth <= Self.depthMax else { throw failure("is nested too deeply") }
+        index += 1
+    }
+
+    private mutating func word(_ word: String, _ value: BodyValue) throws(Failure) -> BodyValue {
+        guard bytes[index...].starts(with: word.utf8) else { throw unexpected }
+        index += word.utf8.count
+        return value
+    }
+
+    /// `2.0` and `2e3` are whole numbers too: some languages write all numbers so.
+    private mutating func number() throws(Failure) -> BodyValue {
+        let start = index
+        skip("-")
+        if !skip("0") { try skipDigits() }
+        let wholeEnd = index
+        if skip(".") { try skipDigits() }
+        if skip("e") || skip("E") {
+            if !skip("+") { skip("-") }
+            try skipDigits()
+        }
+        let text = String(decoding: bytes[start..<index], as: UTF8.self)
+        guard index > wholeEnd else { return Int64(text).map(BodyValue.whole) ?? .fraction }
+        // From there on a Double rounds whole numbers.
+        guard let number = Double(text), abs(number) < 0x1p53 else { return .fraction }
+        return Int64(exactly: number).map(BodyValue.whole) ?? .fraction
+    }
+
+    private mutating func skipDigits() throws(Failure) {
+        let start = index
+        while let byte = here, byte &- UInt8(ascii: "0") < 10 { index += 1 }
+        guard index > start else { throw unexpected }
+    }
+
+    // MARK: Texts
+
+    private mutating func text() throws(Failure) -> String {
+        guard take("\"") else { throw unexpected }
+        var text = try plainText()
+        while skip("\\") {
+            text.unicodeScalars.append(try escaped())
+            text += try plainText()
+        }
+        guard skip("\"") else { throw unexpected }
+        return text
+    }
+
+    private mutating func plainText() throws(Failure) -> String {
+        let start = index
+        while let byte = here, byte >= 0x20, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\")
+        {
+            index += 1
+        }
+        let plain = bytes[start..<index]
+        // Validating takes many times as long.
+        if plain.allSatisfy(UTF8.isASCII) { return String(decoding: plain, as: UTF8.self) }
+        guard let text = String(validating: plain, as: UTF8.self) else {
+            index = start
+            throw failure("has a text that is not UTF-8")
+        }
+        return text
+    }
+
+    private mutating func escaped() throws(Failure) -> Unicode.Scalar {
+        for (sign, meaning) in Self.escapes where skip(sign) { return meaning }
+        var code = try codeUnit()
+        if UTF16.isLeadSurrogate(UInt16(code)), skip("\\") {
+            let trail = try codeUnit()
+            if UTF16.isTrailSurrogate(UInt16(trail)) {
+                code = 0x10000 + (code & 0x3FF) << 10 + (trail & 0x3FF)
+            }
+        }
+        guard let scalar = Unicode.Scalar(code) else { throw failure("has half a character") }
+        return scalar
+    }
+
+    private static let escapes: [(Unicode.Scalar, Unicode.Scalar)] = [
+        ("\"", "\""), ("\\", "\\"), ("/", "/"), ("n", "\n"), ("r", "\r"), ("t", "\t"),
+        ("b", "\u{8}"), ("f", "\u{C}"),
+    ]
+
+    /// `u` and four hexadecimal digits.
+    private mutating func codeUnit() throws(Failure) -> UInt32 {
+        guard skip("u") else { throw unexpected }
+        var code: UInt32 = 0
+        for _ in 0..<4 {
+            guard let byte = here, let digit = Character(Unicode.Scalar(byte)).hexDigitValue
+            else { throw unexpected }
+            code = code << 4 | UInt32(digit)
+            index += 1
+        }
+        return code
+    }
+
+    // MARK: Bytes
+
+    private var here: UInt8? { index < bytes.count ? bytes[index] : nil }
+
+    /// Goes to the next byte that is no white space.
+    private mutating func next() -> UInt8? {
+        while skip(" ") || skip("\n") || skip("\r") || skip("\t") {}
+        return here
+    }
+
+    /// Goes behind a sign, if it is the next but for white space.
+    private mutating func take(_ sign: Unicode.Scalar) -> Bool { next() != nil && skip(sign) }
+
+    /// Goes behind a sign, if it is right here.
+    @discardableResult
+    private mutating func skip(_ sign: Unicode.Scalar) -> Bool {
+        guard here == UInt8(ascii: sign) else { return false }
+        index += 1
+        return true
+    }
+
+    private var unexpected: Failure {
+        here == nil ? Failure(description: "ends too soon") : failure("has something else")
+    }
+
+    private func failure(_ what: String) -> Failure {
+        Failure(description: "\(what) at byte \(index + 1)")
+    }
+}

@@ -1,0 +1,52 @@
+import NIOCore
+import NIOHTTP1
+
+/// Keeps three rules of HTTP/1 for a small server: `100 Continue`, a single `Host`, and announcing a connection's end.
+package final class HTTPManners: ChannelDuplexHandler {
+    typealias InboundIn = HTTPServerRequestPart
+    typealias InboundOut = HTTPServerRequestPart
+    typealias OutboundIn = HTTPServerResponsePart
+    typealias OutboundOut = HTTPServerResponsePart
+
+    private var unanswered = CircularBuffer<HTTPRequestHead>()
+    private var isRefused = false
+
+    package init() {}
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        guard !isRefused else { return }
+        guard case .head(let head) = unwrapInboundIn(data) else {
+            return context.fireChannelRead(data)
+        }
+        guard head.headers["host"].count <= 1 else {
+            isRefused = true
+            return context.fireErrorCaught(HTTPParserError.invalidHeaderToken)
+        }
+        if head.expectsContinue {
+            let word = HTTPResponseHead(version: .http1_1, status: .continue)
+            context.writeAndFlush(wrapOutboundOut(.head(word)), promise: nil)
+        }
+        unanswered.append(head)
+        context.fireChannelRead(data)
+    }
+
+    func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
+        guard case .head(var head) = unwrapOutboundIn(data), let request = unanswered.popFirst(),
+            request.endsConnection
+        else { return context.write(data, promise: promise) }
+        // By this the encoder knows who can't read chunks.
+        head.version = request.version
+        head.headers.replaceOrAdd(name: "connection", value: "close")
+        context.write(wrapOutboundOut(.head(head)), promise: promise)
+    }
+}
+
+extension HTTPRequestHead {
+    /// The client waits for a word before it sends the body; HTTP/1.0 has none.
+    package var expectsContinue: Bool {
+        version == .http1_1 && headers.first(name: "expect")?.lowercased() == "100-continue"
+    }
+
+    /// Clients of HTTP/1.0 wait for the connection's end unless they are told otherwise, whatever they asked for.
+    package var endsConnection: Bool { version == .http1_0 || !isKeepAlive }
+}

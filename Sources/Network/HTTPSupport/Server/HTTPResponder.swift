@@ -1,0 +1,81 @@
+package import NIOCore
+package import NIOHTTP1
+
+/// Answers requests, each in a task of its own.
+package protocol HTTPResponder: Sendable {
+    /// Returns the response. An error becomes an empty response with status 500.
+    func respond(to request: HTTPRequest) async throws -> HTTPResponse
+}
+
+/// A request whose body may still be arriving.
+package struct HTTPRequest: Sendable {
+    package let head: HTTPRequestHead
+    /// The connection on which it arrived.
+    package let channel: any Channel
+    /// Returns the next chunk of the body, or nil at its end.
+    ///
+    /// It throws if the client breaks off.
+    package let nextBodyChunk: @Sendable () async throws -> ByteBuffer?
+
+    package var method: HTTPMethod { head.method }
+
+    /// The value of a header.
+    ///
+    /// Repeated headers are joined with commas.
+    package subscript(header name: String) -> String? {
+        let values = head.headers[name]
+        return values.isEmpty ? nil : values.joined(separator: ", ")
+    }
+}
+
+/// A response.
+///
+/// Its body is left out if the request's method was `HEAD`.
+package struct HTTPResponse: Sendable {
+    package typealias Send = @Sendable (ByteBuffer) async throws -> Void
+
+    package enum Body: Sendable {
+        case bytes(ByteBuffer)
+        /// Sends chunks until it returns or throws. It is cancelled when the connection has to end.
+        case stream(@Sendable (Send) async throws -> Void)
+    }
+
+    var status: Int
+    var headers: HTTPHeaders
+    var body: Body
+
+    package init(status: Int, headers: HTTPHeaders = [:], body: Body = .bytes(ByteBuffer())) {
+        self.status = status
+        self.headers = headers
+        self.body = body
+    }
+
+    /// The standard text of a status line.
+    package static func phrase(_ status: Int) -> StaticString {
+        switch status {
+        case 200: "OK"
+        case 201: "Created"
+        case 204: "No Content"
+        case 304: "Not Modified"
+        case 400: "Bad Request"
+        case 401: "Unauthorized"
+        case 403: "Forbidden"
+        case 404: "Not Found"
+        case 405: "Method Not Allowed"
+        case 408: "Request Timeout"
+        case 409: "Conflict"
+        case 410: "Gone"
+        case 413: "Content Too Large"
+        case 414: "URI Too Long"
+        case 415: "Unsupported Media Type"
+        case 422: "Unprocessable Content"
+        case 429: "Too Many Requests"
+        case 431: "Request Header Fields Too Large"
+        case 500: "Internal Server Error"
+        case 501: "Not Implemented"
+        case 503: "Service Unavailable"
+        case 504: "Gateway Timeout"
+        default: "Unknown"
+        }
+    }
+}

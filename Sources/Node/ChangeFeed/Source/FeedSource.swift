@@ -1,0 +1,237 @@
+import HTTPCommon
+import Ledger
+import LedgerDatabase
+import Logging
+import NIOCore
+import NetSupport
+import Node
+
+/// Follows the applied log and turns it into records for the ring; one a node.
+///
+/// Confined to one loop of the HTTP server. It reads from the node's books like any other follower,
+/// on the readers' threads, so that neither apply nor a writer ever waits for it.
+///
+/// ```
+///  resting ─▶ asking ──▶ working ──▶ pausing ──▶ asking      changes came
+///               ├──────▶ waiting ──────────────▶ asking      none did
+///               ├──────▶ retrying ─────────────▶ asking      they can't be read now
+///               ╰──────▶ resting                             nobody follows any more
+/// ```
+/// What a record shows is the state at its position, or a later one that the node was at when the
+/// feed read the item.
+final class FeedSource {
+    let eventLoop: any EventLoop
+    let node: any LedgerNode
+    let books: any LedgerBooks
+    let limits: FeedLimits
+    let ring: FeedRing
+    let logger: Logger
+    let loopRest: LoopRest
+    private let rest: FeedRest
+    private let notify: @Sendable () -> Void
+    /// Asks which items are named by those who follow now; there is no answer when they are too many.
+    let watched: Watched
+    typealias Watched =
+        @Sendable (_ max: Int, _ completion: @escaping @Sendable (Set<SKU>?) -> Void) -> Void
+
+    private var cursor: ChangeCursor
+    private var isStopped = false
+    /// A certificate that the ring has yet to live up to.
+    private var candidate: Freshness?
+
+    /// Of the last certificate that the ring has reached.
+    private var certifiedWatermark: SalesWatermark?
+    var items: FeedItems
+    /// The rows of the batch that are not converted yet, and what the others have become.
+    var rows: ArraySlice<SharedChange> = []
+    var records: [FeedRecord] = []
+    var gaps: [FeedGap] = []
+    private var batchEnd = Position(0)
+    /// Fetched for the row that is next.
+    var fetched: Location?
+    /// What an item that is being read anew cost before.
+    var priceBefore: (sku: SKU, price: Money?)?
+    /// Items that are to be read next.
+    var wanted: [SKU] = []
+    /// Items at the location of that row of which nothing is told yet, once they are known.
+    var untold: ArraySlice<SKU>?
+
+    init(
+        eventLoop: any EventLoop,
+        node: any LedgerNode,
+        books: any LedgerBooks,
+        limits: FeedLimits,
+        ring: FeedRing,
+        start: Position,
+        rest: FeedRest,
+        logger: Logger,
+        watched: @escaping Watched,
+        notify: @escaping @Sendable () -> Void
+    ) {
+        self.eventLoop = eventLoop
+        self.node = node
+        self.books = books
+        self.limits = limits
+        self.ring = ring
+        self.rest = rest
+        self.logger = logger
+        self.watched = watched
+        self.notify = notify
+        loopRest = LoopRest(on: eventLoop)
+        items = FeedItems(countMax: limits.itemsKept, bytesMax: limits.itemBytesKept)
+        cursor = .position(start)
+    }
+
+    /// Somebody follows: what happened shortly before is read back, so that a node where nobody did,
+    /// or one that was restarted, can go on with the clients of another.
+    func wake() {
+        guard !isStopped else { return }
+        let applied = node.status.applied.rawValue
+        guard applied > ring.standing.position.rawValue + limits.refillPositions else {
+            return ask()
+        }
+        jump(to: Position(applied - limits.refillPositions), "nobody followed for long")
+    }
+
+    func stop() {
+        isStopped = true
+        loopRest.close()
+    }
+
+    // MARK: - Asking
+
+    func ask() {
+        guard !isStopped, !rest.begins(after: limits.restAfter) else { return }
+        if candidate == nil { candidate = certificate() }
+        let bound = NIOLoopBound(self, eventLoop: eventLoop)
+        books.changes(
+            after: cursor,
+            of: nil,
+            limit: limits.rowsPerRead,
+            patience: .zero
+        ) { [eventLoop] result in
+            eventLoop.execute { bound.value.take(result) }
+        }
+    }
+
+    /// What the node says of its state now: by the way that every read goes.
+    ///
+    /// It is taken before the changes are asked for, which then contain all that it speaks of.
+    private func certificate() -> Freshness? {
+        let now = NIODeadline.now()
+        return node.itemsInView([]).map { Freshness(stamp: $0.stamp, since: now) }
+    }
+
+    /// The newest watermark that holds for the state at a position.
+    func watermark(at position: Position) -> SalesWatermark? {
+        if let newest = candidate?.stamp.watermark, newest.position <= position { return newest }
+        return certifiedWatermark
+    }
+
+    private func take(_ result: Result<ChangeBatch, BookFailure>) {
+        guard !isStopped else { return }
+        switch result {
+        case .failure(let failure): retry(after: failure)
+        case .success(let batch):
+            let told = ring.standing.position
+            if batch.applied.rawValue > told.rawValue + limits.lagMax {
+                jump(to: batch.applied, "too far behind")
+                return
+            }
+            cursor = .sequence(batch.next)
+            batchEnd = batch.position
+            rows = batch.changes[...]
+            guard !rows.isEmpty else {
+                publish(through: batchEnd)
+                wait(after: batch.next)
+                return
+            }
+            goOn()
+        }
+    }
+
+    /// Asks anew once there is something, or to certify that there is nothing.
+    private func wait(after sequence: UInt64) {
+        let bound = NIOLoopBound(self, eventLoop: eventLoop)
+        books.changes(
+            after: .sequence(sequence),
+            of: nil,
+            limit: 1,
+            patience: limits.idle
+        ) { [eventLoop] result in
+            eventLoop.execute {
+                switch result {
+                case .success: bound.value.ask()
+                case .failure(let failure): bound.value.retry(after: failure)
+                }
+            }
+        }
+    }
+
+    private func retry(after failure: BookFailure) {
+        // The node has taken a copy of the state that no longer has these rows.
+        if case .notKept = failure {
+            return jump(to: node.status.applied, "rows have left the database")
+        }
+        logger.debug("feed can't read now", metadata: ["feed.error": "\(failure)"])
+        // No claim about the age is renewed meanwhile: it grows.
+        schedule(limits.retry)
+    }
+
+    private func schedule(_ delay: TimeAmount) {
+        let bound = NIOLoopBound(self, eventLoop: eventLoop)
+        eventLoop.scheduleTask(in: delay) { bound.value.ask() }
+    }
+
+    /// Leaves out what can't be told one by one; the watchers are reset.
+    func jump(to position: Position, _ reason: String) {
+        logger.info(
+            "feed begins anew",
+            metadata: ["feed.position": "\(position.rawValue)", "feed.reason": "\(reason)"]
+        )
+        ring.clear(at: position)
+        items.removeAll()
+        cursor = .position(position)
+        rows = []
+        records = []
+        gaps = []
+        fetched = nil
+        untold = nil
+        wanted = []
+        priceBefore = nil
+        candidate = nil
+        notify()
+        schedule(.zero)
+    }
+
+    // MARK: - Publishing
+
+    /// All rows of the batch are records.
+    func batchIsDone() {
+        publish(through: batchEnd)
+        schedule(limits.pace)
+    }
+
+    /// Hands the records to the hubs; nothing up to `end` may be left to convert.
+    func publish(through end: Position) {
+        ring.append(records, gaps: gaps, through: end)
+        records = []
+        gaps = []
+        let position = ring.standing.position
+        if let certificate = candidate, certificate.stamp.position <= position {
+            ring.certify(certificate)
+            certifiedWatermark = certificate.stamp.watermark
+            candidate = nil
+        }
+        notify()
+    }
+
+    /// Fetching went wrong in the middle of a batch: goes on where it was, later.
+    func retryWork(_ failure: String) {
+        logger.debug("feed can't read now", metadata: ["feed.error": "\(failure)"])
+        let bound = NIOLoopBound(self, eventLoop: eventLoop)
+        eventLoop.scheduleTask(in: limits.retry) { bound.value.goOn() }
+    }
+
+    var isOver: Bool { isStopped }
+}

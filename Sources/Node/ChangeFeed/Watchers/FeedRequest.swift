@@ -1,0 +1,120 @@
+package import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+
+/// A wish to follow the feed, understood.
+package struct FeedRequest: Sendable {
+    enum Form: Equatable, Sendable {
+        /// Events as they come, until the stream ends.
+        case stream
+        /// One answer, which waits for the first change.
+        case poll(wait: TimeAmount)
+    }
+
+    var form: Form
+    var filter: FeedFilter
+    var mode: FeedMode
+    /// Everything up to here is known to the client.
+    var after: Position?
+    /// The address has a cursor, with which an `EventSource` comes back for as long as it lives.
+    var hasCursorInAddress = false
+
+    /// The `Last-Event-ID` that says: no cursor, whatever the address has.
+    static let anew = "anew"
+
+    /// Understands a query, or says what is wrong with it.
+    ///
+    /// A browser that comes back sends `Last-Event-ID`, which is newer than the `after` of its URL.
+    package init(
+        isPoll: Bool,
+        query: ArraySlice<UInt8>,
+        lastEventID: String?,
+        limits: FeedLimits
+    ) throws(HTTPProblem) {
+        var fields = Fields()
+        for pair in QueryParameters(query) {
+            guard let name = pair.name else {
+                throw .invalidQuery("a parameter's name is not percent-encoded UTF-8")
+            }
+            guard let value = pair.value else {
+                throw .invalid(name, "is not percent-encoded UTF-8")
+            }
+            try fields.take(name, value, isPoll: isPoll, limits)
+        }
+        let pairs = max(fields.skus.count, 1) * max(fields.locations.count, 1)
+        guard pairs <= limits.keysMax else {
+            let what = "at most \(limits.keysMax) pairs of SKU and location are allowed"
+            throw .invalid("location", what)
+        }
+        form = isPoll ? .poll(wait: fields.wait ?? limits.pollWait) : .stream
+        filter = FeedFilter(skus: fields.skus, places: fields.locations)
+        mode = fields.mode ?? .latest
+        after = fields.after
+        hasCursorInAddress = after != nil
+        if lastEventID == Self.anew {
+            after = nil
+        } else if let lastEventID, !lastEventID.isEmpty {
+            after = try Parameter.position(lastEventID, "Last-Event-ID")
+        }
+    }
+
+    /// The parameters, as they come in.
+    private struct Fields {
+        var skus: [SKU] = []
+        var locations: [LocationID] = []
+        var mode: FeedMode?
+        var after: Position?
+        var wait: TimeAmount?
+        private var seen = Set<String>()
+
+        mutating func take(
+            _ name: String,
+            _ value: String,
+            isPoll: Bool,
+            _ limits: FeedLimits
+        ) throws(HTTPProblem) {
+            switch name {
+            case "sku": try Self.add(value, to: &skus, name, &seen, limits)
+            case "location": try Self.add(value, to: &locations, name, &seen, limits)
+            case "mode":
+                guard mode == nil else { throw .invalid(name, "is given more than once") }
+                guard let known = FeedMode(rawValue: value) else {
+                    throw .invalid(name, "must be latest or log")
+                }
+                mode = known
+            case "after":
+                guard after == nil else { throw .invalid(name, "is given more than once") }
+                after = try Parameter.position(value, name)
+            case "wait" where isPoll:
+                guard wait == nil else { throw .invalid(name, "is given more than once") }
+                let asked = try Parameter.age(value, name)
+                guard asked <= limits.pollWaitMax else {
+                    throw .invalid(
+                        name,
+                        "must be \(limits.pollWaitMax.nanoseconds / 1_000_000_000)s at most"
+                    )
+                }
+                wait = asked
+            default: throw .invalid(name, "is not a parameter of this resource")
+            }
+        }
+
+        private static func add<ID: ClientIdentifier>(
+            _ text: String,
+            to names: inout [ID],
+            _ parameter: String,
+            _ seen: inout Set<String>,
+            _ limits: FeedLimits
+        ) throws(HTTPProblem) {
+            let id: ID = try Parameter.identifier(text, parameter)
+            // Asked for twice is asked for once.
+            guard seen.insert(parameter + "=" + text).inserted else { return }
+            guard names.count < limits.keysMax else {
+                throw .invalid(parameter, "at most \(limits.keysMax) are allowed")
+            }
+            names.append(id)
+        }
+    }
+}

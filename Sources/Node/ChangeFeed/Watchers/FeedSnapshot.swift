@@ -1,0 +1,115 @@
+import HTTPCommon
+import Ledger
+import NIOCore
+import Node
+import Synchronization
+
+/// The state of everything that a watcher names, as events of one position.
+struct FeedSnapshot: Sendable {
+    typealias Completion = @Sendable (Result<FeedSnapshot, ReadFailure>) -> Void
+
+    var events: [FeedEvent] = []
+    var position: Position
+    var freshness: Freshness
+
+    /// The completion is called once, on any thread; `eventLoop` is not the node's.
+    static func take(
+        _ filter: FeedFilter,
+        of node: any LedgerNode,
+        on eventLoop: any EventLoop,
+        deadline: NIODeadline,
+        _ completion: @escaping Completion
+    ) {
+        // The age that the stamp tells began no later than this.
+        let asked = NIODeadline.now()
+        let withItems = { @Sendable (found: Stamped<[ItemView?]>) in
+            let snapshot = FeedSnapshot(found, filter, asked: asked)
+            LocationReading(snapshot, node, deadline, completion).add(filter.places[...])
+        }
+        if let found = node.itemsInView(filter.skus) { return withItems(found) }
+        node.items(filter.skus, consistency: .stale, deadline: deadline) { result in
+            switch result {
+            case .failure(let failure): completion(.failure(failure))
+            case .success(let found): eventLoop.execute { withItems(found) }
+            }
+        }
+    }
+
+    private init(_ found: Stamped<[ItemView?]>, _ filter: FeedFilter, asked: NIODeadline) {
+        position = found.stamp.position
+        freshness = Freshness(stamp: found.stamp, since: asked)
+        for (sku, view) in zip(filter.skus, found.value) {
+            if filter.places.isEmpty {
+                add(
+                    .stock(
+                        StockFacts(
+                            sku,
+                            view,
+                            whole: true,
+                            at: nil,
+                            watermark: found.stamp.watermark
+                        )
+                    ),
+                    .whole
+                )
+            }
+            for place in filter.places {
+                add(
+                    .stock(
+                        StockFacts(
+                            sku,
+                            view,
+                            whole: false,
+                            at: place,
+                            watermark: found.stamp.watermark
+                        )
+                    ),
+                    .placed
+                )
+            }
+        }
+    }
+
+    fileprivate mutating func add(_ content: FeedRecord.Content, _ face: FeedRecord.Face) {
+        events.append(FeedEvent(record: FeedRecord(content, at: position), face: face))
+    }
+}
+
+/// Adds locations to a snapshot, one after the other.
+///
+/// They may be a little newer than the items; changes behind the items' position come again.
+/// The stack doesn't grow with them: a node queues the lookup that the answer to another one asks for.
+private final class LocationReading: Sendable {
+    private let snapshot: Mutex<FeedSnapshot>
+    private let node: any LedgerNode
+    private let deadline: NIODeadline
+    private let completion: FeedSnapshot.Completion
+
+    init(
+        _ snapshot: FeedSnapshot,
+        _ node: any LedgerNode,
+        _ deadline: NIODeadline,
+        _ completion: @escaping FeedSnapshot.Completion
+    ) {
+        self.snapshot = Mutex(snapshot)
+        self.node = node
+        self.deadline = deadline
+        self.completion = completion
+    }
+
+    func add(_ places: ArraySlice<LocationID>) {
+        guard let place = places.first else {
+            return completion(.success(snapshot.withLock { $0 }))
+        }
+        node.find(.location(place), consistency: .stale, deadline: deadline) { [self] result in
+            switch result {
+            case .failure(let failure): completion(.failure(failure))
+            case .success(let found):
+                if let location = found.value {
+                    snapshot.withLock { $0.add(.location(location), .whole) }
+                }
+                add(places.dropFirst())
+            }
+        }
+    }
+}

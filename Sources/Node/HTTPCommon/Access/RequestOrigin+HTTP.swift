@@ -1,0 +1,59 @@
+package import HTTPSupport
+import Ledger
+package import NIOCore
+package import NIOHTTP1
+package import Node
+
+extension RequestOrigin {
+    /// The origin of a request that has arrived on a connection from `peer`.
+    package init(_ head: HTTPRequestHead, from peer: IPAddress?, trusting proxies: TrustedProxies) {
+        self.init(
+            address: peer.map { proxies.client(behind: $0, head.headers) },
+            trace: RequestTrace { head.headers.first(name: $0) }
+        )
+    }
+
+    /// The origin of a request that a connection's handler has passed on, after ``stamp(_:)``.
+    package init(_ request: HTTPRequest) {
+        self.init(
+            address: request[header: HTTPCaller.clientField].flatMap { IPAddress($0) },
+            trace: RequestTrace { request[header: $0] }
+        )
+    }
+
+    /// Writes the address into a request for the responders, over anything that the client has put there.
+    package func stamp(_ head: inout HTTPRequestHead) {
+        head.headers.replaceOrAdd(name: HTTPCaller.clientField, value: address?.description ?? "")
+    }
+}
+
+extension TrustedProxies {
+    /// The client behind the other end of a connection.
+    func client(behind peer: IPAddress, _ headers: HTTPHeaders) -> IPAddress {
+        client(behind: peer, forwardedFor: headers[canonicalForm: "x-forwarded-for"])
+    }
+}
+
+extension RequestLog {
+    /// Writes the access log's line for an HTTP request.
+    ///
+    /// The status is nil if the connection closed before a reply. This must run on the connection's loop, where the client's certificate is known.
+    package func finished(
+        _ head: HTTPRequestHead,
+        status: Int?,
+        since start: NIODeadline,
+        from origin: RequestOrigin,
+        on channel: any Channel,
+        _ doorkeeper: Doorkeeper?
+    ) {
+        guard isAccessLogOn else { return }
+        finished(
+            head.method.rawValue,
+            head.uri,
+            status: status.map { "\($0)" } ?? "abandoned",
+            since: start,
+            by: doorkeeper?.grant(on: channel, token: HTTPCaller.token(in: head))?.name,
+            from: origin
+        )
+    }
+}

@@ -1,0 +1,80 @@
+package import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+import NIOHTTP1
+package import Node
+
+/// Signs people in on pages, and out again.
+package struct SessionResponder {
+    /// Nil where everybody may do everything.
+    package let doorkeeper: Doorkeeper?
+    let cookie: SessionCookie
+    /// Whether this server itself speaks TLS.
+    let isSecure: Bool
+
+    package init(doorkeeper: Doorkeeper?, cookie: SessionCookie, isSecure: Bool) {
+        self.doorkeeper = doorkeeper
+        self.cookie = cookie
+        self.isSecure = isSecure
+    }
+
+    private static let bodyBytesMax = 1_024
+
+    package func respond(to request: HTTPRequest) async -> Reply {
+        do throws(HTTPProblem) {
+            guard request.method == .POST else { throw .methodNotAllowed(allow: "POST, OPTIONS") }
+            try SameOrigin.check(request)
+            // What a form of another page can't send.
+            guard request[header: "content-type"]?.hasPrefix("application/json") == true else {
+                throw HTTPProblem(.unsupportedMediaType)
+            }
+            let text = try await Self.token(of: request)
+            guard !text.isEmpty else { return reply(to: request, nil, nil) }
+            guard let token = BearerToken(text),
+                let grant = doorkeeper?.book.grant(token: token.digest)
+            else {
+                throw HTTPProblem(
+                    doorkeeper?.stranger(
+                        showsToken: true,
+                        "session",
+                        from: RequestOrigin(request)
+                    )
+                        ?? .unknown(showsToken: true)
+                )
+            }
+            return reply(to: request, token, grant)
+        } catch {
+            return error.reply
+        }
+    }
+
+    private func reply(
+        to request: HTTPRequest,
+        _ token: BearerToken?,
+        _ grant: AccessGrant?
+    ) -> Reply {
+        var body = ByteBuffer(staticString: "{")
+        body.writeText("\"name\":", grant?.name.text)
+        body.writeText(",\"role\":", grant.map { "\($0.role)" })
+        body.writeStaticString("}\n")
+        var reply = Reply(status: 200, contentType: "application/json", body: body)
+        let isSecure = isSecure || Self.cameOverTLS(request)
+        reply.fields.append(("set-cookie", cookie.field(token, isSecure: isSecure)))
+        return reply
+    }
+
+    /// Whether the browser spoke TLS to a proxy in front of this server.
+    ///
+    /// These headers need no trusted proxy: a client that lies only restricts its own cookie.
+    private static func cameOverTLS(_ request: HTTPRequest) -> Bool {
+        ["origin", "x-forwarded-proto"].contains {
+            request[header: $0]?.lowercased().hasPrefix("https") == true
+        }
+    }
+
+    private static func token(of request: HTTPRequest) async throws(HTTPProblem) -> String {
+        let bytes = try await request.body(upTo: bodyBytesMax)
+        return try BodyMembers(BodyValue.read(bytes), knows: ["token"]).text("token")
+    }
+}

@@ -1,0 +1,49 @@
+import HTTPSupport
+package import Ledger
+import LedgerAPI
+import NIOCore
+
+/// What a write came to, as JSON.
+extension ByteBuffer {
+    /// `{"time":…,"position":…,"replayed":…,…}` with what is so now: a store's agent has stock in `lines`, too.
+    package mutating func writeAnswer(_ answer: Answer, to command: Command) {
+        writeStaticString("{")
+        writePlace(of: answer)
+        switch answer.outcome {
+        case .levels(let levels):
+            if case .sell(let sell) = command { writeText(",\"sale\":", sell.sale?.text) }
+            writeLevels(levels)
+        // Nothing is outdated when no line says which version was counted.
+        case .counted(let levels, _): writeLevels(levels)
+        case .sale(let sale):
+            writeStaticString(",\"returnedOf\":")
+            writeSale(sale)
+        case .reservation(let reservation):
+            writeStaticString(",\"reservation\":")
+            writeReservation(reservation)
+        case .transfer(let transfer):
+            writeStaticString(",\"transfer\":")
+            writeTransfer(transfer)
+        case .offer(let offer):
+            writeStaticString(",\"offer\":")
+            writeOffer(offer)
+        case .version(let version): writeNumber("version", Int64(clamping: version))
+        case .store, .facts, .allotments, .done, .batch, .refused:
+            preconditionFailure("shops write nothing that is answered so")
+        }
+        writeStaticString("}\n")
+    }
+
+    /// When and where in the log a write was done.
+    package mutating func writePlace(of answer: Answer) {
+        writeText("\"time\":", answer.logTime.rfc3339)
+        writeStaticString(",\"position\":")
+        writeDecimal(answer.position.rawValue)
+        writeStaticString(",\"replayed\":")
+        writeJSONBool(answer.replayed)
+    }
+
+    private mutating func writeLevels(_ levels: [LevelView]) {
+        writeList(",\"lines\":", levels) { $0.writeStock($1.level, sku: $1.sku, at: $1.location) }
+    }
+}

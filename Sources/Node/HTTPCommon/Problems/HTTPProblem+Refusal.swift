@@ -1,0 +1,101 @@
+package import Ledger
+package import LedgerAPI
+package import Node
+
+/// The ledger's words as problems: the reasons, details and texts are those of gRPC.
+extension HTTPProblem {
+    /// The ledger said no.
+    package init(_ refusal: Refusal) {
+        self.init(LedgerAPI.Problem(refusal))
+    }
+
+    /// Fields that no ledger could apply.
+    package init(_ invalid: InvalidRequest) {
+        self.init(LedgerAPI.Problem(invalid))
+    }
+
+    /// The node didn't pass a cart's command on.
+    package init(_ refusal: CartRefusal) {
+        switch refusal {
+        case .invalid(let field, let text): self = .invalid(Self.member(field), text)
+        case .holdNotFound: self.init(.reservationNotFound)
+        case .holdExists: self.init(.reservationExists)
+        case .tooManyHolds(let advice, let sku):
+            self.init(.tooManyHolds, detail: advice)
+            if let sku { members = [Member(name: "sku", value: .text(sku.text))] }
+        case .unreadable(let failure): self = .unreadable(failure)
+        }
+    }
+
+    /// The same words as over gRPC.
+    package init(_ problem: LedgerAPI.Problem) {
+        self.init(
+            problem.reason,
+            detail: problem.violations.isEmpty ? problem.message : Self.text(problem.violations)
+        )
+        if !problem.violations.isEmpty {
+            let violations = problem.violations.map { violation in
+                [
+                    Member(name: "field", value: .text(Self.member(violation.field))),
+                    Member(name: "description", value: .text(violation.description)),
+                ]
+            }
+            members.append(Member(name: "violations", value: .list(violations)))
+        }
+        if let shortages = problem.detail.flatMap(Self.shortages) {
+            members.append(Member(name: "lines", value: .list(shortages.map(Self.line))))
+        }
+        for (name, shown) in Self.facts {
+            if let value = problem.metadata[name] {
+                members.append(Member(name: shown, value: .text(value)))
+            }
+        }
+    }
+
+    private static func shortages(_ detail: LedgerAPI.Problem.Detail) -> [Shortage]? {
+        switch detail {
+        case .insufficientStock(let shortages), .exceedsOpenQuantity(let shortages),
+            .exceedsUnavailable(let shortages), .exceedsSoldQuantity(let shortages),
+            .exceedsRequested(let shortages), .exceedsInTransit(let shortages):
+            shortages
+        default: nil
+        }
+    }
+
+    private static func line(_ shortage: Shortage) -> [Member] {
+        [
+            Member(name: "sku", value: .text(shortage.sku.text)),
+            Member(
+                name: "location",
+                value: shortage.location.map { .text($0.text) } ?? .unknown
+            ),
+            Member(name: "requested", value: .number(UInt64(max(shortage.requested, 0)))),
+            Member(name: "available", value: .number(UInt64(max(shortage.available, 0)))),
+        ]
+            + (shortage.unreachable > 0
+                ? [Member(name: "unreachable", value: .number(UInt64(shortage.unreachable)))] : [])
+    }
+
+    private static func text(_ violations: [FieldViolation]) -> String {
+        let first = violations.first.map { "\(member($0.field)) \($0.description)" } ?? ""
+        return violations.count > 1 ? "\(first) (and \(violations.count - 1) more)" : first
+    }
+
+    /// gRPC's metadata that is told here too, in the order of the document, with its name there.
+    private static let facts = [
+        (MetadataName.sku, "sku"), (MetadataName.location, "location"),
+        (MetadataName.reservation, "reservation"), (MetadataName.state, "state"),
+        (MetadataName.limit, "limit"),
+    ]
+
+    /// A path of the message as the JSON body calls it.
+    private static func member(_ path: String) -> String {
+        let names = [
+            "request_id": "requestId", "reservation_id": "reservation", "replaces_id": "replaces",
+            "order_reference": "order", "ttl_ms": "ttlMs",
+        ]
+        if let name = names[path] { return name }
+        let suffix = ".location_id"
+        return path.hasSuffix(suffix) ? path.dropLast(suffix.count) + ".location" : path
+    }
+}

@@ -1,0 +1,30 @@
+package import Ledger
+import LedgerAPI
+import Node
+
+extension SubmitResult {
+    /// The ledger's answer, if the request was done.
+    package func done() throws(HTTPProblem) -> Answer {
+        switch self {
+        case .answered(let answer):
+            if case .refused(let refusal) = answer.outcome { throw HTTPProblem(refusal) }
+            return answer
+        case .noLeader: throw HTTPProblem(.notLeader)
+        case .overloaded: throw HTTPProblem(.overloaded)
+        case .unreadable(let failure): throw HTTPProblem.unreadable(failure)
+        case .unknown: throw HTTPProblem(.outcomeUnknown)
+        }
+    }
+}
+
+extension HTTPProblem {
+    /// Returns the error for a write that depends on a read, when that read has failed.
+    static func unreadable(_ failure: ReadFailure) -> HTTPProblem {
+        switch failure {
+        case .notReady: HTTPProblem(.notReady)
+        case .overloaded: HTTPProblem(.overloaded)
+        case .volumeMissing: HTTPProblem(.volumeMissing)
+        default: HTTPProblem(.notLeader)
+        }
+    }
+}

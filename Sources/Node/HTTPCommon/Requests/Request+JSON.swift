@@ -1,0 +1,50 @@
+import HTTPSupport
+package import Ledger
+import LedgerAPI
+package import NIOCore
+
+/// What every write with a JSON body is asked for first.
+extension HTTPRequest {
+    /// Throws unless JSON is sent, by a page of this server or by no page.
+    package func checkSendsJSON() throws(HTTPProblem) {
+        try SameOrigin.check(self)
+        let media = self[header: "content-type"]?.prefix { $0 != ";" }.lowercased().filter {
+            $0 != " "
+        }
+        if media != "application/json" { throw HTTPProblem(.unsupportedMediaType) }
+    }
+
+    /// The name under which the request is done once, however often it is sent.
+    package func idempotencyKey() throws(HTTPProblem) -> Ledger.RequestID {
+        guard let text = self[header: "idempotency-key"] else {
+            throw .invalid("Idempotency-Key", "is required: a name for the request, such as a UUID")
+        }
+        guard let id = Ledger.RequestID(text) else {
+            throw .invalid("Idempotency-Key", Ledger.RequestID.rule.words)
+        }
+        return id
+    }
+
+    package func body(upTo bytesMax: Int) async throws(HTTPProblem) -> ByteBuffer {
+        var body = ByteBuffer()
+        do {
+            while body.readableBytes <= bytesMax, let chunk = try await nextBodyChunk() {
+                body.writeImmutableBuffer(chunk)
+            }
+        } catch {
+            throw HTTPProblem(.malformedRequest, detail: "the body is incomplete")
+        }
+        guard body.readableBytes <= bytesMax else {
+            throw HTTPProblem(.bodyTooLarge, detail: "at most \(bytesMax) bytes are allowed")
+        }
+        return body
+    }
+}
+
+extension Ledger.Request {
+    /// Throws a problem that names every field which breaks a limit.
+    package func check() throws(HTTPProblem) {
+        let violations = validate()
+        guard violations.isEmpty else { throw HTTPProblem(InvalidRequest(violations: violations)) }
+    }
+}

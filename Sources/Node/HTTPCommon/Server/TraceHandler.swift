@@ -1,0 +1,72 @@
+import NIOCore
+import NIOHTTP1
+package import Node
+
+/// Follows the requests on a connection of a small server.
+///
+/// It passes the client's address to the responder, returns the trace ids, and writes the access log.
+package final class TraceHandler: ChannelDuplexHandler {
+    typealias InboundIn = HTTPServerRequestPart
+    typealias InboundOut = HTTPServerRequestPart
+    typealias OutboundIn = HTTPServerResponsePart
+    typealias OutboundOut = HTTPServerResponsePart
+
+    package struct Settings: Sendable {
+        var proxies: TrustedProxies
+        var log: RequestLog?
+        /// Names the callers in the log.
+        var doorkeeper: Doorkeeper?
+
+        package init(proxies: TrustedProxies = TrustedProxies(), log: RequestLog? = nil, doorkeeper: Doorkeeper? = nil) {
+            self.proxies = proxies
+            self.log = log
+            self.doorkeeper = doorkeeper
+        }
+    }
+
+    private typealias Pending = (head: HTTPRequestHead, origin: RequestOrigin, start: NIODeadline)
+
+    private let settings: Settings
+    /// HTTP/1 replies in the order of the requests.
+    private var pending = CircularBuffer<Pending>()
+
+    init(_ settings: Settings) { self.settings = settings }
+
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        guard case .head(var head) = unwrapInboundIn(data) else {
+            return context.fireChannelRead(data)
+        }
+        let peer = context.remoteAddress.flatMap { IPAddress($0) }
+        let origin = RequestOrigin(head, from: peer, trusting: settings.proxies)
+        origin.stamp(&head)
+        pending.append((head, origin, .now()))
+        context.fireChannelRead(wrapInboundOut(.head(head)))
+    }
+
+    func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
+        guard case .head(var head) = unwrapOutboundIn(data), let request = pending.popFirst() else {
+            return context.write(data, promise: promise)
+        }
+        for (name, value) in request.origin.trace.headers {
+            head.headers.add(name: name, value: value)
+        }
+        log(request, status: Int(head.status.code), on: context.channel)
+        context.write(wrapOutboundOut(.head(head)), promise: promise)
+    }
+
+    func channelInactive(context: ChannelHandlerContext) {
+        while let request = pending.popFirst() { log(request, status: nil, on: context.channel) }
+        context.fireChannelInactive()
+    }
+
+    private func log(_ request: Pending, status: Int?, on channel: any Channel) {
+        settings.log?.finished(
+            request.head,
+            status: status,
+            since: request.start,
+            from: request.origin,
+            on: channel,
+            settings.doorkeeper
+        )
+    }
+}

@@ -1,0 +1,205 @@
+import HTTPSupport
+import LedgerAPI
+
+/// The description of the API as a page, whole without scripts; `docs.js` translates it, searches it and runs its examples.
+struct DocsPage {
+    private(set) var html = ""
+
+    init() {
+        html += """
+            <!doctype html>
+            <html lang="en">
+            <head>
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <title>Estoque: HTTP API</title>
+            <link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
+            <link rel="stylesheet" href="/assets/base.css">
+            <link rel="stylesheet" href="/docs/style.css">
+            \(Self.script)
+            </head>
+            <body>
+            <a class="skip" href="#main" data-text="skip">Skip to the content</a>
+            <header class="bar"><div class="bar-inner">
+            <a class="brand" href="/docs">Estoque</a>
+            <a class="elsewhere" href="/ops">\(Self.words("Operations"))</a>
+            <div class="language" role="group" aria-label="Language" data-label="language">
+            <button type="button" lang="en" data-language="en" aria-label="English">EN</button>
+            <button type="button" lang="pt-BR" data-language="pt-BR" aria-label="Português">PT</button>
+            </div></div></header>
+            <div class="manual">
+            <nav aria-labelledby="title">
+            <label class="find">\(Self.words("Search"))<input type="search" id="find"></label>
+            <div class="contents">
+
+            """
+        for group in APIOperation.Group.allCases { contents(group) }
+        html += """
+            </div></nav>
+            <main id="main" tabindex="-1">
+            <h1 id="title">\(Self.words("HTTP API"))</h1>
+            <p class="introduction">\(Self.words(OpenAPI.introduction))</p>
+            <p>\(Self.words("The same for programs")): <a href="/openapi.json">openapi.json</a>.</p>
+            <p id="found" role="status"></p>
+
+            """
+        for group in APIOperation.Group.allCases { section(group) }
+        schemas()
+        html += "</main>\n</div>\n</body>\n</html>\n"
+    }
+
+    /// It runs before anything is drawn, so that nothing jumps when the language changes.
+    private static let script =
+        #"<script type="module" blocking="render" src="/assets/docs.js"></script>"#
+
+    private static func name(_ operation: APIOperation) -> String {
+        "<span class=\"method \(operation.method)\">\(operation.method.uppercased())</span> \(text(operation.path))"
+    }
+
+    private mutating func contents(_ group: APIOperation.Group) {
+        html += "<div><p>\(Self.words(group.rawValue))</p>\n<ul>\n"
+        for operation in APIOperation.all where operation.group == group {
+            html += "<li><a href=\"#\(operation.id)\">\(Self.name(operation))</a></li>\n"
+        }
+        html += "</ul></div>\n"
+    }
+
+    private mutating func section(_ group: APIOperation.Group) {
+        html +=
+            "<section>\n<h2>\(Self.words(group.rawValue))</h2>\n<p>\(Self.words(group.description))</p>\n"
+        for operation in APIOperation.all where operation.group == group { article(operation) }
+        html += "</section>\n"
+    }
+
+    private mutating func article(_ operation: APIOperation) {
+        html += """
+            <article class="panel" id="\(operation.id)" data-example="\(Self.text(operation.example))" \
+            data-body="\(operation.body ?? "")"\(operation.route.isWrite ? " data-writes" : "")>
+            <h3>\(Self.name(operation))</h3>
+            <p><strong>\(Self.words(operation.summary)).</strong> \
+            \(Self.words(operation.description))</p>
+
+            """
+        let described = OpenAPI.document["paths"]?[operation.path]?[operation.method]
+        parameters(described?["parameters"]?.elements ?? [])
+        if operation.method == "get" {
+            let example = Self.text(operation.example)
+            html +=
+                "<noscript><p>For example: <a href=\"\(example)\">\(example)</a></p></noscript>\n"
+        }
+        if let body = operation.body {
+            html += "<p>\(Self.words("Takes")) <a href=\"#schema-\(body)\">\(body)</a>.</p>\n"
+        }
+        switch operation.content {
+        case .json(let schema), .textOrJSON(let schema):
+            html += "<p>\(Self.words("Gives")) <a href=\"#schema-\(schema)\">\(schema)</a>.</p>\n"
+        case .other(let type): html += "<p>\(Self.words("Gives")) <code>\(type)</code>.</p>\n"
+        }
+        problems(operation)
+        html += "</article>\n"
+    }
+
+    private mutating func parameters(_ parameters: [JSONValue]) {
+        guard !parameters.isEmpty else { return }
+        html += "<dl>\n"
+        for parameter in parameters {
+            let name = Self.text(parameter["name"]?.text ?? "")
+            html +=
+                "<dt><code>\(name)</code> <small>\(Self.words(parameter["in"]?.text ?? ""))</small></dt>"
+            html += "<dd>\(Self.words(parameter["description"]?.text ?? ""))"
+            let words = (parameter["schema"]?["enum"]?.elements ?? []).compactMap(\.text)
+            if !words.isEmpty {
+                html +=
+                    " \(Self.words("One of")) "
+                    + words.map { "<code>\($0)</code>" }.joined(separator: ", ") + "."
+            }
+            html += "</dd>\n"
+        }
+        html += "</dl>\n"
+    }
+
+    private mutating func problems(_ operation: APIOperation) {
+        html += "<details><summary>\(Self.words("Problems"))</summary>\n<dl>\n"
+        for reason in OpenAPI.problems(of: operation) {
+            html += "<dt>\(reason.status) <code>\(reason.httpWord)</code></dt>"
+            html += "<dd>\(Self.words(reason.title, portuguese: reason.portuguese)).</dd>\n"
+        }
+        html += "</dl>\n</details>\n"
+    }
+
+    private mutating func schemas() {
+        html += "<section>\n<h2>\(Self.words("Schemas"))</h2>\n"
+        for schema in OpenAPI.schemas.members {
+            html +=
+                "<article class=\"panel\" id=\"schema-\(schema.name)\">\n<h3>\(schema.name)</h3>\n"
+            if let meaning = schema.value["description"]?.text {
+                html += "<p>\(Self.words(meaning))</p>\n"
+            }
+            let properties = schema.value["properties"]?.members ?? []
+            if properties.isEmpty {
+                html += "<p>\(Self.type(schema.value))</p>\n"
+            } else {
+                members(properties)
+            }
+            html += "</article>\n"
+        }
+        html += "</section>\n"
+    }
+
+    private mutating func members(_ properties: [JSONValue.Member]) {
+        html += "<dl>\n"
+        for property in properties {
+            html +=
+                "<dt><code>\(property.name)</code></dt><dd><small>\(Self.type(property.value))</small>"
+            if let meaning = property.value["description"]?.text {
+                html += " \(Self.words(meaning))"
+            }
+            let inner = property.value["properties"]?.members ?? []
+            if !inner.isEmpty {
+                html += "\n"
+                members(inner)
+            }
+            html += "</dd>\n"
+        }
+        html += "</dl>\n"
+    }
+
+    /// What a schema allows, in a word or a link.
+    private static func type(_ schema: JSONValue) -> String {
+        if let reference = schema["$ref"]?.text {
+            let name = reference.split(separator: "/").last.map(String.init) ?? ""
+            return "<a href=\"#schema-\(name)\">\(name)</a>"
+        }
+        if let items = schema["items"] { return "\(Self.words("list of")) \(type(items))" }
+        let words = (schema["enum"]?.elements ?? []).compactMap(\.text)
+        if !words.isEmpty {
+            return words.map { "<code>\(text($0))</code>" }.joined(separator: ", ")
+        }
+        if let one = schema["type"]?.text { return one }
+        return (schema["type"]?.elements ?? []).compactMap(\.text).joined(separator: " | ")
+    }
+
+    /// Prose that is translated: by `docswords.js`, unless the translation comes with it.
+    private static func words(_ text: String, portuguese: String? = nil) -> String {
+        text.isEmpty
+            ? "" : "<span data-words=\"\(Self.text(portuguese ?? ""))\">\(prose(text))</span>"
+    }
+
+    /// Text between tags, and in attributes.
+    static func text(_ text: String) -> String {
+        text.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(">", with: "&gt;")
+            .replacing("\"", with: "&quot;")
+    }
+
+    /// The same, where what stands between backquotes is code.
+    static func prose(_ text: String) -> String {
+        var html = ""
+        for (index, part) in text.split(separator: "`", omittingEmptySubsequences: false)
+            .enumerated()
+        {
+            html +=
+                index % 2 == 0 ? Self.text(String(part)) : "<code>\(Self.text(String(part)))</code>"
+        }
+        return html
+    }
+}

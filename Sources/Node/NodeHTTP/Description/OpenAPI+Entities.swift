@@ -1,0 +1,46 @@
+import HTTPSupport
+import Ledger
+
+extension OpenAPI {
+    /// The schema of what is shown; `more` may be missing.
+    static func shown<Thing: Entity>(_ thing: Thing.Type, more: JSONValue = [:]) -> JSONValue {
+        closed(
+            properties(thing).adding(
+                more.members + [.init(name: "version", value: ref("Version"))]
+            ),
+            optional: Thing.fields.filter(\.isLater).map(\.jsonName) + more.members.map(\.name)
+        )
+    }
+
+    static func edit<Thing: Entity>(_ thing: Thing.Type) -> JSONValue {
+        let names = Thing.fields.map(\.jsonName)
+        let about = "Replaces just these, of one that exists. Without it `\(names[0])` is required."
+        let only: JSONValue = ["type": "array", "items": oneOf(names), "description": .text(about)]
+        return closed(
+            properties(thing).adding([.init(name: "only", value: only)]),
+            optional: names + ["only"]
+        )
+    }
+
+    private static func properties<Thing: Entity>(_ thing: Thing.Type) -> JSONValue {
+        let identity = ref(Thing.Identity.self == SKU.self ? "SKU" : "Identifier")
+        return .object([.init(name: Thing.identityNames.http, value: identity)] + members(thing))
+    }
+
+    static func members<Thing: FieldOwner>(_ thing: Thing.Type) -> [JSONValue.Member] {
+        Thing.fields.map { field in
+            let schema: JSONValue =
+                switch field.shape {
+                case .text: ["type": "string"]
+                case .codes: ["type": "array", "items": ["type": "string"]]
+                case .attributes: ref("Attributes")
+                case .price, .ownPrice: ref("Price")
+                case .number: ["type": "integer", "format": "int32"]
+                case .flag: ["type": "boolean"]
+                case .choice(_, let words): oneOf(words)
+                }
+            let about = JSONValue.Member(name: "description", value: .text(field.about))
+            return JSONValue.Member(name: field.jsonName, value: schema.adding([about]))
+        }
+    }
+}

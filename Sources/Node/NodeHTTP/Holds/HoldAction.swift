@@ -1,0 +1,45 @@
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import Node
+
+/// What a cart may ask of a hold.
+enum HoldAction: String, Sendable {
+    /// `POST /v1/holds`
+    case take
+    /// `POST /v1/holds/{reservation}:extend`
+    case extend
+    /// `POST /v1/holds/{reservation}:confirm`
+    case confirm
+    /// `POST /v1/holds/{reservation}:release`
+    case release
+
+    /// The members that its body may have.
+    var members: Set<String> {
+        switch self {
+        case .take: ["requestId", "cart", "reservation", "replaces", "lines", "ttlMs"]
+        case .extend: ["requestId", "cart", "ttlMs"]
+        case .confirm: ["requestId", "cart", "order", "recipient"]
+        case .release: ["requestId", "cart"]
+        }
+    }
+
+    /// Reads `{reservation}:{action}`, one segment of a path.
+    static func parse(
+        _ segment: ArraySlice<UInt8>?
+    ) throws(HTTPProblem) -> (action: HoldAction, reservation: ReservationID) {
+        guard let text = segment.flatMap(PercentEncoding.decode),
+            let colon = text.lastIndex(of: ":"),
+            let action = HoldAction(rawValue: String(text[text.index(after: colon)...])),
+            action != .take
+        else { throw .notFound }
+        let id = String(text[..<colon])
+        do throws(CartRefusal) {
+            try CartRules.checkUUID(id, field: "reservation_id")
+        } catch {
+            throw HTTPProblem(error)
+        }
+        return (action, ReservationID(unchecked: id))
+    }
+}

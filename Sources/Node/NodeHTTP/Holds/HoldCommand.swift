@@ -1,0 +1,97 @@
+import HTTPCommon
+import Ledger
+import LedgerAPI
+import Node
+
+/// A write to a hold, understood: the same messages as over gRPC, so that the same checks are made.
+enum HoldCommand {
+    /// Who asks, in the journal, when nobody is known by name.
+    private static let stranger = "web"
+
+    /// The request for the ledger that a body makes, or every field that is wrong.
+    static func request(
+        _ action: HoldAction,
+        _ reservation: ReservationID?,
+        _ body: HoldBody,
+        of caller: String?,
+        _ limits: HTTPLimits
+    ) throws(HTTPProblem) -> Ledger.Request {
+        let ttl = body.ttlMs ?? limits.holdTTL.rawValue
+        do throws(CartRefusal) {
+            try checkRanges(action, body, ttl)
+        } catch {
+            throw HTTPProblem(error)
+        }
+        var command = ProtoCommand()
+        switch action {
+        case .take: command.command = .reserve(reserve(body, ttl))
+        case .extend:
+            var message = ProtoExtendRequest()
+            message.reservationID = reservation?.text ?? ""
+            message.ttlMs = ttl
+            command.command = .extend(stamped(message, body))
+        case .confirm:
+            var message = ProtoConfirmRequest()
+            message.reservationID = reservation?.text ?? ""
+            message.orderReference = body.order ?? ""
+            if let recipient = body.recipient { message.recipient = ProtoRecipient(recipient) }
+            command.command = .confirm(stamped(message, body))
+        case .release:
+            var message = ProtoReleaseRequest()
+            message.reservationID = reservation?.text ?? ""
+            command.command = .release(stamped(message, body))
+        }
+        do throws(InvalidRequest) {
+            var request = try IncomingRequest(command).request
+            if let actor = caller.flatMap({ Ledger.Actor($0) }) { request.actor = actor }
+            return request
+        } catch {
+            throw HTTPProblem(error)
+        }
+    }
+
+    /// Applies some of the cart's rules early, so that an error states the cart's range and not the ledger's wider one.
+    private static func checkRanges(
+        _ action: HoldAction,
+        _ body: HoldBody,
+        _ ttl: UInt64
+    ) throws(CartRefusal) {
+        try CartRules.checkUUID(body.requestId, field: "request_id")
+        try CartRules.checkTTL(Milliseconds(ttl))
+        guard action == .take else { return }
+        try CartRules.checkLineCount(body.lines.count)
+        if let id = body.reservation { try CartRules.checkUUID(id, field: "reservation_id") }
+        for (index, line) in body.lines.enumerated() {
+            try CartRules.checkQuantity(line.quantity, field: "lines[\(index)].quantity")
+        }
+    }
+
+    private static func reserve(_ body: HoldBody, _ ttl: UInt64) -> ProtoReserveRequest {
+        var message = ProtoReserveRequest()
+        // A hold that isn't named is named after its request.
+        message.reservationID = body.reservation ?? body.requestId
+        message.replacesID = body.replaces ?? ""
+        message.owner.kind = .customer
+        message.owner.reference = body.cart.owner.reference.text
+        message.ttlMs = ttl
+        message.placement = .split
+        for line in body.lines {
+            var proto = ProtoStockLine()
+            proto.sku = line.sku
+            proto.locationID = line.location ?? ""
+            proto.quantity = line.quantity
+            message.lines.append(proto)
+        }
+        return stamped(message, body)
+    }
+
+    private static func stamped<Message: RequestMessage>(
+        _ message: Message,
+        _ body: HoldBody
+    ) -> Message {
+        var message = message
+        message.requestID = body.requestId
+        message.actor = stranger
+        return message
+    }
+}

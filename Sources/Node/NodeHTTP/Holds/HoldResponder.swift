@@ -1,0 +1,93 @@
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+import NIOHTTP1
+import Node
+import Synchronization
+
+/// Answers the writes of carts: takes, extends, confirms and gives back holds, through the log.
+///
+/// There are no accounts. A hold belongs to the secret of the cart that took it (``CartToken``), and who
+/// doesn't know that finds no such hold. Pages of other origins are turned away.
+final class HoldResponder: Sendable {
+    private let carts: CartService
+    private let limits: HTTPLimits
+    /// Requests count from before their bodies are read.
+    private let inFlight = Atomic<Int>(0)
+
+    init(carts: CartService, limits: HTTPLimits) {
+        self.carts = carts
+        self.limits = limits
+    }
+
+    /// What there is to tell of visitors' holds.
+    var samples: [NodeMetrics.Sample] { carts.samples }
+
+    /// The answer to a request for ``Route/holds`` or ``Route/hold``.
+    func respond(to request: HTTPRequest, _ target: RequestTarget) async -> Reply {
+        do throws(HTTPProblem) {
+            guard request.method == .POST else { throw .methodNotAllowed(target.route) }
+            try request.checkSendsJSON()
+            guard target.query.isEmpty else { throw .invalidQuery("no parameters are known here") }
+            let held = inFlight.add(1, ordering: .relaxed).newValue
+            defer { inFlight.subtract(1, ordering: .relaxed) }
+            guard held <= limits.writesInFlightMax else { throw HTTPProblem(.overloaded) }
+            return try await answer(
+                try await request.body(upTo: limits.bodyBytesMax),
+                target,
+                caller: request[header: HTTPCaller.nameField],
+                address: RequestOrigin(request).address
+            )
+        } catch {
+            return error.reply
+        }
+    }
+
+    private func answer(
+        _ bytes: ByteBuffer,
+        _ target: RequestTarget,
+        caller: String?,
+        address: IPAddress?
+    ) async throws(HTTPProblem) -> Reply {
+        var action = HoldAction.take
+        var id: ReservationID?
+        if target.route == .hold { (action, id) = try HoldAction.parse(target.segments.first) }
+        let body = try HoldBody(bytes, action)
+        let command = try HoldCommand.request(action, id, body, of: caller, limits)
+        let deadline = NIODeadline.now() + limits.writeTimeout
+        let cart = Cart(owner: body.cart.owner, isVisitor: caller == nil, address: address)
+        let result: SubmitResult
+        do throws(CartRefusal) {
+            result = try await carts.submit(command, of: cart, deadline: deadline)
+        } catch {
+            throw HTTPProblem(error)
+        }
+        let answer = try result.done()
+        guard case .reservation(let reservation) = answer.outcome else {
+            preconditionFailure("a command on a reservation is answered with it")
+        }
+        return Self.reply(reservation, answer, action)
+    }
+
+    /// `{"hold":{…},"time":…,"position":…,"replayed":…}`; its `expireTime` counts from `time`.
+    private static func reply(
+        _ reservation: Reservation,
+        _ answer: Answer,
+        _ action: HoldAction
+    ) -> Reply {
+        var body = ByteBuffer(staticString: "{\"hold\":")
+        body.writeReservation(reservation)
+        body.writeStaticString(",")
+        body.writePlace(of: answer)
+        body.writeStaticString("}\n")
+        let status = action == .take ? 201 : 200
+        var reply = Reply(status: status, contentType: "application/json", body: body)
+        reply.fields.append(("estoque-position", "\(answer.position.rawValue)"))
+        if action == .take {
+            reply.fields.append(("location", "/v1/reservations/\(reservation.id.text)"))
+        }
+        return reply
+    }
+}

@@ -1,0 +1,127 @@
+import HTTPCommon
+import HTTPSupport
+import LedgerAPI
+import NIOCore
+import NIOHTTP1
+import WebAssets
+
+/// Answers staff who bring in files, and takes what shops write.
+final class ImportResponder: HTTPResponder {
+    private let desk: any ImportDesk
+    private let writes: WriteResponder
+    private let session: SessionResponder
+    private let isLocal: Bool
+    private let pages = PageResponder()
+
+    init(
+        desk: any ImportDesk,
+        writes: WriteResponder,
+        session: SessionResponder,
+        isLocal: Bool
+    ) {
+        self.desk = desk
+        self.writes = writes
+        self.session = session
+        self.isLocal = isLocal
+    }
+
+    func respond(to request: HTTPRequest) async throws -> HTTPResponse {
+        do {
+            return try await answer(request)
+        } catch let problem as HTTPProblem {
+            return problem.reply.response(isShared: false)
+        } catch let refusal as ImportRefusal {
+            return HTTPProblem(refusal).reply.response(isShared: false)
+        }
+    }
+
+    private func answer(_ request: HTTPRequest) async throws -> HTTPResponse {
+        try LocalHost.check(request[header: "host"], isLocal: isLocal)
+        let path = request.head.uri
+        let target = RequestTarget(path)
+        if target.route.isOfShops {
+            let reply = await writes.respond(to: request, target)
+            return reply.response(isShared: false)
+        }
+        let bytes = Array(path.utf8)
+        let mark = bytes.firstIndex(of: UInt8(ascii: "?")) ?? bytes.endIndex
+        let route = ImportRoute(bytes[..<mark])
+        if route == .other { throw HTTPProblem.notFound }
+        guard route.allow.contains(request.method.rawValue) else {
+            var problem = HTTPProblem(.methodNotAllowed, detail: "allowed are \(route.allow)")
+            problem.allow = route.allow
+            throw problem
+        }
+        if request.method == .POST {
+            try SameOrigin.check(request)
+        }
+        switch route {
+        case .file(let name): return pages.respond(to: request, file: name)
+        case .session:
+            return await session.respond(to: request).response(isShared: false)
+        default:
+            let caller = try session.doorkeeper.map { try ImportCaller(request, $0) }
+            let query = try Self.query(bytes[mark...].dropFirst())
+            return try await answer(request, route, query, of: caller)
+        }
+    }
+
+    private func answer(
+        _ request: HTTPRequest,
+        _ route: ImportRoute,
+        _ query: [String: String],
+        of caller: ImportCaller?
+    ) async throws -> HTTPResponse {
+        switch route {
+        case .list where request.method == .POST: return try await take(request, query, by: caller)
+        case .list: return json(await desk.list(for: caller))
+        case .state(let id): return json(try await desk.state(of: id, for: caller))
+        case .check(let id): return json(try await desk.check(id, query, by: caller))
+        case .run(let id): return json(try await desk.run(id, by: caller))
+        case .refusedRows(let id):
+            var reply = Reply(
+                status: 200,
+                contentType: "text/csv; charset=utf-8",
+                body: try await desk.refusedRows(of: id, for: caller)
+            )
+            reply.fields.append(("content-disposition", "attachment; filename=\"refused.csv\""))
+            return reply.response(isShared: false)
+        case .session, .file, .other: throw HTTPProblem.notFound
+        }
+    }
+
+    private func take(
+        _ request: HTTPRequest,
+        _ query: [String: String],
+        by caller: ImportCaller?
+    ) async throws -> HTTPResponse {
+        guard let name = query["name"], let kind = query["kind"] else {
+            throw HTTPProblem.invalidQuery("name and kind say what the file is")
+        }
+        let upload = try await desk.take(name, kind: kind, by: caller)
+        do {
+            while let chunk = try await request.nextBodyChunk() { try await upload.write(chunk) }
+            return json(try await upload.finish(), status: 201)
+        } catch {
+            await upload.abandon()
+            throw error
+        }
+    }
+
+    private func json(_ text: String, status: Int = 200) -> HTTPResponse {
+        Reply(status: status, contentType: "application/json", body: ByteBuffer(string: text))
+            .response(isShared: false)
+    }
+
+    private static func query(_ bytes: ArraySlice<UInt8>) throws(HTTPProblem) -> [String: String] {
+        var values: [String: String] = [:]
+        for part in bytes.split(separator: UInt8(ascii: "&")) {
+            let equals = part.firstIndex(of: UInt8(ascii: "=")) ?? part.endIndex
+            guard let name = PercentEncoding.decode(part[..<equals]),
+                let value = PercentEncoding.decode(part[equals...].dropFirst()),
+                values.updateValue(value, forKey: name) == nil
+            else { throw HTTPProblem.invalidQuery("each parameter once, in UTF-8") }
+        }
+        return values
+    }
+}

@@ -1,0 +1,58 @@
+package import HTTPCommon
+package import HTTPSupport
+package import NIOCore
+package import Node
+import ServiceLifecycle
+
+/// Serves the page on which staff bring in files, and takes what shops write, until it is told to stop.
+package struct ImportServer: Service {
+    private let server: HTTPListener
+
+    /// Prepares a server; nothing listens before `run`.
+    ///
+    /// With a doorkeeper, who asks must be known to the node.
+    package init(
+        desk: any ImportDesk,
+        node: any LedgerNode,
+        doorkeeper: Doorkeeper? = nil,
+        trustedProxies: TrustedProxies = TrustedProxies(),
+        requestLog: RequestLog? = nil,
+        host: String,
+        port: Int,
+        limits: ListenerLimits = ListenerLimits(),
+        prepareChannel: ChannelPreparation? = nil,
+        eventLoopGroup: any EventLoopGroup,
+        onServerRunning: @escaping @Sendable (SocketAddress) async -> Void = { _ in }
+    ) {
+        server = .small(
+            ImportResponder(
+                desk: desk,
+                writes: WriteResponder(
+                    node: node,
+                    access: doorkeeper.map(WriteAccess.tokens) ?? .everybody,
+                    limits: HTTPLimits()
+                ),
+                session: SessionResponder(
+                    doorkeeper: doorkeeper,
+                    cookie: .node,
+                    isSecure: prepareChannel != nil
+                ),
+                isLocal: LocalHost.isLocal(host)
+            ),
+            host: host,
+            port: port,
+            limits: limits,
+            prepareChannel: prepareChannel,
+            tracing: TraceHandler.Settings(
+                proxies: trustedProxies,
+                log: requestLog,
+                doorkeeper: doorkeeper
+            ),
+            eventLoopGroup: eventLoopGroup,
+            onListening: onServerRunning
+        )
+    }
+
+    /// Serves until graceful shutdown or cancellation; throws when the address can't be had.
+    package func run() async throws { try await server.run() }
+}

@@ -1,0 +1,44 @@
+import HTTPCommon
+import Ledger
+import NIOCore
+import Synchronization
+
+/// Answers about items as bytes, by the target that asked for them: all visitors of a shop ask for the same pages.
+///
+/// Nothing here is ever told to be out of date. Whoever takes a page asks the node whether its items have changed.
+final class KeptPages: Sendable {
+    struct Page: Sendable {
+        let target: String
+        let request: ReadRequest
+        /// What the reply shows.
+        let position: Position
+        let reply: Reply
+    }
+
+    private let content = Mutex((pages: [String: Page](), bytes: 0))
+    private let bytesMax: Int
+
+    init(bytesMax: Int) { self.bytesMax = bytesMax }
+
+    var bytes: Int { content.withLock { $0.bytes } }
+
+    subscript(target: String) -> Page? {
+        let page = content.withLock { $0.pages[target] }
+        // To a dictionary the Kelvin sign is a K, but it is longer.
+        return page?.target.utf8.count == target.utf8.count ? page : nil
+    }
+
+    /// A full memory begins anew: what is asked for often is back at once.
+    func keep(_ page: Page) {
+        content.withLock { content in
+            if content.bytes + page.bytes > bytesMax { content = ([:], 0) }
+            let before = content.pages.updateValue(page, forKey: page.target)
+            content.bytes += page.bytes - (before?.bytes ?? 0)
+        }
+    }
+}
+
+extension KeptPages.Page {
+    /// About what it takes in memory, with its request and its compressed form.
+    fileprivate var bytes: Int { 512 + 3 * target.utf8.count + 2 * reply.body.capacity }
+}

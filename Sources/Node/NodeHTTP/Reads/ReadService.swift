@@ -1,0 +1,214 @@
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+import NIOPosix
+import Node
+import Synchronization
+
+/// Turns reads into replies: from the in-memory view at once, or through the node.
+final class ReadService: Sendable {
+    let node: any LedgerNode
+    /// The same node's books, if it keeps any.
+    let books: (any LedgerBooks)?
+    let configuration: LedgerHTTPConfiguration
+    private let waiting = Atomic<Int>(0)
+    private let compressing = Atomic<Int>(0)
+    private let bookReaders = ClientCounts()
+    private let pages: KeptPages
+
+    init(node: any LedgerNode, configuration: LedgerHTTPConfiguration) {
+        self.node = node
+        books = node as? any LedgerBooks
+        self.configuration = configuration
+        pages = KeptPages(bytesMax: configuration.limits.keptPageBytesMax)
+    }
+
+    /// What a `GET` of this target was answered before, with today's stamp, if that is still the answer.
+    func keptReply(for target: String) -> Reply? {
+        let asked = NIODeadline.now()
+        guard let page = pages[target],
+            let stamp = node.stamp(ifUnchanged: page.request.skus, since: page.position),
+            // The body says up to when the stores' sales are known.
+            stamp.watermark?.time == page.reply.freshness?.stamp.watermark?.time
+        else { return nil }
+        let freshness = Freshness(stamp: stamp, since: asked)
+        if let refusal = refusal(of: page.request.consistency, freshness) { return refusal }
+        var reply = page.reply
+        reply.freshness = freshness
+        return reply
+    }
+
+    /// Keeps an immediate reply for the next who asks, unless nobody will ask so again.
+    func keep(_ reply: inout Reply, to request: ReadRequest, for target: String) {
+        if case .session = request.consistency { return }
+        guard reply.status == 200, request.isCacheable, let stamp = reply.freshness?.stamp
+        else { return }
+        reply.compression = KeptCompression()
+        pages.keep(
+            KeptPages.Page(target: target, request: request, position: stamp.position, reply: reply)
+        )
+    }
+
+    /// The answer from the in-memory view, without leaving the caller's thread; nil when the view
+    /// doesn't have it, or not as fresh as asked.
+    func immediateReply(to request: ReadRequest) -> Reply? {
+        if request.consistency == .linearizable || request.skus.isEmpty { return nil }
+        let asked = NIODeadline.now()
+        guard let items = node.itemsInView(request.skus) else { return nil }
+        if case .session(let position) = request.consistency, items.stamp.position < position {
+            return nil
+        }
+        if locationInDoubt(request, items.value) != nil { return nil }
+        return reply(to: request, with: ReadResult(outcome: .items(items), at: asked))
+    }
+
+    /// The location asked for, if neither the items nor the node's memory prove that it exists.
+    private func locationInDoubt(_ request: ReadRequest, _ items: [ItemView?]) -> LocationID? {
+        guard let location = request.location,
+            !items.contains(where: { $0?.isKnown(at: location) ?? false }),
+            !node.knowsLocation(location)
+        else { return nil }
+        return location
+    }
+
+    /// Asks the node; a problem when too many reads wait already, of all clients or of this one.
+    ///
+    /// The completion runs once, on any thread, by the request's deadline.
+    func load(
+        _ request: ReadRequest,
+        of client: String,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (ReadResult) -> Void
+    ) -> HTTPProblem? {
+        let limits = configuration.limits
+        guard waiting.add(1, ordering: .relaxed).newValue <= limits.waitingReadsMax else {
+            waiting.subtract(1, ordering: .relaxed)
+            return HTTPProblem(.overloaded)
+        }
+        if request.asksBooks, !bookReaders.enter(client, max: limits.bookReadsPerClientMax) {
+            waiting.subtract(1, ordering: .relaxed)
+            return HTTPProblem(.tooManyRequests)
+        }
+        let finish = { @Sendable [self] (outcome: ReadResult.Outcome) in
+            waiting.subtract(1, ordering: .relaxed)
+            if request.asksBooks { bookReaders.leave(client) }
+            completion(ReadResult(outcome: outcome, at: .now()))
+        }
+        if request.asksBooks {
+            askBooks(request, deadline, finish)
+        } else if request.skus.isEmpty {
+            loadDocument(request, deadline, finish)
+        } else {
+            loadItems(request, deadline, finish)
+        }
+        return nil
+    }
+
+    private func loadItems(
+        _ request: ReadRequest,
+        _ deadline: NIODeadline,
+        _ finish: @escaping Finish
+    ) {
+        node.items(request.skus, consistency: request.consistency, deadline: deadline) {
+            [self] result in
+            switch result {
+            case .failure(let failure): finish(.failed(failure))
+            case .success(let items):
+                guard let location = locationInDoubt(request, items.value) else {
+                    return finish(.items(items))
+                }
+                // This waits for nothing; a second round to the quorum would be missing in the items' age.
+                let asNew = Consistency.session(minPosition: items.stamp.position)
+                node.find(.location(location), consistency: asNew, deadline: deadline) {
+                    result in
+                    switch result {
+                    case .failure(let failure): finish(.failed(failure))
+                    case .success(let found): finish(.located(items: items, location: found))
+                    }
+                }
+            }
+        }
+    }
+
+    /// By when a read must be answered, asked now.
+    func deadline(for request: ReadRequest) -> NIODeadline {
+        let limits = configuration.limits
+        if case .session = request.consistency { return .now() + limits.sessionWait }
+        return .now() + limits.readTimeout
+    }
+
+    /// Compresses a body on another thread; false when too many are under way.
+    func compress(
+        _ body: ByteBuffer,
+        completion: @escaping @Sendable (ByteBuffer?) -> Void
+    ) -> Bool {
+        let limit = configuration.limits.compressionsMax
+        guard compressing.add(1, ordering: .relaxed).newValue <= limit else {
+            compressing.subtract(1, ordering: .relaxed)
+            return false
+        }
+        NIOThreadPool.singleton.submit { [self] state in
+            let compressed = state == .active ? Gzip.compress(body) : nil
+            compressing.subtract(1, ordering: .relaxed)
+            completion(compressed)
+        }
+        return true
+    }
+
+    /// The answer to a read that isn't even begun.
+    func reply(with problem: HTTPProblem) -> Reply {
+        if problem.reason == .overloaded { return reply(to: .overloaded) }
+        return problem.reply
+    }
+
+    /// The answer to a read that couldn't be had, with what the node says of itself now.
+    func reply(to failure: ReadFailure) -> Reply {
+        let status = node.status
+        var stamp = ReadStamp(
+            position: status.applied,
+            staleness: status.staleness,
+            node: status.id,
+            role: status.role
+        )
+        var problem: HTTPProblem
+        switch failure {
+        case .tooStale(let age):
+            problem = HTTPProblem(.stale)
+            problem.members = [
+                HTTPProblem.Member(
+                    name: "stalenessMs",
+                    value: age.map { .number($0.millisecondsRoundedUp) } ?? .unknown
+                )
+            ]
+            stamp.staleness = age
+        case .sessionAhead(let applied):
+            problem = HTTPProblem(.sessionAhead)
+            problem.members = [
+                HTTPProblem.Member(name: "position", value: .number(applied.rawValue))
+            ]
+        case .noQuorum: problem = HTTPProblem(.noQuorum)
+        case .volumeMissing: problem = HTTPProblem(.volumeMissing)
+        case .notReady: problem = HTTPProblem(.notReady)
+        case .overloaded: problem = HTTPProblem(.overloaded)
+        }
+        var reply = problem.reply
+        reply.freshness = Freshness(stamp: stamp, since: .now())
+        return reply
+    }
+}
+
+extension ReadFailure {
+    /// What it means that the node gave no answer at all by the deadline.
+    static func timeout(of consistency: Consistency) -> ReadFailure {
+        consistency == .linearizable ? .noQuorum : .overloaded
+    }
+}
+
+extension ItemView {
+    /// The item has, or had, something of its own there.
+    fileprivate func isKnown(at location: LocationID) -> Bool {
+        level(at: location) != nil || offer(at: location) != nil
+    }
+}

@@ -1,0 +1,24 @@
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+
+/// The body of `POST /v1/availability:batchGet`: `{"skus": ["a", "b"]}`.
+enum BatchGetBody {
+    /// The SKUs listed, in their order, or what is wrong.
+    static func skus(in body: ByteBuffer, max: Int) throws(HTTPProblem) -> [SKU] {
+        // The reader lets a comma pass behind the last element, which JSON doesn't.
+        let tail = body.readableBytesView.reversed().prefix { $0 != UInt8(ascii: "\"") }
+        guard !tail.contains(UInt8(ascii: ",")), let value = try? BodyValue.read(body) else {
+            throw .invalid("skus", "must come in a body like {\"skus\": [\"…\", …]}")
+        }
+        let texts = try BodyMembers(value, knows: ["skus"]).texts(ifAny: "skus") ?? []
+        guard !texts.isEmpty else { throw .invalid("skus", "at least one is needed") }
+        guard texts.count <= max else { throw .invalid("skus", "at most \(max) are allowed") }
+        var skus: [SKU] = []
+        skus.reserveCapacity(texts.count)
+        for text in texts { skus.append(try Parameter.identifier(text, "skus")) }
+        return skus
+    }
+}

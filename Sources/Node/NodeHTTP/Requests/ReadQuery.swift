@@ -1,0 +1,108 @@
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+import Node
+
+/// The parameters of a read's query string, checked one by one.
+///
+/// Strict: an unknown name, a second value where one is meant, or a parameter that would have no
+/// effect is refused by name, so that a misspelt `max_stalness` never reads as "any age will do".
+struct ReadQuery {
+    private(set) var skus: [SKU] = []
+    private(set) var location: LocationID?
+    private(set) var attributes: [String] = []
+    /// The values of those parameters that one resource alone knows, by name.
+    private(set) var others: [String: String] = [:]
+    private var level: String?
+    private var maxStaleness: TimeAmount?
+    private var minPosition: Position?
+
+    /// Reads the encoded query string of a target, whose route says what may be in it.
+    init(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) {
+        let names = target.route.parameters
+        for pair in QueryParameters(target.query) {
+            guard let name = pair.name else {
+                throw .invalidQuery("a parameter's name is not percent-encoded UTF-8")
+            }
+            guard names.contains(name) else {
+                throw .invalid(name, "is not a parameter of this resource")
+            }
+            guard let value = pair.value else {
+                throw .invalid(name, "is not percent-encoded UTF-8")
+            }
+            switch name {
+            case "sku":
+                try add(sku: value, max: target.route == .availability ? limits.skusMax : 1)
+            case "location":
+                try Self.once(location == nil, name)
+                location = try Parameter.identifier(value, name)
+            case "attribute": attributes.append(value)
+            case "consistency":
+                try Self.once(level == nil, name)
+                level = value
+            case "max_staleness":
+                try Self.once(maxStaleness == nil, name)
+                maxStaleness = try Parameter.age(value, name)
+            case "min_position":
+                try Self.once(minPosition == nil, name)
+                minPosition = try Parameter.position(value, name)
+            default:
+                try Self.once(others[name] == nil, name)
+                others[name] = value
+            }
+        }
+    }
+
+    /// How many entries a page may have.
+    func pageSize(_ limits: HTTPLimits) throws(HTTPProblem) -> Int {
+        guard let text = others["page_size"] else { return limits.pageSizeDefault }
+        guard text.utf8.allSatisfy({ (0x30...0x39).contains($0) }), let size = Int(text),
+            (1...limits.pageSizeMax).contains(size)
+        else { throw .invalid("page_size", "must be 1 to \(limits.pageSizeMax)") }
+        return size
+    }
+
+    /// A parameter that is one of some words, if it is given.
+    func word(_ name: String, of words: [String]) throws(HTTPProblem) -> String? {
+        guard let word = others[name], !words.contains(word) else { return others[name] }
+        throw .invalid(name, "must be one of \(words.joined(separator: ", "))")
+    }
+
+    /// The level asked for; `stale` when none is.
+    func consistency() throws(HTTPProblem) -> Consistency {
+        let level = level ?? "stale"
+        if maxStaleness != nil, level != "bounded" {
+            throw .invalid("max_staleness", "goes with consistency=bounded only")
+        }
+        if minPosition != nil, level != "session" {
+            throw .invalid("min_position", "goes with consistency=session only")
+        }
+        switch level {
+        case "stale": return .stale
+        case "linearizable": return .linearizable
+        case "bounded":
+            guard let maxStaleness else {
+                throw .invalid("max_staleness", "is needed with consistency=bounded")
+            }
+            return .bounded(maxStaleness: maxStaleness)
+        case "session":
+            guard let minPosition else {
+                throw .invalid("min_position", "is needed with consistency=session")
+            }
+            return .session(minPosition: minPosition)
+        default:
+            throw .invalid("consistency", "must be stale, bounded, session or linearizable")
+        }
+    }
+
+    private mutating func add(sku text: String, max: Int) throws(HTTPProblem) {
+        guard skus.count < max else { throw .invalid("sku", "at most \(max) are allowed") }
+        skus.append(try Parameter.identifier(text, "sku"))
+    }
+
+    private static func once(_ isFirst: Bool, _ name: String) throws(HTTPProblem) {
+        if !isFirst { throw .invalid(name, "is given more than once") }
+    }
+}

@@ -1,0 +1,94 @@
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+import NIOHTTP1
+import Node
+import Synchronization
+
+/// Answers what shops write at a node: sales, goods that come and go, counts, prices.
+///
+/// The bodies are those of a store's till, with the location in them; who may do what is decided as over gRPC.
+final class WriteResponder: Sendable {
+    /// In the journal stands who is known to have asked; otherwise this.
+    private static let stranger = Ledger.Actor(unchecked: "staff")
+
+    private let node: any LedgerNode
+    private let access: WriteAccess
+    private let limits: HTTPLimits
+    private let inFlight = Atomic<Int>(0)
+
+    init(node: any LedgerNode, access: WriteAccess, limits: HTTPLimits) {
+        self.node = node
+        self.access = access
+        self.limits = limits
+    }
+
+    /// The answer to a request for a route that is ``Route/isOfShops``.
+    func respond(to request: HTTPRequest, _ target: RequestTarget) async -> Reply {
+        do throws(HTTPProblem) {
+            guard request.method == .POST else { throw .methodNotAllowed(target.route) }
+            let grant = try access.grant(for: request)
+            try request.checkSendsJSON()
+            guard target.query.isEmpty else { throw .invalidQuery("no parameters are known here") }
+            let id = try request.idempotencyKey()
+            let held = inFlight.add(1, ordering: .relaxed).newValue
+            defer { inFlight.subtract(1, ordering: .relaxed) }
+            guard held <= limits.writesInFlightMax else {
+                throw HTTPProblem(.overloaded, detail: "too many writes are under way")
+            }
+            let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
+            let command = try NodeWrite(target).command(value)
+            let actor = grant?.name ?? Self.stranger
+            let asked = Ledger.Request(id: id, actor: actor, command: command)
+            try asked.check()
+            let deadline = NIODeadline.now() + limits.writeTimeout
+            if let grant, let doorkeeper = access.doorkeeper {
+                try await doorkeeper.check(
+                    command,
+                    of: grant,
+                    from: RequestOrigin(request),
+                    on: node,
+                    deadline
+                )
+            }
+            return Self.reply(try await node.submit(asked, deadline).done(), to: command)
+        } catch {
+            return error.reply
+        }
+    }
+
+    private static func reply(_ answer: Answer, to command: Command) -> Reply {
+        var body = ByteBuffer()
+        body.writeAnswer(answer, to: command)
+        var reply = Reply(status: 200, contentType: "application/json", body: body)
+        reply.fields.append(("estoque-position", "\(answer.position.rawValue)"))
+        return reply
+    }
+}
+
+extension Doorkeeper {
+    /// Throws unless the caller may have the command done, at all the places that it reaches.
+    fileprivate func check(
+        _ command: Command,
+        of grant: AccessGrant,
+        from origin: RequestOrigin,
+        on node: any LedgerNode,
+        _ deadline: NIODeadline
+    ) async throws(HTTPProblem) {
+        let asked = command.kind.word
+        let rest: Set<CommandReach>
+        do throws(CommandObjection) {
+            rest = try reach(of: command, by: grant, asked, from: origin)
+        } catch {
+            throw HTTPProblem(error)
+        }
+        let objection = await withCheckedContinuation { continuation in
+            check(rest, of: grant, asked, from: origin, on: node, deadline: deadline) {
+                continuation.resume(returning: $0)
+            }
+        }
+        if let objection { throw HTTPProblem(objection) }
+    }
+}

@@ -1,0 +1,8024 @@
+// swift-format-ignore-file
+// Made by WebAssets/generate; do not edit.
+
+extension EmbeddedFile {
+    /// Every file of WebAssets/Web.
+    static let all: [EmbeddedFile] = [
+        EmbeddedFile(
+name: "agents.js",
+text: ##"""
+// Stores that sell while they are cut off: how much of each is known, and what waits for a person.
+import { get, list } from "./api.js";
+import { h } from "./dom.js";
+import { table } from "./nodes.js";
+import { age, named, number, t, time } from "./text.js";
+
+/** Older than this, what is known of a store is said to be old. */
+const OLD = 60_000;
+const EVERY = 5_000;
+const CONFLICTS = 50;
+/** The table is drawn anew with every answer, and the page stands still meanwhile. */
+const STORES = 1000;
+/** The maximum number of stores that one sentence of the verdict names. */
+const NAMED = 3;
+let askedAt = -Infinity;
+let shown = "";
+let last = null;
+/** Whether the latest query for stores and conflicts was answered. */
+let isAnswered = false;
+
+const muted = (text) => h("span", { class: "muted" }, text);
+const right = (value) => h("td", { class: "number right" }, value);
+
+/** A count that may be too long to be counted to its end. */
+const capped = (count) => (count >= 1000 ? `${number(1000)}+` : number(count));
+
+/** The metric `estoque_store_silent` uses the same limit. */
+const isSilent = (store) => store.silentMs > OLD;
+
+function known(store) {
+  if (store.ageMs === null) return h("span", { class: "bad" }, t("neverTold"));
+  const text = age(store.ageMs);
+  return store.ageMs > OLD ? h("span", { class: "bad" }, text) : text;
+}
+
+/** Those of which least is known come first. */
+export const byAge = (stores) => [...stores].sort((a, b) => (b.ageMs ?? Infinity) - (a.ageMs ?? Infinity)
+  || a.location.localeCompare(b.location));
+
+function storeRow(store) {
+  return h("tr", { "data-store": store.location, "data-state": store.state },
+    h("th", { scope: "row" }, store.location),
+    h("td", {}, store.state === "FROZEN" ? h("span", { class: "bad" }, named(store.state)) : named(store.state)),
+    right(number(store.epoch)),
+    right(known(store)),
+    right(h("span", { class: isSilent(store) ? "bad" : null }, t("ago", { age: age(store.silentMs) }))),
+    right(number(store.lastFact)),
+    right(number(store.allotted)),
+    right(store.openConflicts ? h("span", { class: "bad" }, capped(store.openConflicts)) : number(0)),
+    right(store.quarantined ? h("span", { class: "bad" }, capped(store.quarantined)) : number(0)));
+}
+
+function conflictRow(conflict) {
+  const when = new Date(conflict.time);
+  const fact = conflict.fact ? t("factName", { epoch: conflict.fact.epoch, sequence: conflict.fact.sequence }) : null;
+  return h("tr", { "data-conflict": conflict.conflict, "data-kind": conflict.kind },
+    h("th", { scope: "row" }, h("span", { class: "kind" }, named(conflict.mismatch === "COUNT_OUTDATED" ? conflict.mismatch : conflict.kind))),
+    h("td", {}, conflict.location),
+    h("td", {}, conflict.sku ?? muted("–")),
+    right(conflict.quantity === 0 ? muted("–") : number(conflict.quantity)),
+    h("td", { class: "number" }, h("time", { datetime: conflict.time }, time(when))),
+    h("td", {}, fact ?? muted("–")),
+    h("td", {}, h("code", {}, conflict.conflict)));
+}
+
+const needsPerson = (store) => store.state === "FROZEN" || store.openConflicts > 0 || store.quarantined > 0;
+
+function storesTable(stores) {
+  const drawn = byAge(stores).sort((a, b) => needsPerson(b) - needsPerson(a)).slice(0, STORES);
+  const rows = table("stores", ["store", "state", "epoch", "knownAge", "heardOf", "lastFact", "allotted", "conflicts", "putAside"],
+    byAge(drawn).map(storeRow), [2, 3, 4, 5, 6, 7, 8]);
+  if (drawn.length === stores.length) return [rows];
+  return [h("p", { class: "muted small" }, t("moreStores", { shown: number(drawn.length), all: number(stores.length) })), rows];
+}
+
+function conflictsTable({ conflicts, nextPageToken }) {
+  if (!conflicts.length) return [h("p", { class: "muted" }, t("noConflicts"))];
+  const rows = table("openConflicts", ["kind", "store", "item", "units", "time", "fact", "conflictName"], conflicts.map(conflictRow), [3]);
+  return nextPageToken ? [rows, h("p", { class: "muted small" }, t("moreConflicts", { count: conflicts.length }))] : [rows];
+}
+
+function draw(panel) {
+  const [stores, conflicts] = last;
+  // A location without an agent can have conflicts too.
+  panel.hidden = stores.length === 0 && conflicts.conflicts.length === 0;
+  panel.querySelector("#stores").replaceChildren(...(stores.length ? storesTable(stores) : []));
+  panel.querySelector("#conflicts").replaceChildren(...conflictsTable(conflicts));
+}
+
+/** What is wrong with the stores, as pairs of a severity and a sentence. */
+export function storeProblems() {
+  if (!isAnswered) return [["warn", t("verdictStoresUnknown")]];
+  const [stores, { conflicts, nextPageToken }] = last;
+  const about = (severity, key, matches) => {
+    const ids = stores.filter(matches).map((store) => store.location);
+    const names = [...ids.slice(0, NAMED), ...(ids.length > NAMED ? ["…"] : [])].join(", ");
+    return ids.length > 0 && [severity, t(key, { count: ids.length, names })];
+  };
+  return [
+    about("bad", "verdictFrozen", (store) => store.state === "FROZEN"),
+    about("warn", "verdictSilent", isSilent),
+    conflicts.length > 0 && ["warn", t(nextPageToken ? "verdictManyConflicts" : "verdictConflicts", { count: conflicts.length })],
+    about("warn", "verdictQuarantine", (store) => store.quarantined > 0),
+  ].filter(Boolean);
+}
+
+/** Asks now and then, and shows what has changed; a cluster without such stores shows nothing of them. */
+export async function refreshStores(panel) {
+  const now = performance.now();
+  if (now - askedAt > EVERY) {
+    askedAt = now;
+    const [stores, conflicts] = await Promise.all([list("/v1/stores", "stores"), get(`/v1/conflicts?page_size=${CONFLICTS}`)])
+      .catch((failure) => { isAnswered = false; throw failure; });
+    last = [stores.rows, conflicts.data];
+    isAnswered = true;
+  }
+  if (!last) return;
+  const key = JSON.stringify([last, document.documentElement.lang]);
+  if (key === shown) return;
+  shown = key;
+  draw(panel);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "api.js",
+text: ##"""
+// Questions to the node that served the page, and what it says about its answers.
+import { signIn } from "./signin.js";
+
+/** Why there is no answer: `status` 0 means that the node couldn't be reached. */
+export class Failure extends Error {
+  constructor(status, problem = {}) {
+    super(problem.detail ?? problem.title ?? `status ${status}`);
+    this.status = status;
+    this.problem = problem;
+    this.reason = problem.reason ?? (status === 0 ? "UNREACHABLE" : "UNKNOWN");
+  }
+
+  /** Nothing is known of what became of it: the same request may be sent again. */
+  get isUncertain() { return this.status === 0 || this.status >= 500 || this.status === 408; }
+}
+
+/** A moment on both clocks: the steady one stops while some machines sleep, the other may be set. */
+export const moment = () => ({ steady: performance.now(), wall: Date.now() });
+/** How long ago that was, by the clock that says longer. */
+export const since = (then) => Math.max(performance.now() - then.steady, Date.now() - then.wall, 0);
+
+export async function ask(path, options, patience) {
+  const asked = moment();
+  let response;
+  try {
+    response = await fetch(path, {
+      cache: "no-store", credentials: "same-origin", referrerPolicy: "no-referrer",
+      signal: AbortSignal.timeout(patience), ...options,
+    });
+  } catch {
+    throw new Failure(0);
+  }
+  let data;
+  try {
+    data = response.status === 304 ? null : await response.json();
+  } catch {
+    throw new Failure(response.ok ? 0 : response.status);
+  }
+  // What the reader wants done is worth a second question; what the page looks up by itself isn't.
+  if (response.status === 401) signIn({ isWanted: options.method === "POST" });
+  if (!response.ok) throw new Failure(response.status, data);
+  return { data, stamp: stamp(response.headers, asked), at: asked, date: new Date(response.headers.get("estoque-ledger-time") ?? response.headers.get("date") ?? Date.now()) };
+}
+
+/** By node: how far its clock seems to be behind ours at least. Of a fresh answer that is all there is. */
+const lags = new Map();
+
+/** How long an answer lay in a cache on its way, in milliseconds: its node's clock seems further behind than it is. */
+function kept(headers, staleness, asked) {
+  const asOf = headers.get("estoque-as-of-ms");
+  if (asOf === null) return 0;
+  const received = performance.now();
+  const node = headers.get("estoque-node");
+  const lag = received - (Number(asOf) + staleness);
+  const least = Math.min(lag, lags.get(node) ?? Infinity);
+  lags.set(node, least);
+  // The way itself is in the age already.
+  return Math.max(0, lag - least - (received - asked.steady));
+}
+
+/**
+ * What a read says of itself. Its age was true when it left the node, after the question was sent; counted from
+ * then on it can only be too old, never too young.
+ */
+function stamp(headers, asked) {
+  const text = headers.get("estoque-staleness-ms");
+  if (text === null) return null;
+  const staleness = /^\d+$/.test(text) ? Number(text) : null;
+  return {
+    staleness: staleness === null ? null : staleness + kept(headers, staleness, asked),
+    node: headers.get("estoque-node"),
+    position: Number(headers.get("estoque-position")),
+    at: asked,
+  };
+}
+
+/** The path of a read that must include a position of the log, if there is one; no cache answers it. */
+export const including = (position, path) => (position ? `${path}${path.includes("?") ? "&" : "?"}consistency=session&min_position=${position}` : path);
+
+export const get = (path, patience = 4000) => ask(path, {}, patience);
+
+const PAGE_SIZE = 500;
+const PAGES_MAX = 20;
+
+/** The answers with all pages of a node's list, and their `member`s as `rows`. */
+export async function list(path, member, position) {
+  const answers = [];
+  let token = null;
+  do {
+    answers.push(await get(including(position, `${path}?page_size=${PAGE_SIZE}${token ? `&page_token=${segment(token)}` : ""}`)));
+    token = answers.at(-1).data.nextPageToken;
+  } while (token && answers.length < PAGES_MAX);
+  return { answers, rows: answers.flatMap(({ data }) => data[member]) };
+}
+
+export const post = (path, body, patience = 8000, headers = {}) => ask(path, {
+  method: "POST", headers: { "content-type": "application/json", ...headers }, body: JSON.stringify(body),
+}, patience);
+
+const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
+
+/** Sends a command until its outcome is known, with the same `requestId` each time, so that it is done once at most. */
+export async function command(path, body, tries = 4) {
+  const request = { requestId: uuid(), ...body };
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await post(path, request);
+    } catch (failure) {
+      if (!failure.isUncertain || attempt === tries) throw failure;
+      await pause(200 * 2 ** attempt);
+    }
+  }
+}
+
+/** A random UUID, also where the page came over plain HTTP from another machine. */
+export function uuid() {
+  const bytes = crypto.getRandomValues(new Uint8Array(16));
+  bytes[6] = (bytes[6] & 0x0f) | 0x40;
+  bytes[8] = (bytes[8] & 0x3f) | 0x80;
+  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
+}
+
+export const segment = encodeURIComponent;
+
+"""##
+        ),
+        EmbeddedFile(
+name: "base.css",
+text: ##"""
+/* What both pages share: colours, type, and the parts that look alike. */
+:root {
+  color-scheme: light dark;
+  --paper: #faf7f0;
+  --surface: #fffdf8;
+  --raised: #f3eee2;
+  --ink: #1b2430;
+  --muted: #56606d;
+  --line: #ddd5c4;
+  --field: #827b6c;
+  --accent: #1d4e9e;
+  --accent-ink: #ffffff;
+  --accent-soft: #e4ecf8;
+  --good: #1a6644;
+  --warn: #854800;
+  --bad: #a12b2b;
+  --warn-soft: #fcefd3;
+  --bad-soft: #fbe6e1;
+  --shadow: 0 1px 2px rgb(27 36 48 / 6%), 0 6px 20px rgb(27 36 48 / 6%);
+  --serif: "Iowan Old Style", "Palatino Linotype", Palatino, "URW Palladio L", "Book Antiqua", Georgia, "DejaVu Serif", serif;
+  --sans: system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif;
+  --mono: ui-monospace, "SF Mono", "Cascadia Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace;
+}
+@media (prefers-color-scheme: dark) {
+  :root {
+    --paper: #0e131a;
+    --surface: #151c26;
+    --raised: #1c2531;
+    --ink: #e9ecf0;
+    --muted: #a0abb9;
+    --line: #2a3543;
+    --field: #6d7a8b;
+    --accent: #92b8ff;
+    --accent-ink: #0b1a33;
+    --accent-soft: #1a2a46;
+    --good: #79d2a4;
+    --warn: #f2b863;
+    --bad: #ff9f94;
+    --warn-soft: #302511;
+    --bad-soft: #351a18;
+    --shadow: 0 1px 2px rgb(0 0 0 / 30%), 0 8px 24px rgb(0 0 0 / 25%);
+  }
+}
+*, *::before, *::after { box-sizing: border-box; }
+html { -webkit-text-size-adjust: 100%; text-size-adjust: 100%; }
+body {
+  margin: 0;
+  min-height: 100vh;
+  min-height: 100dvh;
+  display: flex;
+  flex-direction: column;
+  background: var(--paper);
+  color: var(--ink);
+  font: 1rem/1.55 var(--sans);
+  overflow-wrap: break-word;
+}
+main { flex: 1; width: 100%; max-width: 76rem; margin: 0 auto; padding: 1.5rem clamp(1rem, 4vw, 2.5rem) 4rem; outline: none; }
+h1, h2, h3 { font-family: var(--serif); font-weight: 600; line-height: 1.15; letter-spacing: -.01em; margin: 0; text-wrap: balance; }
+p { margin: 0; }
+a { color: var(--accent); text-underline-offset: .18em; text-decoration-thickness: .06em; }
+img, svg { display: block; }
+button, input, select { font: inherit; color: inherit; }
+:focus-visible { outline: 3px solid var(--accent); outline-offset: 2px; border-radius: 4px; }
+.hidden { position: absolute; width: 1px; height: 1px; margin: -1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
+[hidden] { display: none !important; }
+.skip { position: absolute; left: 1rem; top: -4rem; z-index: 20; padding: .6rem 1rem; background: var(--accent); color: var(--accent-ink); border-radius: 0 0 8px 8px; }
+.skip:focus { top: 0; }
+.number { font-variant-numeric: tabular-nums lining-nums; }
+.muted { color: var(--muted); }
+.bar { background: var(--surface); border-bottom: 1px solid var(--line); }
+.bar-inner { max-width: 76rem; margin: 0 auto; padding: .7rem clamp(1rem, 4vw, 2.5rem); display: flex; align-items: center; gap: .75rem 1.25rem; flex-wrap: wrap; }
+.brand { display: inline-flex; align-items: center; gap: .6rem; font: 600 1.35rem/1 var(--serif); letter-spacing: -.02em; color: var(--ink); text-decoration: none; min-height: 44px; }
+.signout { border: 0; background: none; color: var(--muted); min-height: 44px; padding: 0; font: inherit; font-size: .85rem; cursor: pointer; }
+.signin { border: 1px solid var(--line); border-radius: 12px; background: var(--paper); color: var(--ink); width: min(24rem, 100vw - 2rem); padding: 1.5rem; }
+.signin h2 { margin-bottom: .5rem; }
+.signin input { display: block; width: 100%; min-height: 46px; padding: 0 .75rem; margin: 1rem 0; background: var(--surface); border: 1px solid var(--field); border-radius: 10px; }
+.signin-complaint:not(:empty) { margin-bottom: 1rem; color: var(--bad); font-weight: 600; }
+.signin-buttons { display: flex; flex-wrap: wrap; gap: .75rem; }
+.signin::backdrop { background: rgb(0 0 0 / .4); }
+.language { display: inline-flex; border: 1px solid var(--line); border-radius: 999px; padding: 2px; background: var(--paper); }
+.language button { border: 0; background: none; color: var(--muted); border-radius: 999px; min-width: 40px; min-height: 36px; padding: 0 .6rem; font-size: .8rem; font-weight: 600; letter-spacing: .04em; cursor: pointer; }
+.language button[aria-pressed="true"] { background: var(--ink); color: var(--paper); }
+.button { display: inline-flex; align-items: center; justify-content: center; gap: .5rem; min-height: 46px; padding: .55rem 1.25rem; border-radius: 10px; border: 1px solid var(--field); background: var(--surface); color: var(--ink); font-weight: 600; text-decoration: none; cursor: pointer; }
+.button:hover { background: var(--raised); }
+.button.primary { background: var(--accent); border-color: var(--accent); color: var(--accent-ink); }
+.button.primary:hover { filter: brightness(1.08); }
+.button.quiet { border-color: transparent; background: none; color: var(--accent); padding-inline: .75rem; }
+.button.quiet:hover { background: var(--accent-soft); }
+.button[disabled], .button[aria-disabled="true"] { cursor: not-allowed; color: var(--muted); background: var(--raised); border-color: var(--line); filter: none; }
+.news { min-height: 26px; margin-block: -4px; padding: 0 .75rem; border: 0; border-radius: 999px; background: var(--accent); color: var(--accent-ink); font-weight: 600; cursor: pointer; }
+.standing-inner:has(.news:not([hidden])) { row-gap: .6rem; }
+.panel { background: var(--surface); border: 1px solid var(--line); border-radius: 14px; padding: clamp(1rem, 3vw, 1.5rem); }
+.foot { border-top: 1px solid var(--line); padding: 1.25rem max(clamp(1rem, 4vw, 2.5rem), calc((100% - 76rem) / 2 + 2.5rem)); display: flex; flex-wrap: wrap; gap: .5rem 2rem; justify-content: space-between; color: var(--muted); font-size: .9rem;}
+.foot a { display: inline-block; padding: .6rem 0; margin: -.6rem 0; }
+.empty { max-width: 38rem; margin: 8vh auto; text-align: center; color: var(--muted); }
+.empty h1, .empty h2 { color: var(--ink); margin-bottom: .75rem; font-size: 1.6rem; }
+.empty .button { margin-top: 1.25rem; }
+.empty pre { text-align: left; background: var(--raised); color: var(--ink); padding: .9rem 1.1rem; border-radius: 10px; overflow-x: auto; font: .85rem/1.7 var(--mono); margin: 1.25rem 0 0; }
+@media (max-width: 400px) {
+  .bar-inner { column-gap: .75rem; }
+  .signout { margin-left: auto; }
+}
+@media (prefers-reduced-motion: no-preference) {
+  .button, .language button, a { transition: background-color .15s, color .15s, border-color .15s; }
+}
+@media (forced-colors: active) {
+  .language button[aria-pressed="true"] { outline: 2px solid Highlight; }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "basket.js",
+text: ##"""
+// The cart's page: what is held and for how long, and every end that a hold can have.
+import { TTL, cart } from "./cart.js";
+import { checkout } from "./checkout.js";
+import { announce, h, say } from "./dom.js";
+import { showFreshness } from "./freshness.js";
+import { learn, lineList, sum, titleOf } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
+import { problem } from "./problem.js";
+import { stepper } from "./product.js";
+import { clock, t } from "./text.js";
+
+/** Shows the cart in `root`; returns what ends it. */
+export function basket(root, navigate) {
+  showFreshness(false);
+  const heading = h("h1", {}, t("cartTitle"));
+  const left = h("strong", { class: "timer-value number" });
+  const bar = h("div", { class: "timer-bar" }, h("span"));
+  const result = h("div", { class: "result" });
+  const content = h("div");
+  const form = checkout((work) => run(work)());
+  // The checkout form has its own notice, about the store that is selected there.
+  const offline = new OfflineNotice(() => (cart.phase === "held" && form.node.hidden ? cart.lines : []));
+  root.replaceChildren(h("div", { class: "narrow" }, heading, offline.node, content, form.node, result));
+  const { ordered } = cart;
+  let shown = "";
+  let isGone = false;
+  let ticking = null;
+  let wasHeld = false;
+
+  const run = (work, done) => async () => {
+    if (cart.isBusy) return;
+    result.replaceChildren();
+    try {
+      await work();
+      if (done) announce(done());
+    } catch (failure) {
+      result.replaceChildren(problem(failure, {
+        titleOf,
+        retry: failure.isUncertain ? run(work, done) : null,
+      }));
+      result.firstChild.scrollIntoView({ block: "nearest" });
+      shown = "";
+      draw();
+    }
+  };
+  const button = (kind, key, work) => h("button", { type: "button", class: `button ${kind}`, onclick: work }, t(key));
+
+  function controls(line) {
+    const title = titleOf(line.sku);
+    return [
+      stepper(line.quantity, 99, (quantity) => { if (quantity !== line.quantity) run(() => cart.change(line, quantity))(); }, `${t("quantity")}: ${title}`).node,
+      h("button", { type: "button", class: "button quiet", "aria-label": t("removeItem", { title }), onclick: run(() => cart.change(line, 0)) }, t("remove")),
+    ];
+  }
+
+  const views = {
+    loading: () => h("p", { class: "muted" }, t("cartLoading")),
+    unknown: () => h("div", { class: "panel notice" }, h("h2", {}, t("cartUnknown")), h("p", {}, t("cartUnknownHint"))),
+    empty: () => h("div", { class: "empty" }, h("h2", {}, t("cartEmpty")), h("p", {}, t("cartEmptyHint")),
+      h("a", { class: "button primary", href: "/" }, t("browse"))),
+    held: () => [
+      h("section", { class: "panel timer", "aria-label": t("timeLeftLabel") },
+        h("p", { class: "timer-text" }, t("timeLeft"), " ", left), bar, button("", "extend", run(() => cart.extend(), () => t("extended", { time: clock(cart.left) })))),
+      lineList(cart.lines, controls), sum(cart.lines),
+      h("div", { class: "actions" }, button("quiet", "release", run(() => cart.release(), () => t("released"))), button("primary check-out", "checkOut", form.open)),
+    ],
+    expired: () => [
+      h("section", { class: "panel notice", "data-state": "expired" }, h("h2", { tabindex: "-1" }, t("expiredTitle")), h("p", {}, t("expiredHint")),
+        h("div", { class: "actions start" }, button("primary", "again", run(() => cart.again())), button("quiet", "startOver", () => cart.forget()))),
+      lineList(cart.lines),
+    ],
+  };
+
+  const orders = () => cart.orders.length > 0 && h("section", { class: "orders" }, h("h2", {}, t("yourOrders")),
+    h("div", { class: "actions start" }, cart.orders.map(({ id, number }) => h("a", { class: "button", href: `/order/${id}` }, number))));
+
+  async function draw() {
+    if (cart.ordered !== ordered) return navigate(`/order/${cart.ordered.reservation}`, { replaces: true, focuses: true });
+    const state = JSON.stringify([cart.phase, cart.lines, cart.hold?.reservation]);
+    content.parentNode.setAttribute("aria-busy", String(cart.isBusy));
+    if (state === shown) return;
+    shown = state;
+    if (cart.hold) await learn(cart.lines);
+    if (isGone || state !== shown) return;
+    content.replaceChildren(...[views[cart.phase](), cart.phase !== "loading" && orders()].flat().filter(Boolean));
+    if (cart.phase !== "held") form.node.hidden = true;
+    else if (!form.node.hidden) form.refresh();
+    if (cart.phase === "expired" && wasHeld) { result.replaceChildren(); announce(t("expiredAnnounce")); }
+    if (cart.phase !== "held" && wasHeld) content.querySelector("h2[tabindex]")?.focus();
+    wasHeld = cart.phase === "held";
+    offline.refresh();
+    tick();
+  }
+
+  let wasLow = false;
+  function tick() {
+    clearTimeout(ticking);
+    if (isGone || cart.phase !== "held") return;
+    say(left, clock(cart.left));
+    bar.firstChild.style.inlineSize = `${Math.min(100, Math.max(0, (100 * cart.left) / TTL))}%`;
+    const isLow = cart.left < 60_000;
+    if (isLow && !wasLow) announce(t("timeLow"));
+    wasLow = isLow;
+    bar.parentNode?.classList.toggle("low", isLow);
+    ticking = setTimeout(tick, 250);
+  }
+
+  cart.addEventListener("change", draw);
+  draw();
+  return { title: t("cartTitle"), heading, end() { isGone = true; clearTimeout(ticking); offline.end(); form.end(); cart.removeEventListener("change", draw); } };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "brand.css",
+text: ##"""
+/* A node with --storefront serves the shop's own colours in place of this file. */
+
+"""##
+        ),
+        EmbeddedFile(
+name: "brand.js",
+text: ##"""
+// A node with --storefront serves the shop's own settings in place of this file.
+export const brand = {};
+
+"""##
+        ),
+        EmbeddedFile(
+name: "cart.js",
+text: ##"""
+// One hold on everything in the cart: taken, changed, extended, confirmed or given back in one step each.
+//
+// The browser keeps identities only. The secret is random and makes the cart the reader's: there are no accounts.
+import { Failure, command, get, moment, segment, since, uuid } from "./api.js";
+
+const KEY = "estoque.cart";
+/** How long a hold lasts, and is extended by. */
+export const TTL = 10 * 60 * 1000;
+const ORDERS_KEPT = 20;
+const RETRY = 2000;
+
+function secret() {
+  const bytes = crypto.getRandomValues(new Uint8Array(24));
+  return btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_");
+}
+
+class Cart extends EventTarget {
+  /** `secret`, the ids of the hold that stands and of the one that may have been taken, and those of orders. */
+  #kept = { secret: secret(), hold: null, pending: null, orders: [] };
+  #timer = null;
+  /** Grows with whatever tells of the cart: an answer to a question from before is of no use. */
+  #turn = 0;
+  /** How many units the cart was to have after the last addition. */
+  #aim = null;
+
+  /** The reservation as the ledger last told, or null. */
+  hold = null;
+  /** The hold that last became an order while this page was open. */
+  ordered = null;
+  /** empty, loading, held, expired, or unknown while nobody can say. */
+  phase = "loading";
+  isBusy = false;
+  #endsIn = 0;
+  #toldAt = null;
+
+  constructor() {
+    super();
+    this.#restore();
+    addEventListener("storage", (event) => {
+      if (event.key !== KEY) return;
+      this.#restore();
+      // Another tab is taking a hold, and will tell how it went unless it is closed.
+      if (this.#kept.pending) this.#loadAfter(RETRY);
+      else this.load();
+    });
+    addEventListener("online", () => this.load());
+  }
+
+  #restore() {
+    try {
+      const kept = JSON.parse(localStorage.getItem(KEY));
+      if (kept?.secret) this.#kept = { secret: kept.secret, hold: kept.hold ?? null, pending: kept.pending ?? null, orders: kept.orders ?? [] };
+    } catch { /* a cart of its own, as long as the page lasts */ }
+  }
+
+  #keep(change) {
+    Object.assign(this.#kept, change);
+    try { localStorage.setItem(KEY, JSON.stringify(this.#kept)); } catch { /* as above */ }
+  }
+
+  /** Milliseconds until the hold ends. */
+  get left() { return this.#toldAt ? this.#endsIn - since(this.#toldAt) : 0; }
+
+  /** Open lines: what is really held, by SKU and place. */
+  get lines() {
+    return (this.hold?.lines ?? [])
+      .map((line) => ({ ...line, quantity: this.phase === "held" ? line.requested - line.fulfilled - line.released : line.requested }))
+      .filter((line) => line.quantity > 0);
+  }
+
+  get #isKnown() { return !["loading", "unknown"].includes(this.phase); }
+
+  get orders() { return this.#kept.orders; }
+
+  get count() { return this.phase === "held" ? this.lines.reduce((sum, line) => sum + line.quantity, 0) : 0; }
+
+  #loadAfter(milliseconds) {
+    this.#turn += 1;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.load(), milliseconds);
+  }
+
+  #become(phase) {
+    this.phase = phase;
+    this.#turn += 1;
+    clearTimeout(this.#timer);
+    if (phase === "held") this.#loadAfter(Math.max(this.left + 400, 400));
+    if (phase === "unknown") this.#loadAfter(RETRY);
+    this.dispatchEvent(new Event("change"));
+  }
+
+  #take(hold, now, at) {
+    this.hold = hold;
+    this.#endsIn = hold.expireTime ? Date.parse(hold.expireTime) - now : 0;
+    this.#toldAt = at;
+    if (hold.order) {
+      this.ordered = hold;
+      const others = this.orders.filter(({ id }) => id !== hold.reservation);
+      this.#keep({ orders: [{ id: hold.reservation, number: hold.order }, ...others].slice(0, ORDERS_KEPT) });
+    }
+    const phases = { HELD: "held", EXPIRED: "expired" };
+    this.#become(phases[hold.state] ?? "empty");
+    if (this.phase === "empty") this.forget();
+  }
+
+  /** Asks what has become of the hold; gives the failure if nobody can say. */
+  async load() {
+    const turn = ++this.#turn;
+    for (const id of [this.#kept.pending, this.#kept.hold]) {
+      if (!id) continue;
+      try {
+        // A node that is behind would say that there is none, and the cart would be forgotten.
+        const { data, date, at } = await get(`/v1/reservations/${segment(id)}?consistency=linearizable`);
+        if (turn !== this.#turn) return;
+        this.#keep({ hold: id, pending: null });
+        // The header may have whole seconds: the later end of this one, so that no time is promised that isn't there.
+        this.#take(data, date.getTime() + 999, at);
+        return;
+      } catch (failure) {
+        if (turn !== this.#turn) return;
+        if (failure.status === 404) continue;
+        this.#become("unknown");
+        // Whoever signs in begins the page anew.
+        if (failure.status === 401) clearTimeout(this.#timer);
+        return failure;
+      }
+    }
+    this.forget();
+  }
+
+  /** Like `load`, but fails if nobody can say. */
+  async #find() {
+    const failure = await this.load();
+    if (!this.#isKnown) throw failure ?? new Failure(0);
+  }
+
+  /** An empty cart. */
+  forget() {
+    this.#keep({ hold: null, pending: null });
+    this.hold = null;
+    this.#become("empty");
+  }
+
+  async #do(work) {
+    this.isBusy = true;
+    this.dispatchEvent(new Event("change"));
+    try {
+      await work();
+    } catch (failure) {
+      if (!(failure instanceof Failure)) throw failure;
+      if (["RESERVATION_EXPIRED", "RESERVATION_CLOSED", "RESERVATION_NOT_FOUND"].includes(failure.reason)) await this.load();
+      throw failure;
+    } finally {
+      this.isBusy = false;
+      this.dispatchEvent(new Event("change"));
+    }
+  }
+
+  async #send(path, body) {
+    // The answer to a later attempt may be that of the first.
+    const at = moment();
+    const { data } = await command(path, { cart: this.#kept.secret, ...body });
+    this.#take(data.hold, Date.parse(data.time), at);
+  }
+
+  async #hold(lines) {
+    // One id until a hold is known to have it: where an answer was lost, the ledger takes no second hold beside the first.
+    const reservation = this.#kept.pending ?? uuid();
+    // Kept before it is sent, so that a page that is closed meanwhile finds it again.
+    this.#keep({ pending: reservation });
+    try {
+      await this.#send("/v1/holds", {
+        reservation, lines, ttlMs: TTL, ...(this.phase === "held" ? { replaces: this.#kept.hold } : {}),
+      });
+      this.#keep({ hold: reservation, pending: null });
+    } catch (failure) {
+      if (failure.reason !== "RESERVATION_EXISTS") throw failure;
+      await this.#find();
+      await this.#hold(lines);
+    }
+  }
+
+  /** Holds exactly these lines, in place of what is held; all or none. */
+  #replace(lines) { return this.#do(() => this.#hold(lines)); }
+
+  #wanted() { return this.lines.map(({ sku, location, quantity }) => ({ sku, location, quantity })); }
+
+  /** Adds units of an item; without a place, the ledger chooses. What `isRepeated` may have been found done since. */
+  async add(sku, quantity, location, isRepeated) {
+    if (!isRepeated) this.#aim = null;
+    // A new hold would take the place of one that nobody has seen.
+    if (!this.#isKnown) await this.#find();
+    if (this.count === this.#aim) return;
+    this.#aim = this.count + quantity;
+    const lines = this.phase === "held" ? this.#wanted() : [];
+    const same = lines.find((line) => line.sku === sku && line.location === location);
+    if (same) same.quantity += quantity;
+    else lines.push(location ? { sku, quantity, location } : { sku, quantity });
+    return this.#replace(lines);
+  }
+
+  /** Changes how many units a line has; none takes it out. */
+  change(line, quantity) {
+    const lines = this.#wanted()
+      .map((other) => (other.sku === line.sku && other.location === line.location ? { ...other, quantity } : other))
+      .filter((other) => other.quantity > 0);
+    return lines.length ? this.#replace(lines) : this.release();
+  }
+
+  /** Holds everything at one place. */
+  async moveTo(location) {
+    if (this.lines.some((line) => line.location !== location)) await this.#replace(this.#wanted().map((line) => ({ ...line, location })));
+  }
+
+  /** Takes the lines of a hold that has ended again. */
+  again() { return this.#replace(this.#wanted()); }
+
+  extend() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:extend`, { ttlMs: TTL })); }
+  confirm(recipient) { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:confirm`, { recipient })); }
+  release() { return this.#do(() => this.#send(`/v1/holds/${this.#kept.hold}:release`, {})); }
+}
+
+export const cart = new Cart();
+
+"""##
+        ),
+        EmbeddedFile(
+name: "catalogue.js",
+text: ##"""
+// The shelves: a search, and a card for each product.
+import { get, segment } from "./api.js";
+import { announce, glow, h, say } from "./dom.js";
+import { signIn } from "./signin.js";
+import { availability, canWatch, gathered, needsLocations, shelf, watch, withReservable } from "./stock.js";
+import { certify, showFreshness } from "./freshness.js";
+import { filters, itemsPath } from "./filters.js";
+import { hasPicture, picture } from "./picture.js";
+import { locationsOf } from "./places.js";
+import { money, t } from "./text.js";
+
+const PAGE = 24;
+const PAGE_MAX = 500;
+
+/** The line of a product's availability; keeps itself when nothing has changed. */
+export function stockLine(className = "stock") {
+  const words = h("span");
+  const node = h("p", { class: className, "data-kind": "unknown" }, h("span", { class: "stock-mark", "aria-hidden": "true" }), words);
+  let last;
+  return {
+    node,
+    show(entry, isLive) {
+      const { kind, key, values } = shelf(entry);
+      const text = t(key, values);
+      node.dataset.kind = kind;
+      say(words, text);
+      const hasChanged = last !== undefined && last !== JSON.stringify([kind, values]);
+      last = JSON.stringify([kind, values]);
+      if (hasChanged && isLive) glow(node);
+      return hasChanged;
+    },
+  };
+}
+
+function card(item) {
+  const stock = stockLine();
+  const price = h("p", { class: "price number" }, money(item.price) || t("noPrice"));
+  const title = h("h2", { class: "card-title" }, item.title || item.sku);
+  const node = h("li", { class: "card" },
+    h("a", { href: `/item/${segment(item.sku)}`, class: "card-link", "data-key": `item ${item.sku}` },
+      picture(item),
+      title,
+      price,
+      stock.node));
+  return {
+    node,
+    get name() { return title.textContent; },
+    rename(text) { say(title, text || item.sku); },
+    show(entry, isLive) {
+      if (entry?.price) say(price, money(entry.price));
+      return stock.show(entry, isLive);
+    },
+  };
+}
+
+/** Shows the shelves that are wished for in `root`, as they were left; returns what ends it. */
+export function catalogue(root, wish, navigate) {
+  const { text } = wish;
+  const left = history.state ?? {};
+  const cards = new Map();
+  let stop = () => {};
+  let retry = null;
+  let token = null;
+  let isGone = false;
+  /** Of the last event: an answer from before it would bring back what was sold. */
+  let position = 0;
+
+  const heading = h("h1", { class: "shelf-title" }, text ? t("catalogueFor", { query: text }) : t("catalogue"));
+  const count = h("p", { class: "shelf-count muted" });
+  const grid = h("ul", { class: "shelf", "aria-busy": "true" });
+  const more = h("button", { type: "button", class: "button", hidden: true, onclick: () => load() }, t("more"));
+  const below = h("div", { class: "shelf-more" }, more);
+  const head = h("div", { class: "shelf-head" }, heading, count);
+  // Shelves that are there stay until the next have come: nothing blinks while one types or chooses.
+  const before = root.querySelector(".shelf-head");
+  if (before) before.replaceWith(head);
+  else root.replaceChildren(head, h("p", { class: "muted" }, t("loading")));
+  root.querySelector(".shelf")?.setAttribute("aria-busy", "true");
+  const controls = filters(wish, (path, key) => navigate(path, { replaces: true, state: { key } }));
+
+  const path = (size = PAGE) => `${itemsPath(wish)}&page_size=${size}${token ? `&page_token=${segment(token)}` : ""}`;
+
+  let news = null;
+  /** One sentence for a rush: a screen reader must not read a whole sale out. */
+  function tell(card, entry) {
+    const { key, values } = shelf(entry);
+    if (news === null) setTimeout(() => { if (!isGone) announce(news); news = null; }, 1500);
+    news = t("changedTo", { title: card.name, stock: t(key, values) });
+  }
+
+  function draw(entry, isLive) {
+    const card = cards.get(entry.sku);
+    if (card?.show(entry, isLive) && isLive) tell(card, entry);
+  }
+
+  /** By SKU, the latest totals that include an offline store. Only the list of shops says how much of each can be reserved. */
+  const unresolved = new Map();
+  const resolve = gathered(() => Promise.all([...unresolved].map(async ([sku, total]) => {
+    const found = await locationsOf(sku, position).catch(() => null);
+    if (isGone || unresolved.get(sku) !== total) return;
+    if (!found) return void setTimeout(resolve, 2000);
+    unresolved.delete(sku);
+    draw(withReservable(total.entry, found.locations), total.isLive);
+  })));
+
+  function show(entry, isLive) {
+    unresolved.delete(entry.sku);
+    if (!needsLocations(entry)) return draw(entry, isLive);
+    unresolved.set(entry.sku, { entry, isLive });
+    resolve();
+  }
+
+  function told(kind, data) {
+    position = data.position;
+    if (kind === "item") cards.get(data.sku)?.rename(data.title);
+    if (kind === "availability") show(data, true);
+  }
+
+  async function refresh(skus, isLive = true) {
+    const { found, stamp } = await availability(skus);
+    if (isLive && stamp?.position < position) return;
+    certify(stamp);
+    for (const entry of found.values()) show(entry, isLive);
+  }
+  const ask = gathered(() => refresh([...cards.keys()]));
+
+  async function load() {
+    more.disabled = true;
+    clearTimeout(retry);
+    try {
+      const isFirst = cards.size === 0;
+      const { data } = await get(path(isFirst ? Math.min(Math.max(left.count ?? 0, PAGE), PAGE_MAX) : PAGE));
+      const above = await controls;
+      if (isGone) return;
+      token = data.nextPageToken;
+      const added = data.items.filter((item) => !cards.has(item.sku)).map((item) => cards.set(item.sku, card(item)).get(item.sku).node);
+      grid.append(...added);
+      if (isFirst) {
+        grid.classList.toggle("compact", 2 * data.items.filter(hasPicture).length < data.items.length);
+        while (head.nextSibling) head.nextSibling.remove();
+        head.after(above, grid, below);
+      }
+      grid.setAttribute("aria-busy", "false");
+      more.hidden = !token || !canWatch([...cards.keys(), ...Array(PAGE).fill("x".repeat(64))]);
+      more.disabled = false;
+      say(count, token ? t("resultsMore", { count: cards.size }) : t("results", { count: cards.size }));
+      if (isFirst) goOn();
+      else added[0]?.firstChild.focus({ preventScroll: true });
+      if (cards.size === 0) return nothing();
+      showFreshness(true);
+      await refresh(data.items.map((item) => item.sku), false).catch(() => {});
+      if (text || wish.attributes.length) announce(count.textContent);
+      stop();
+      if (!isGone) stop = watch([...cards.keys()], { told, ask });
+    } catch (failure) {
+      if (!isGone) failed(failure);
+    }
+  }
+
+  function goOn() {
+    const chip = root.querySelector(".chip[aria-current]");
+    chip?.parentNode.scrollTo(chip.offsetLeft - chip.offsetWidth, 0);
+    if (left.key) root.querySelector(`[data-key="${CSS.escape(left.key)}"]`)?.focus({ preventScroll: true });
+    if (left.scroll !== undefined) scrollTo(0, left.scroll);
+  }
+
+  function nothing() {
+    showFreshness(false);
+    count.textContent = "";
+    if (wish.attributes.length) {
+      grid.replaceWith(h("div", { class: "empty" }, h("h2", {}, t("nothingFits")), h("a", { class: "button", href: "/" }, t("back"))));
+      return announce(t("nothingFits"));
+    }
+    root.replaceChildren(text
+      ? h("div", { class: "empty" }, h("h1", {}, t("nothingFound")), h("p", {}, t("nothingFoundHint")),
+        h("button", { type: "button", class: "button", onclick: () => navigate("/") }, t("clearSearch")))
+      : h("div", { class: "empty" }, h("h1", {}, t("noItems")), h("p", {}, t("noItemsHint")),
+        h("pre", { tabindex: "0" }, "estoque import locations locations.csv\nestoque import items items.csv\nestoque import stock stock.csv")));
+    announce(t(text ? "nothingFound" : "noItems"));
+    if (!text) retry = setTimeout(again, 3000);
+  }
+
+  function again() {
+    if (isGone) return;
+    get(path()).then(({ data }) => {
+      if (data.items.length) navigate(location.pathname + location.search, { replaces: true });
+      else retry = setTimeout(again, 3000);
+    }, () => { retry = setTimeout(again, 3000); });
+  }
+
+  function failed({ status }) {
+    more.disabled = false;
+    if (cards.size) return;
+    grid.setAttribute("aria-busy", "false");
+    // Whoever signs in begins the page anew.
+    if (status === 401) {
+      showFreshness(false);
+      root.replaceChildren(h("div", { class: "empty" }, h("h1", {}, t("signIn")), h("p", {}, t("signInHint")),
+        h("button", { type: "button", class: "button", onclick: () => signIn({ isWanted: true }) }, t("signIn"))));
+      return;
+    }
+    root.replaceChildren(h("div", { class: "empty" }, h("h1", {}, t("failed")), h("p", {}, t("failedHint")),
+      h("button", { type: "button", class: "button", onclick: () => navigate(location.pathname + location.search, { replaces: true }) }, t("tryAgain"))));
+    retry = setTimeout(again, 2000);
+  }
+
+  load();
+  const place = () => cards.size > 0 && { count: cards.size, scroll: scrollY };
+  return { title: text || null, heading, place, end() { isGone = true; clearTimeout(retry); stop(); } };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "chart.js",
+text: ##"""
+// Lines over time in SVG, with axes; the pointer and the arrow keys read values off them.
+import { h, s, say } from "./dom.js";
+import { t, time, timeOfDay } from "./text.js";
+
+const WIDTH = 480;
+const HEIGHT = 96;
+/** Points further apart than this aren't joined: no line is drawn through what wasn't seen. */
+const GAP = 3000;
+
+/** The next round number above: 1, 2 or 5 times a power of ten. */
+function ceiling(value) {
+  const power = 10 ** Math.floor(Math.log10(value));
+  return [1, 2, 5, 10].map((step) => step * power).find((step) => step >= value) ?? value;
+}
+
+function path(points, key, x, y) {
+  return points.map((point, index) => {
+    if (point[key] === null) return "";
+    const before = points[index - 1];
+    const place = `${x(point.time).toFixed(1)} ${y(point[key]).toFixed(1)}`;
+    // A line of no length is a dot.
+    return before && before[key] !== null && point.time - before.time < GAP ? `L${place}` : `M${place}L${place}`;
+  }).join("");
+}
+
+/** A chart of the points' `keys`, named by the words `name` and `nameHint`; `least` is the smallest scale. */
+export function chart({ name, keys, format, least }) {
+  const stroke = (className, d) => s("path", { class: className, d, "vector-effect": "non-scaling-stroke" });
+  const lines = keys.map((_, index) => stroke(index ? "chart-line second" : "chart-line"));
+  const cursor = stroke("chart-cursor");
+  const picture = s("svg", {
+    class: "chart-picture", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: "none", role: "img", tabindex: 0,
+    onpointermove: follow, onpointerdown: follow, onpointerleave: () => pick(null), onblur: () => pick(null), onkeydown: step,
+  }, stroke("chart-grid", `M0 .5H${WIDTH}M0 ${HEIGHT / 2}H${WIDTH}M0 ${HEIGHT - 0.5}H${WIDTH}`), lines, cursor);
+  const axis = (className) => h("div", { class: `${className} muted number`, "aria-hidden": "true" }, [0, 1, 2].map(() => h("span")));
+  const [values, times] = [axis("chart-values"), axis("chart-times")];
+  const now = h("p", { class: "chart-now number", id: `now-${name}` });
+  const picked = h("p", { class: "chart-picked number", role: "status" });
+  const node = h("figure", { class: "panel chart" },
+    h("figcaption", {}, h("h3", { class: "chart-name", "data-text": name }), now),
+    h("p", { class: "muted small chart-hint", "data-text": `${name}Hint` }),
+    h("div", { class: "chart-box" }, picked, values, picture, times));
+  let shown = { points: [], from: 0, span: 1 };
+  let chosen = null;
+
+  const x = (when) => (WIDTH * (when - shown.from)) / shown.span;
+  const text = (point) => (point && point[keys[0]] !== null ? keys.map((key) => format(point[key])).join(" · ") : "–");
+
+  function pick(point) {
+    chosen = point && point.time >= shown.from ? point : null;
+    cursor.setAttribute("d", chosen ? `M${x(chosen.time)} 0V${HEIGHT}` : "");
+    say(picked, chosen ? `${timeOfDay(chosen.time)}: ${text(chosen)}` : "");
+  }
+
+  /** Of the points under the pointer the highest, since an hour has ten of them to a pixel and one aims at peaks. */
+  function follow(event) {
+    const box = picture.getBoundingClientRect();
+    const away = (point) => Math.max(2, Math.abs(box.left + (x(point.time) * box.width) / WIDTH - event.clientX));
+    pick(shown.points.toSorted((a, b) => away(a) - away(b) || b[keys.at(-1)] - a[keys.at(-1)])[0]);
+  }
+
+  function step(event) {
+    const by = { ArrowLeft: -1, ArrowRight: 1, PageUp: -60, PageDown: 60 }[event.key];
+    if (!by) return;
+    event.preventDefault();
+    const { points } = shown;
+    pick(points[Math.max(0, Math.min(points.length - 1, (chosen ? points.indexOf(chosen) : points.length) + by))]);
+  }
+
+  /** Draws the `span` of milliseconds up to now. */
+  function draw(all, span) {
+    const from = Date.now() - span;
+    const points = all.filter((point) => point.time >= from);
+    shown = { points, from, span };
+    const most = Math.max(0, ...points.flatMap((point) => keys.map((key) => point[key])));
+    const top = ceiling(Math.max(least, most));
+    const y = (value) => HEIGHT - 1 - (value / top) * (HEIGHT - 2);
+    keys.forEach((key, index) => lines[index].setAttribute("d", path(points, key, x, y)));
+    [0, 0.5, 1].forEach((part, index) => {
+      say(values.children[index], format(top * (1 - part)));
+      say(times.children[index], time(from + span * part));
+    });
+    say(now, text(points.findLast((point) => from + span - point.time < GAP)));
+    picture.setAttribute("aria-label", t("chartNow", { name: t(name), value: now.textContent, most: format(most), minutes: span / 60_000 }));
+    pick(chosen);
+  }
+
+  return { node, draw };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "checkout.js",
+text: ##"""
+// Who gets the order, and how: picked up at a shop that has all of it, or delivered.
+import { cart } from "./cart.js";
+import { h, say } from "./dom.js";
+import { placesOf } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
+import { noteRecipient } from "./order.js";
+import { locationsOf, nameOf } from "./places.js";
+import { settings } from "./settings.js";
+import { reservable } from "./stock.js";
+import { t } from "./text.js";
+
+/** Stores that have everything, with what the cart holds there already. */
+async function storesFor(lines) {
+  const lists = await Promise.all([...new Set(lines.map((line) => line.sku))].map(async (sku) => {
+    const missing = (place) => lines.filter((line) => line.sku === sku && line.location !== place.location).reduce((sum, line) => sum + line.quantity, 0);
+    return (await locationsOf(sku)).locations.filter((place) => place.kind === "STORE" && reservable(place) >= missing(place));
+  }));
+  return lists.reduce((all, list) => all.filter((place) => list.some((one) => one.location === place.location)));
+}
+
+const isContact = (text) => /^\S+@\S+\.\S+$/.test(text) || (/^[\d\s()+./-]+$/.test(text) && text.replace(/\D/g, "").length >= 6);
+
+/** The form, hidden at first; `run(work)` does what it asks for and tells what went wrong. */
+export function checkout(run) {
+  const input = (id, autocomplete, maxlength) => h("input", { id, autocomplete, maxlength, required: true, pattern: ".*\\S.*" });
+  const field = (key, control) => h("div", { class: "field" }, h("label", { for: control.id }, t(key)), control);
+  const name = input("name", "name", 80);
+  const contact = input("contact", "email", 120);
+  const address = input("address", "street-address", 200);
+  const store = h("select", { id: "store" });
+  const submit = h("button", { type: "submit", class: "button primary" }, t("placeOrder"));
+  /** The cart's lines, at the places that the order would come from. */
+  const orderLines = () => cart.lines.map((line) => ({ ...line, location: (!store.disabled && store.value) || line.location }));
+  const offline = new OfflineNotice(() => (node.hidden ? [] : orderLines()),
+    () => say(submit, t(offline.locations.length ? "placeOrderAnyway" : "placeOrder")));
+  const text = (control) => control.value.replace(/\s+/g, " ").trim();
+  contact.addEventListener("input", () => contact.setCustomValidity(isContact(text(contact)) ? "" : t("contactWrong")));
+
+  function use(chosen) {
+    for (const control of [store, address]) control.disabled = control.parentNode.hidden = control !== chosen;
+  }
+  const way = (key, control) => h("label", { class: "place" },
+    h("input", { type: "radio", name: "way", checked: control === store, onchange: () => use(control) }), t(key));
+
+  async function order() {
+    const recipient = { name: text(name), contact: text(contact), address: address.disabled ? "" : text(address) };
+    const acknowledged = offline.locations;
+    if (!store.disabled && store.value) await cart.moveTo(store.value);
+    // The customer must have seen the warning before a pick-up at an offline store is confirmed.
+    if (!store.disabled && !(await offline.verify(acknowledged))) return offline.node.scrollIntoView({ block: "nearest" });
+    noteRecipient(cart.hold.reservation, recipient);
+    await cart.confirm(recipient);
+  }
+
+  const node = h("form", { class: "panel checkout", hidden: true, onsubmit: (event) => { event.preventDefault(); run(order); } },
+    h("h2", {}, t("yourDetails")), field("yourName", name), field("yourContact", contact),
+    settings.delivery && h("div", { class: "ways", role: "radiogroup", "aria-label": t("handover") }, way("pickUp", store), way("deliver", address)),
+    field("pickUpAt", store), field("deliverTo", address),
+    h("p", { class: "muted small" }, t("checkoutNote")), offline.node, submit);
+  use(store);
+  node.addEventListener("change", ({ target }) => { if (target === store || target.name === "way") offline.refresh(); });
+
+  /** Offers the stores that fit the cart as it is now; without any, its parts wait where they are. */
+  async function refresh() {
+    const { lines } = cart;
+    const stores = await storesFor(lines).catch(() => []);
+    const chosen = store.value || lines[0]?.location;
+    store.replaceChildren(...(stores.length ? stores : [{ location: "", name: placesOf(lines) }])
+      .map((place) => h("option", { value: place.location, selected: place.location === chosen }, nameOf(place))));
+  }
+
+  return { node, refresh, end: () => offline.end(), async open() {
+    await refresh();
+    node.hidden = false;
+    name.focus({ preventScroll: true });
+    node.scrollIntoView();
+    offline.refresh();
+  } };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docs.css",
+text: ##"""
+/* The description of the API: a list at the side, a panel for each resource. */
+.brand::before { content: ""; width: 26px; height: 26px; background: url("/assets/icon.svg") center / contain; }
+.elsewhere { margin-left: auto; padding: .6rem 0; }
+.manual { display: grid; grid-template-columns: minmax(0, 1fr); gap: 0 2.5rem; width: 100%; max-width: 76rem; margin: 0 auto; padding: 0 clamp(1rem, 4vw, 2.5rem); }
+main { padding-inline: 0; overflow-wrap: anywhere; }
+main p, dl, details { margin: .6rem 0 0; }
+h2 { margin-top: 2.5rem; }
+h3 { font: 600 1rem/1.4 var(--mono); letter-spacing: 0; }
+article { margin-top: 1rem; font-size: .9375rem; scroll-margin-top: 1rem; }
+article:target { border-color: var(--accent); }
+code, pre, .try input, textarea { font: .85rem/1.5 var(--mono); }
+small { color: var(--muted); }
+dt { margin-top: .4rem; }
+dt code { font-weight: 600; }
+dd { margin-left: 1rem; }
+dd a { display: inline-block; min-width: 24px; line-height: 24px; }
+summary { cursor: pointer; color: var(--accent); font-weight: 600; padding: .2rem 0; }
+nav { display: flex; flex-direction: column; max-height: 15rem; padding-top: 1.5rem; border-bottom: 1px solid var(--line); }
+.contents { overflow-y: auto; padding: 0 5px 1rem; }
+.contents p { margin-top: .9rem; font-weight: 600; }
+.contents ul { list-style: none; margin: 0; padding: 0; }
+.contents a { display: flex; gap: .4rem; padding: .25rem 0; font: .78rem/1.4 var(--mono); color: inherit; text-decoration: none; overflow-wrap: anywhere; }
+.contents a:hover { background: var(--accent-soft); }
+.method { flex: 0 0 4.2ch; color: var(--good); font-weight: 600; }
+.method.post { color: var(--warn); }
+.find, .try label { display: block; font-size: .85rem; color: var(--muted); }
+.manual input, textarea { display: block; width: 100%; min-height: 40px; padding: .4rem .6rem; color: var(--ink); background: var(--surface); border: 1px solid var(--field); border-radius: 10px; }
+.try form > * { margin: .6rem 0 0; }
+pre { max-height: 24rem; overflow: auto; padding: .7rem .9rem; background: var(--raised); border-radius: 10px; white-space: pre-wrap; }
+pre:empty, section:not(:has(article:not([hidden]))), .contents div:not(:has(li:not([hidden]))) { display: none; }
+@media (min-width: 56rem) {
+  .manual { grid-template-columns: 19rem minmax(0, 1fr); }
+  nav { position: sticky; top: 0; max-height: 100vh; border: 0; }
+  article > dl { display: grid; grid-template-columns: 12rem minmax(0, 1fr); align-items: baseline; }
+}
+@media (scripting: none) { .find, .language { display: none; } }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docs.js",
+text: ##"""
+// The description of the API, which the node writes in English: translated, searched, and with examples to try.
+import { tryOut } from "./docstry.js";
+import { portuguese } from "./docswords.js";
+import { h, say } from "./dom.js";
+import { currentLanguage, onLanguage, startLanguage, t } from "./text.js";
+
+const find = document.getElementById("find");
+const articles = [...document.querySelectorAll("article")];
+/** As the description has them: code stands between backquotes. */
+export const originals = new Map([...document.querySelectorAll("[data-words]")].map((node) => [node,
+  [...node.childNodes].map((part) => (part.tagName ? `\`${part.textContent}\`` : part.textContent)).join("")]));
+
+function translate() {
+  for (const [node, english] of originals) {
+    const text = currentLanguage() === "en" ? english : node.dataset.words || portuguese[english] || english;
+    node.replaceChildren(...text.split("`").map((part, index) => (index % 2 ? h("code", {}, part) : part)));
+  }
+}
+
+const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+
+function search() {
+  const wanted = plain(find.value).split(/\s+/).filter(Boolean);
+  for (const article of articles) {
+    const text = plain(article.textContent);
+    article.hidden = !wanted.every((word) => text.includes(word));
+    document.querySelector(`nav li:has([href="#${article.id}"])`)?.toggleAttribute("hidden", article.hidden);
+  }
+  document.querySelector(".introduction").hidden = wanted.length > 0;
+  say(document.getElementById("found"), wanted.length ? t("docsFound", { count: articles.filter((one) => !one.hidden).length }) : "");
+}
+
+for (const article of articles) if (article.dataset.example) article.append(tryOut(article.dataset));
+find.addEventListener("input", search);
+// A link may lead to what the search has hidden.
+document.addEventListener("click", (event) => {
+  document.getElementById(event.target.closest("a")?.hash.slice(1))?.removeAttribute("hidden");
+});
+onLanguage(translate);
+onLanguage(search);
+startLanguage();
+translate();
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docsexamples.js",
+text: ##"""
+// The description's examples, with the names of things that this cluster has.
+import { uuid } from "./api.js";
+
+/** What the reader may not see, or what isn't there, leaves an example as it is written. */
+const read = (path) => fetch(path, { cache: "no-store" }).then((answer) => (answer.ok ? answer.json() : {})).catch(() => ({}));
+/** The holds that are taken here can be changed here. */
+const cart = uuid();
+let description;
+
+async function realNames() {
+  const [{ items = [] }, { locations = [] }, { entries = [] }, { stores = [] }] = await Promise.all(
+    ["items", "locations", "movements", "stores"].map((name) => read(`/v1/${name}?page_size=100`)));
+  const newest = (kind) => entries.find((entry) => entry[kind])?.[kind];
+  const stocked = entries.flatMap((entry) => entry.movements).find((movement) => movement.after.onHand > 0);
+  const sku = stocked?.sku ?? items[0]?.sku ?? "earl-grey";
+  const location = stocked?.location ?? locations[0]?.location ?? "lisbon";
+  return {
+    sku, location, from: location, to: locations.find((one) => one.location !== location)?.location, title: items[0]?.title,
+    other: items.find((one) => one.sku !== sku)?.sku ?? sku, store: stores[0]?.location, offer: newest("offer"),
+    sale: newest("sale")?.sale, transfer: newest("transfer")?.transfer, reservation: newest("reservation")?.reservation,
+  };
+}
+
+function target(example, names) {
+  const { sku, location } = (example.startsWith("/v1/offers") && names.offer) || names;
+  const real = new Map(Object.entries({
+    "earl-grey": sku, oolong: names.other, "earl%20gr": names.title, lisbon: (example.startsWith("/v1/stores") && names.store) || location,
+    "receipt-881": names.sale, "t-1": names.transfer, "2c80e766-d348-43e6-847c-fe45112c746e": names.reservation,
+  }));
+  return example.replace(/[^/?&=:]+/g, (word) => (real.get(word) ? encodeURIComponent(real.get(word)) : word));
+}
+
+/** The least that a schema asks for. */
+function sample(schema, name, known, schemas) {
+  if (known[name] !== undefined) return known[name];
+  if (schema.$ref) return sample(schemas[schema.$ref.split("/").at(-1)], name, known, schemas);
+  if (schema.items) return [sample(schema.items, name.slice(0, -1), known, schemas)];
+  if (schema.properties) return Object.fromEntries(schema.required.map((key) => [key, sample(schema.properties[key], key, known, schemas)]));
+  return schema.enum?.[0] ?? (schema.format === "uuid" ? uuid() : schema.type === "integer" ? 1 : "example");
+}
+
+/** What a body needs beyond that; nothing of the catalogue is replaced by an example. */
+const additions = (names) => ({
+  AdjustmentRequest: { reason: "example" },
+  StockRequest: { reason: "example" },
+  ReturnRequest: { sale: names.sale ?? "receipt-881" },
+  TransferRequest: { transfer: uuid() },
+  ItemRequest: { sku: "example-item", title: "Example" },
+  LocationRequest: { location: "example-shop", name: "Example" },
+});
+
+/** The target and, by the name of its schema, the body of a request. */
+export async function example(written, schema) {
+  if (!description?.components) description = await read("/openapi.json");
+  const names = await realNames();
+  const schemas = description.components?.schemas;
+  const known = { ...names, cart, token: "", price: { amount: 990, currency: "EUR" } };
+  const body = schemas?.[schema] ? { ...sample(schemas[schema], "", known, schemas), ...additions(names)[schema] } : {};
+  return { path: target(written, names), body: JSON.stringify(body, null, 2) };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docstry.js",
+text: ##"""
+// A request that the reader may change, copy for curl, and send to this node.
+import { uuid } from "./api.js";
+import { example } from "./docsexamples.js";
+import { h, say } from "./dom.js";
+import { signIn } from "./signin.js";
+import { t } from "./text.js";
+
+const SHOWN = 20_000;
+const PATIENCE = 30_000;
+const quoted = (text) => `'${text.replaceAll("'", "'\\''")}'`;
+const words = (key) => h("span", { "data-text": key }, t(key));
+
+function pretty(text) {
+  try { return JSON.stringify(JSON.parse(text), null, 2); } catch { return text; }
+}
+
+/** Shows the answer as it comes, since a stream has no end. */
+async function send(url, options, output) {
+  let text = "";
+  say(output, "…");
+  try {
+    const answer = await fetch(url, { ...options, cache: "no-store" });
+    if (answer.status === 401) signIn({ isWanted: true });
+    const own = [...answer.headers].filter(([name]) => name.startsWith("estoque-")).map((field) => field.join(": "));
+    const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      text += part.value;
+      say(output, [`${answer.status} ${answer.statusText}`, ...own, "", pretty(text).slice(0, SHOWN)].join("\n"));
+    }
+  } catch {
+    if (!text) say(output, t("docsUnanswered"));
+  }
+}
+
+function form(made, { body: schema, writes }, closed) {
+  const path = h("input", { value: made.path, pattern: "/.*", required: true, spellcheck: "false" });
+  const body = h("textarea", { rows: made.body.split("\n").length, spellcheck: "false" }, made.body);
+  const command = h("pre", { class: "command", tabindex: 0 });
+  const output = h("pre", { class: "answer", tabindex: 0, role: "status" });
+  let options = {};
+
+  // The key stays until the request is changed: sent twice, it is done once.
+  function prepare() {
+    if (schema) options = { method: "POST", body: body.value, headers: { "Content-Type": "application/json", "Idempotency-Key": uuid() } };
+    const fields = Object.entries(options.headers ?? {}).map((field) => `-H ${quoted(field.join(": "))}`);
+    const data = schema ? [`--data-raw ${quoted(body.value.replace(/\n\s*/g, ""))}`] : [];
+    say(command, [`curl ${quoted(location.origin + path.value)}`, ...fields, ...data].join(" \\\n  "));
+  }
+
+  function submit(event) {
+    event.preventDefault();
+    if (writes !== undefined && !confirm(t("docsReally"))) return;
+    send(location.origin + path.value, { ...options, signal: AbortSignal.any([closed, AbortSignal.timeout(PATIENCE)]) }, output);
+  }
+
+  prepare();
+  return h("form", { oninput: prepare, onsubmit: submit },
+    h("label", {}, words("docsPath"), path), schema ? h("label", {}, words("docsBody"), body) : null,
+    command, h("button", { class: "button primary" }, words("docsSend")), output);
+}
+
+/** Made anew each time that it is opened, with what the cluster has then. */
+export function tryOut(operation) {
+  const summary = h("summary", {}, words("docsTry"));
+  let opening;
+  return h("details", {
+    class: "try",
+    async ontoggle({ target }) {
+      opening?.abort();
+      target.querySelector("form")?.remove();
+      if (!target.open) return;
+      opening = new AbortController();
+      const { signal } = opening;
+      const made = await example(operation.example, operation.body);
+      if (!signal.aborted) target.append(form(made, operation, signal));
+    },
+  }, summary);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "docswords.js",
+text: ##"""
+// The words of the API's description.
+import { words } from "./words.js";
+
+Object.assign(words.en, {
+  docsFound: { one: "{count} result", other: "{count} results" },
+  docsTry: "Try it on this cluster",
+  docsPath: "Path",
+  docsBody: "Body",
+  docsSend: "Send",
+  docsReally: "This changes the real data of this cluster. Send it?",
+  docsUnanswered: "The node didn’t answer. Sending it again is safe.",
+});
+
+Object.assign(words["pt-BR"], {
+  docsFound: { one: "{count} resultado", other: "{count} resultados" },
+  docsTry: "Experimentar neste cluster",
+  docsPath: "Caminho",
+  docsBody: "Corpo",
+  docsSend: "Enviar",
+  docsReally: "Isto altera os dados reais deste cluster. Enviar?",
+  docsUnanswered: "O nó não respondeu. Enviar de novo é seguro.",
+});
+
+/** By the English text, so that one that changes loses its translation; a check of the pages names it. */
+export const portuguese = {
+  "HTTP API": "API HTTP",
+  "Search": "Buscar",
+  "The same for programs": "O mesmo para programas",
+  "Takes": "Recebe",
+  "Gives": "Devolve",
+  "Problems": "Problemas",
+  "Schemas": "Esquemas",
+  "One of": "Um de",
+  "list of": "lista de",
+  "path": "caminho",
+  "query": "consulta",
+  "header": "cabeçalho",
+  "Every read may say what it must promise: `stale` (a consistent prefix of the log, with its age stated), `bounded` (no older than asked), `session` (includes a position that was seen before) or `linearizable` (everything acknowledged before it). What can't be had is refused with 503 and `Retry-After`, never given in silence. Errors are `application/problem+json` with a stable `type`. Everything that knows GET knows HEAD and OPTIONS.":
+    "Toda leitura pode dizer o que deve garantir: `stale` (um prefixo consistente do log, com a idade declarada), `bounded` (não mais antiga que o pedido), `session` (inclui uma posição já vista) ou `linearizable` (tudo o que foi confirmado antes dela). O que não pode ser garantido é recusado com 503 e `Retry-After`, nunca entregue em silêncio. Os erros são `application/problem+json` com um `type` estável. Tudo o que aceita GET aceita HEAD e OPTIONS.",
+  "Digital channel": "Canal digital",
+  "What customers see, from any node, with its age stated.": "O que os clientes veem, de qualquer nó, com a idade declarada.",
+  "Carts": "Carrinhos",
+  "Holds of customers, written to the log through any node.": "Reservas de clientes, gravadas no log por qualquer nó.",
+  "Shops": "Lojas",
+  "What a store's till writes, at any node: for those who are known, or at the address for staff.":
+    "O que o caixa de uma loja grava, em qualquer nó: para quem é identificado, ou no endereço da equipe.",
+  "Staff": "Equipe",
+  "Exact numbers, documents and the past.": "Números exatos, documentos e o histórico.",
+  "Operations": "Operações",
+  "The node's health, its cluster and this description.": "A saúde do nó, seu cluster e esta descrição.",
+  "Pages": "Páginas",
+  "What people look at; everything that it shows is read from here.": "O que as pessoas veem; tudo o que aparece é lido daqui.",
+  "What can be sold of up to 100 items": "O que pode ser vendido de até 100 produtos",
+  "Over all locations that sell online together, or at one of them. An unknown or archived SKU is an entry with status UNKNOWN_ITEM, not a failed request. The price is the one that holds at the location asked for.":
+    "Somando todos os locais que vendem online, ou em um deles. Um SKU desconhecido ou arquivado é uma entrada com status UNKNOWN_ITEM, não uma falha. O preço é o que vale no local consultado.",
+  "An item; may be repeated.": "Um produto; pode ser repetido.",
+  "A location.": "Um local.",
+  "What the answer promises; `stale` when it is left out.": "O que a resposta garante; `stale` se omitido.",
+  "With `bounded`: the greatest age, in ms or with a unit, at most 24 h.":
+    "Com `bounded`: a idade máxima, em ms ou com unidade, até 24 h.",
+  "With `session`: a position of the log that the answer must include.":
+    "Com `session`: uma posição do log que a resposta deve incluir.",
+  "The same for up to 1,000 items": "O mesmo para até 1.000 produtos",
+  "For lists that are too long for a URL. The answer is not for caches.":
+    "Para listas longas demais para uma URL. A resposta não vai para caches.",
+  "One item of the catalogue": "Um produto do catálogo",
+  "Archived items are found too, and say so in their state.": "Produtos arquivados também são encontrados, e seu estado diz isso.",
+  "An item.": "Um produto.",
+  "Where an item can be picked up": "Onde um produto pode ser retirado",
+  "The locations that sell online and have the item, or had it once, in the order of their ids. What is kept back as safety stock is not offered.":
+    "Os locais que vendem online e têm ou já tiveram o produto, na ordem dos ids. O estoque de segurança não é oferecido.",
+  "Entries in a page; 100 when it is left out.": "Entradas por página; 100 se omitido.",
+  "The `nextPageToken` of the page before. All else must be asked as it was then.":
+    "O `nextPageToken` da página anterior. O resto da consulta deve ser igual.",
+  "The catalogue, searched by title or SKU": "O catálogo, com busca por título ou SKU",
+  "All words of `q` must stand in the title, the last one perhaps only as the beginning of a word; case and accents don't matter. Archived items are left out.":
+    "Todas as palavras de `q` devem estar no título; da última basta o começo. Maiúsculas e acentos não importam. Produtos arquivados ficam de fora.",
+  "Words of the title.": "Palavras do título.",
+  "What the SKU begins with.": "O começo do SKU.",
+  "All stores and warehouses": "Todas as lojas e depósitos",
+  "In the order of their creation, the closed ones too.": "Na ordem de criação, inclusive os fechados.",
+  "One store or warehouse": "Uma loja ou um depósito",
+  "What changes, as a stream of server-sent events": "O que muda, como fluxo de server-sent events",
+  "Events are `availability`, `price`, `item` and `location`; the data of each is the present state of what it is about, with `position` and `prev`. `prev` is the position of the event before, so that nothing can be missing unnoticed. An `id` is a position, valid on every node: come back with it, anywhere. Without a cursor the state of each SKU and location that is named comes first. A stream gets a `bookmark` each second, with the age; `reset` asks to begin anew, without a cursor.":
+    "Os eventos são `availability`, `price`, `item` e `location`; cada um traz o estado atual do seu assunto, com `position` e `prev`. `prev` é a posição do evento anterior, para que nada falte sem ser notado. Um `id` é uma posição, válida em todos os nós: volte com ela a qualquer um. Sem cursor, vem primeiro o estado de cada SKU e local indicado. Um fluxo recebe um `bookmark` por segundo, com a idade; `reset` pede para recomeçar sem cursor.",
+  "A location; may be repeated.": "Um local; pode ser repetido.",
+  "`latest`: of each key the last change, after its present state; `log`: each change in order.":
+    "`latest`: a última mudança de cada chave, após seu estado atual; `log`: cada mudança, em ordem.",
+  "Everything up to this position is known; a `Last-Event-ID` header wins over it.":
+    "Tudo até esta posição é conhecido; o cabeçalho `Last-Event-ID` tem precedência.",
+  "The same events as one answer, which waits for the first": "Os mesmos eventos em uma resposta, que espera pelo primeiro",
+  "Ask again with `next` as `after`.": "Pergunte de novo com `next` como `after`.",
+  "How long to wait for a change, at most 60 s; 20 s when it is left out.":
+    "Quanto esperar por uma mudança, até 60 s; 20 s se omitido.",
+  "Takes a hold on all lines, or on none": "Reserva todas as linhas, ou nenhuma",
+  "A line without a location is placed where the ledger finds it. A location that does not sell online has nothing for carts (INSUFFICIENT_STOCK with 0 `available`), as its availability says. With `replaces`, that hold of the same cart is given back in the same step. The same `requestId` has the same answer, so that a request without one is sent again. There are no accounts: a hold belongs to whoever knows the `cart`, a random secret, of which the ledger has a digest only. Pages of other origins may not ask. A node may limit what callers without a name hold (TOO_MANY_HOLDS).":
+    "Uma linha sem local é reservada onde houver estoque. Um local que não vende online não tem nada para carrinhos (INSUFFICIENT_STOCK com `available` 0), como diz sua disponibilidade. Com `replaces`, essa reserva do mesmo carrinho é liberada no mesmo passo. O mesmo `requestId` tem a mesma resposta: uma requisição sem resposta pode ser reenviada. Não há contas: a reserva é de quem conhece o `cart`, um segredo aleatório do qual o livro só guarda um hash. Páginas de outras origens não podem pedir. Um nó pode limitar as reservas de anônimos (TOO_MANY_HOLDS).",
+  "Extends, confirms or gives back a hold": "Prorroga, confirma ou libera uma reserva",
+  "The path ends in `:extend` (which takes `ttlMs`), `:confirm` (which takes `order` or `recipient`, and takes what has expired again if it is still there) or `:release`.":
+    "O caminho termina em `:extend` (com `ttlMs`), `:confirm` (com `order` ou `recipient`; retoma o que venceu, se ainda houver) ou `:release`.",
+  "The id of a reservation, a UUID, with what is to become of it behind a colon.":
+    "O id de uma reserva, um UUID, com a ação após dois-pontos.",
+  "The node, its leader, the members, and the node's counters": "O nó, seu líder, os membros e os contadores do nó",
+  "Each member tells its own state; it is asked at most twice a second, however many look, and one that does not answer in time is said to be silent.":
+    "Cada membro informa seu estado; é consultado no máximo duas vezes por segundo, não importa quantos olhem, e quem não responde a tempo consta como calado.",
+  "The node's last hour, a point a second": "A última hora do nó, um ponto por segundo",
+  "It is kept in memory, so it begins anew with each start.": "Fica na memória, e por isso recomeça a cada reinício.",
+  "Signs a browser in by a token, or out again": "Abre a sessão de um navegador com um token, ou a encerra",
+  "Where nodes are started with `--access roles`, who asks is known by `Authorization: Bearer`, by a certificate, or by the cookie that this sets. Scripts can't read it.":
+    "Em nós iniciados com `--access roles`, quem pede é identificado por `Authorization: Bearer`, por certificado ou pelo cookie definido aqui. Scripts não conseguem lê-lo.",
+  "The storefront": "A vitrine",
+  "So are `/item/{sku}`, `/order/{reservation}` and `/cart`; `/ops` is the operations page.":
+    "Assim como `/item/{sku}`, `/order/{reservation}` e `/cart`; `/ops` é a página de operações.",
+  "What the pages are made of": "Os arquivos das páginas",
+  "The name of a file.": "O nome de um arquivo.",
+  "Sells from the shelf, all lines or none": "Vende da prateleira, todas as linhas ou nenhuma",
+  "With `sale`, which stands on the receipt, goods can come back later. What things were sold for isn't kept.":
+    "Com `sale`, que consta no recibo, a mercadoria pode ser devolvida depois. O valor da venda não é guardado.",
+  "Names the request, such as a UUID: sent again under the same name it is done once, and answered the same.":
+    "Identifica a requisição, por exemplo um UUID: reenviada com o mesmo nome, é feita uma só vez e tem a mesma resposta.",
+  "Takes in a delivery": "Recebe uma entrega",
+  "Takes back what was sold, or handed over for a reservation": "Aceita de volta o que foi vendido, ou entregue por uma reserva",
+  "Names either the `sale` or the `reservation`. `soldAt` is where a line was sold, if elsewhere.":
+    "Indica `sale` ou `reservation`. `soldAt` é onde a linha foi vendida, se em outro local.",
+  "Corrects stock by what was counted": "Corrige o estoque pela contagem",
+  "`book` is what was shown as on hand when counting began: what was sold meanwhile stays sold.":
+    "`book` é o estoque mostrado no início da contagem: o que foi vendido nesse meio-tempo continua vendido.",
+  "Keeps goods that can't be sold apart": "Separa mercadoria que não pode ser vendida",
+  "They stay on hand until they are written off.": "Ela continua no estoque até a baixa.",
+  "Writes off what was kept apart": "Dá baixa no que foi separado",
+  "Corrects stock by a difference, up or down": "Ajusta o estoque por uma diferença, para mais ou para menos",
+  "It needs a `reason`.": "Exige `reason`.",
+  "Sets what an item costs at a location": "Define o preço de um produto em um local",
+  "With null the item's own price holds there again.": "Com null, volta a valer ali o preço do produto.",
+  "Hands over what was reserved": "Entrega o que foi reservado",
+  "Without `lines` everything that is open, wherever it is; `location` goes with `lines`.":
+    "Sem `lines`, tudo o que está em aberto, onde estiver; `location` acompanha `lines`.",
+  "The id of a reservation.": "O id de uma reserva.",
+  "Plans to move goods to another location": "Planeja uma transferência para outro local",
+  "Nothing moves before it is shipped.": "Nada se move antes do envio.",
+  "Sends goods of a transfer on their way": "Envia a mercadoria de uma transferência",
+  "Without `lines` everything that wasn't shipped yet.": "Sem `lines`, tudo o que ainda não foi enviado.",
+  "The id of a transfer.": "O id de uma transferência.",
+  "Takes in goods of a transfer": "Recebe a mercadoria de uma transferência",
+  "Without `lines` everything on its way arrived, fit to be sold.": "Sem `lines`, tudo o que estava a caminho chegou em bom estado.",
+  "Creates an item, or replaces all of it": "Cria um produto, ou o substitui por inteiro",
+  "For admins. What is left out is empty then, but for barcodes and image, and the item ACTIVE. See `only`.":
+    "Para administradores. O que é omitido fica vazio, exceto códigos de barras e imagem, e o produto fica ACTIVE. Veja `only`.",
+  "Creates a location, or replaces all of it": "Cria um local, ou o substitui por inteiro",
+  "For admins. Unless it says otherwise it is a STORE that is ACTIVE and sells online, of priority 100.":
+    "Para administradores. Por padrão é STORE, ACTIVE, vende online e tem prioridade 100.",
+  "The exact stock of an item at a location": "O estoque exato de um produto em um local",
+  "Every bucket; all zeros where the item never had stock. With `as_of`, the stock after a position of the log or at a time, from the journal; `consistency` doesn't go with that.":
+    "Todos os saldos; zeros onde o produto nunca teve estoque. Com `as_of`, o estoque após uma posição do log ou em um instante, pelo diário; não combina com `consistency`.",
+  "A position, or a time (RFC 3339).": "Uma posição ou um instante (RFC 3339).",
+  "What is different about an item at a location": "O que um produto tem de diferente em um local",
+  "Not found where nothing is.": "Não encontrado onde nada difere.",
+  "The journal: what happened, when, by whom and why": "O diário: o que aconteceu, quando, por quem e por quê",
+  "Asked by item, location or both, or by one of reservation, document, request, sale and transfer; without any of them, everything. Refused requests are told too.":
+    "Por produto, local ou ambos, ou por reserva, documento, requisição, venda ou transferência; sem nenhum deles, tudo. Requisições recusadas também aparecem.",
+  "The reference of a document.": "A referência de um documento.",
+  "The id of a request.": "O id de uma requisição.",
+  "The id of a sale.": "O id de uma venda.",
+  "Not before this time (RFC 3339).": "A partir deste instante (RFC 3339).",
+  "Before this time (RFC 3339).": "Antes deste instante (RFC 3339).",
+  "`newest_first` when it is left out.": "`newest_first` se omitido.",
+  "A reservation with its lines": "Uma reserva com suas linhas",
+  "A transfer between locations": "Uma transferência entre locais",
+  "A sale, and what came back of it": "Uma venda e suas devoluções",
+  "The stores that have an agent, and how much of each is known": "As lojas que têm agente, e quanto se sabe de cada uma",
+  "A store's agent sells while it is cut off, and tells afterwards.": "O agente de uma loja vende sem conexão e informa depois.",
+  "The agent of one store": "O agente de uma loja",
+  "What late facts left for people to look at": "O que fatos tardios deixaram para alguém conferir",
+  "Of all stores, or with `location` of one. Who decides does so by gRPC.":
+    "De todas as lojas ou, com `location`, de uma. As decisões são tomadas por gRPC.",
+  "Whether the process serves": "Se o processo atende",
+  "Answered even when the node has all the connections that it serves.": "Respondido mesmo com o nó no limite de conexões.",
+  "Whether the node can read": "Se o nó pode ler",
+  "It has loaded its own state.": "Ele carregou seu estado.",
+  "Whether the node has caught up since it started": "Se o nó se atualizou desde que foi iniciado",
+  "Wait for this before you restart the next node. A later outage does not change it.": "Espere por isto antes de reiniciar o próximo nó. Uma falha posterior não altera a resposta.",
+  "Whether the node can have something written": "Se o nó pode encaminhar gravações",
+  "A leader is known, and this node refuses no writes.": "Há um líder conhecido, e este nó não recusa gravações.",
+  "Counters and gauges for Prometheus": "Contadores e medidores para o Prometheus",
+  "This description": "Esta descrição",
+  "This description for people": "Esta descrição para pessoas",
+  "How that looks": "A folha de estilo dela",
+  "1 to 64 printable ASCII characters without spaces.": "De 1 a 64 caracteres ASCII imprimíveis, sem espaços.",
+  "1 to 64 bytes of letters, digits and signs, with single spaces inside.":
+    "De 1 a 64 bytes de letras, dígitos e sinais, com espaços simples no meio.",
+  "Units; signed where facts may overtake.": "Unidades; com sinal onde fatos podem chegar fora de ordem.",
+  "Rises with each change of what is told here; 0 for what isn't there.":
+    "Sobe a cada mudança do que consta aqui; 0 para o que não existe.",
+  "The log's time in UTC, to the microsecond.": "A hora do log em UTC, em microssegundos.",
+  "Null for what has no price.": "Null para o que não tem preço.",
+  "Minor units, such as cents.": "Na menor unidade, como centavos.",
+  "ISO 4217.": "ISO 4217.",
+  "Asks for the next page; null behind the last.": "Pede a próxima página; null após a última.",
+  "The parameter that is wrong.": "O parâmetro que está errado.",
+  "With STALE: the age that the node could have given.": "Com STALE: a idade que o nó poderia oferecer.",
+  "With SESSION_AHEAD: how far the node is.": "Com SESSION_AHEAD: até onde o nó chegou.",
+  "Every field that is wrong.": "Todos os campos errados.",
+  "With INSUFFICIENT_STOCK: the lines that can't be had.": "Com INSUFFICIENT_STOCK: as linhas em falta.",
+  "With RESERVATION_CLOSED: what has become of it.": "Com RESERVATION_CLOSED: o que aconteceu com ela.",
+  "With HOLD_QUOTA_EXCEEDED.": "Com HOLD_QUOTA_EXCEEDED.",
+  "Units on the shelf as the ledger last knew it, up to 100.": "Unidades na prateleira segundo o último registro, até 100.",
+  "The part of `available` that can be promised without asking any store.": "A parte de `available` que pode ser prometida sem consultar nenhuma loja.",
+  "False if a store is offline. Then only `guaranteed` units are sure to be reservable.": "Falso se uma loja está offline. Nesse caso, só é certo poder reservar as unidades de `guaranteed`.",
+  "The stores' sales up to this time are included. Null without an agent, or before its first report.": "As vendas das lojas até este momento estão incluídas. Nulo sem agente, ou antes do primeiro contato dele.",
+  "There may be more than `available`.": "Pode haver mais que `available`.",
+  "What people call it.": "Como as pessoas o chamam.",
+  "Named properties.": "Propriedades com nome.",
+  "Where no offer says otherwise.": "Onde nenhuma oferta diz outra coisa.",
+  "Instead of the item's own.": "Em vez do preço do próprio item.",
+  "Over the item's own.": "Valem sobre as do próprio item.",
+  "ARCHIVED: no longer sold.": "ARCHIVED: fora de linha.",
+  "Each finds this item and no other.": "Cada um encontra este produto e nenhum outro.",
+  "The address of its picture.": "O endereço da imagem.",
+  "STORE unless it is said.": "STORE por padrão.",
+  "Lower is tried first when an order is placed.": "O menor é tentado primeiro ao alocar um pedido.",
+  "Whether the digital channel may sell its stock.": "Se o canal digital pode vender seu estoque.",
+  "DRAINING takes no goods or holds.": "DRAINING não aceita mercadoria nem reservas.",
+  "By the ledger's time; a store that sells cut off is silent.": "Pela hora do livro; uma loja que vende sem conexão fica calada.",
+  "The cursor behind these, for `after`.": "O cursor após estes, para `after`.",
+  "An Availability (at a location with `location`), a price, an Item or a Location, with `position` and `prev`.":
+    "Uma Availability (em um local, com `location`), um preço, um Item ou uma Location, com `position` e `prev`.",
+  "Of a part of a batch: which one it was.": "De uma parte de um lote: qual delas.",
+  "Raised when rights are revoked or another agent takes over.": "Sobe quando direitos são revogados ou outro agente assume.",
+  "The last fact that was taken in; 0: none yet.": "O último fato recebido; 0: nenhum ainda.",
+  "Since then, by the ledger's time.": "Desde então, pela hora do livro.",
+  "Everything that happened at the store until then is known.": "Tudo o que aconteceu na loja até então é conhecido.",
+  "Since then, by the ledger's time; null: it never told all.": "Desde então, pela hora do livro; null: nunca informou tudo.",
+  "Facts taken in.": "Fatos recebidos.",
+  "Conflicts that are open; 1,000: that many or more.": "Conflitos abertos; 1.000: esse número ou mais.",
+  "Facts that are put aside; 1,000: that many or more.": "Fatos postos de lado; 1.000: esse número ou mais.",
+  "Percent of what is on hand that is never allotted.": "Percentual do estoque que nunca é alocado.",
+  "Whether holds are released when a late fact has taken what they promised.":
+    "Se reservas são liberadas quando um fato tardio levou o que prometiam.",
+  "Names it where it is decided.": "Identifica-o na hora de decidir.",
+  "Which fact of which store; null for no fact.": "Qual fato de qual loja; null se nenhum.",
+  "In lower case.": "Em minúsculas.",
+  "Random, and told to nobody: it is the right to change the cart's holds.":
+    "Aleatório e secreto: é o direito de alterar as reservas do carrinho.",
+  "How long from now, in ms; ten minutes when it is left out.": "Por quanto tempo a partir de agora, em ms; dez minutos se omitido.",
+  "The same request was answered before.": "A mesma requisição já foi respondida.",
+  "Empty to sign out.": "Vazio para sair.",
+  "The cluster's identity.": "A identidade do cluster.",
+  "A NodeState; null when none answers.": "Um NodeState; null se nenhum responde.",
+  "Two majorities decide together.": "Duas maiorias decidem juntas.",
+  "No majority of the voters' clocks agrees.": "Não há maioria entre os relógios dos votantes.",
+  "The node's own, by their names in `/metrics`.": "Os do próprio nó, pelos nomes em `/metrics`.",
+  "What is applied, and shown to readers.": "O que está aplicado e visível aos leitores.",
+  "An upper bound on the age of what it shows, when this answer is written; of other nodes the time since they were asked is in it. Null when unknown.":
+    "Um limite para a idade do que ele mostra, no momento desta resposta; para outros nós, inclui o tempo desde a consulta. Null se desconhecido.",
+  "When the node has no valid certificate any more, since 1970.": "Quando o nó deixa de ter certificado válido, desde 1970.",
+  "Addresses open to other machines where everything passes in the clear.":
+    "Endereços abertos a outras máquinas em que tudo passa sem cifra.",
+  "Those where whoever comes may do everything.": "Aqueles em que qualquer um pode fazer tudo.",
+  "What the leader knows that it has.": "O que o líder sabe que ele tem.",
+  "Entries of the leader's log that it lacks.": "Entradas do log do líder que lhe faltam.",
+  "So long the leader has heard nothing of it.": "Há quanto tempo o líder não tem notícia dele.",
+  "A NodeState, told by the member itself; null when it does not answer.":
+    "Um NodeState informado pelo próprio membro; null se ele não responde.",
+  "So long this node has asked it in vain.": "Há quanto tempo este nó o consulta em vão.",
+  "So long this node has had no connection to it.": "Há quanto tempo este nó está sem conexão com ele.",
+  "Ahead of the others' clocks, below 0 behind; 0 within a second.":
+    "Adiantamento em relação aos outros relógios, negativo se atrasado; 0 até um segundo.",
+  "Upper bounds; a last bucket without one follows.": "Limites superiores; segue-se uma última faixa sem limite.",
+  "Replaces just these, of one that exists. Without it `title` is required.":
+    "Substitui só estes, de um que já existe. Sem isso, `title` é obrigatório.",
+  "Replaces just these, of one that exists. Without it `name` is required.":
+    "Substitui só estes, de um que já existe. Sem isso, `name` é obrigatório.",
+  "A `session` read with it as `min_position` includes the write.":
+    "Uma leitura `session` com ela como `min_position` inclui a gravação.",
+  "Of a sale: its name.": "De uma venda: seu nome.",
+  "Barcodes that mean several units, each as CODE=UNITS.":
+    "Códigos de barras que valem várias unidades, cada um como CÓDIGO=UNIDADES.",
+  "A line that changes stock by more must say `really`; 0: no bound.":
+    "Uma linha que altere o estoque em mais que isso exige `really`; 0: sem limite.",
+  "Also beyond the location's `quantityBound`.": "Mesmo acima do `quantityBound` do local.",
+  "Left out when it is picked up.": "Omitido em caso de retirada.",
+  "The values of attributes, by their names.": "Os valores dos atributos, por nome.",
+  "More is on its way there.": "Há mais a caminho.",
+  "`forgiving`: `q` finds plurals, beginnings of SKUs and words that are a letter off too.":
+    "`forgiving`: `q` também encontra plurais, começos de SKU e palavras com uma letra errada.",
+  "`name:value`, which an item must have; may be repeated.": "`nome:valor` que o produto deve ter; pode ser repetido.",
+  "The order; prices are compared within each currency.": "A ordem; os preços são comparados dentro de cada moeda.",
+  "Whether the answer lists the attributes to choose from among all that is found.":
+    "Se a resposta lista os atributos disponíveis em tudo o que foi encontrado.",
+  "Minor units.": "Na menor unidade.",
+  "The stock that it left.": "O estoque que restou.",
+};
+
+"""##
+        ),
+        EmbeddedFile(
+name: "dom.js",
+text: ##"""
+// Elements made by hand. Text goes in as text only: nothing that came from the ledger is ever read as HTML.
+
+function make(node, attributes, children) {
+  for (const [name, value] of Object.entries(attributes ?? {})) {
+    if (value === undefined || value === null || value === false) continue;
+    if (name.startsWith("on")) node.addEventListener(name.slice(2), value);
+    else node.setAttribute(name, value === true ? "" : String(value));
+  }
+  node.append(...children.flat(Infinity).filter((child) => child !== null && child !== undefined && child !== false));
+  return node;
+}
+
+/** An HTML element with attributes, `on…` listeners and children; strings become text. */
+export function h(tag, attributes, ...children) {
+  return make(document.createElement(tag), attributes, children);
+}
+
+/** The same in SVG. */
+export function s(tag, attributes, ...children) {
+  return make(document.createElementNS("http://www.w3.org/2000/svg", tag), attributes, children);
+}
+
+/** Sets the text of an element, and leaves it alone when it says so already. */
+export function say(node, text) {
+  if (node.textContent !== text) node.textContent = text;
+}
+
+/** Marks an element for a moment as changed. */
+export function glow(node) {
+  node.classList.remove("changed");
+  void node.offsetWidth; // begins the animation anew
+  node.classList.add("changed");
+}
+
+const announcer = document.getElementById("announcer");
+let silence;
+
+/** Tells a screen reader, politely. */
+export function announce(text) {
+  clearTimeout(silence);
+  announcer.textContent = "";
+  // Emptied first, or the same words twice would be heard once.
+  silence = setTimeout(() => { announcer.textContent = text; }, 60);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "filters.js",
+text: ##"""
+// Categories, filters and sorting. All of it is in the address, so that a link or Back shows the same shelves.
+import { get, moment, since } from "./api.js";
+import { h } from "./dom.js";
+import { settings } from "./settings.js";
+import { currentLanguage, t } from "./text.js";
+
+const SORTS = { oldest: "sortUsual", newest: "sortNewest", title: "sortTitle", price: "sortCheapest", price_descending: "sortDearest" };
+/** Filters that are offered where the shop names none. */
+const FILTERS = 4;
+const FACETS_KEPT = 60_000;
+
+/** What the address asks for; attributes are `name:value`. */
+export function wanted() {
+  const query = new URLSearchParams(location.search);
+  const sort = query.get("sort");
+  return { text: query.get("q")?.trim() ?? "", attributes: query.getAll("attribute"), sort: Object.hasOwn(SORTS, sort) ? sort : "oldest" };
+}
+
+const parameters = ({ text, attributes = [], sort = "oldest" }) => [
+  ["q", text], ...attributes.map((one) => ["attribute", one]), ["sort", sort !== "oldest" && sort],
+].filter(([, value]) => value).map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
+
+export const shelfPath = (wish) => `/?${parameters(wish).join("&")}`.replace(/\?$/, "");
+export const itemsPath = (wish) => `/v1/items?${["match=forgiving", ...parameters(wish)].join("&")}`;
+
+const known = new Map();
+
+/** The values of each attribute among what is wished for; without an answer the shelves do without. */
+async function facets(wish) {
+  const path = `${itemsPath(wish)}&page_size=1&facets=true`;
+  if (!known.has(path) || since(known.get(path).at) > FACETS_KEPT) known.set(path, { at: moment(), answer: get(path) });
+  const found = Object.entries(await known.get(path).answer.then(({ data }) => data.facets, () => ({})));
+  if (found.length === 0) known.delete(path);
+  const { compare } = new Intl.Collator(currentLanguage(), { numeric: true });
+  return new Map(found.map(([name, values]) => [name, values.sort(compare)]));
+}
+
+const isOf = (name) => (attribute) => attribute.startsWith(`${name}:`);
+let isOpen = matchMedia("(min-width: 48rem)").matches;
+
+/** The controls above the shelves; `go(path, key)` is told which of them was used. */
+export async function filters(wish, go) {
+  const category = wish.attributes.filter(isOf(settings.category));
+  const [all, within] = await Promise.all([facets({ text: wish.text }), facets({ text: wish.text, attributes: category })]);
+
+  const chip = (label, attribute) => h("a", {
+    class: "chip", href: shelfPath({ ...wish, attributes: [attribute] }), "aria-current": attribute === category[0] && "true",
+  }, label);
+  const select = (key, label, options, chosen, change) => h("div", { class: "field" }, h("label", { for: key }, label),
+    h("select", { id: key, "data-key": key, onchange: (event) => go(shelfPath({ ...wish, ...change(event.target.value) }), key) },
+      options.map(([value, text]) => h("option", { value, selected: value === chosen }, text))));
+  function filter(name, index) {
+    const chosen = wish.attributes.find(isOf(name));
+    const options = [["", t("filterAny")], ...within.get(name).map((value) => [`${name}:${value}`, value])];
+    return select(`filter-${index}`, name, options, chosen, (value) => ({ attributes: [...wish.attributes.filter((one) => one !== chosen), value] }));
+  }
+
+  const hasChoice = (name) => within.get(name)?.length > 1;
+  const names = settings.filters?.filter(hasChoice)
+    ?? [...within.keys()].filter((name) => ![settings.category, "restock"].includes(name) && hasChoice(name)).slice(0, FILTERS);
+  const inUse = wish.attributes.length - category.length;
+  // The browser tells of a toggle late, maybe after a choice that followed it.
+  isOpen = document.querySelector(".filters details")?.open ?? isOpen;
+  return h("div", { class: "filters" },
+    all.has(settings.category) && h("nav", { class: "chips", "aria-label": t("categories") },
+      chip(t("allCategories")), all.get(settings.category).map((value) => chip(value, `${settings.category}:${value}`))),
+    h("details", { open: isOpen, ontoggle: (event) => { isOpen = event.target.open; } },
+      h("summary", {}, t("filterAndSort"), inUse > 0 && ` (${inUse})`),
+      h("div", { class: "filter-fields" }, names.map(filter),
+        select("sort", t("sortBy"), Object.entries(SORTS).map(([value, key]) => [value, t(key)]), wish.sort, (sort) => ({ sort })))));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "freshness.js",
+text: ##"""
+// The line at the foot: how old what is shown may be, counted on from the node's last certificate.
+import { moment, since } from "./api.js";
+import { announce, say } from "./dom.js";
+import { age, t } from "./text.js";
+
+/** Older than this, the page says so plainly. */
+export const OLD = 4000;
+
+const strip = document.getElementById("certificate");
+const text = document.getElementById("certificate-text");
+
+let certificate = null;
+/** The node answers, but has no certificate: it has just started, or never had a leader. */
+let isUnknown = false;
+let state = "waiting";
+
+/** An upper bound on the age of what is shown, in milliseconds; null when nobody can say. */
+export function currentAge() {
+  return certificate ? certificate.staleness + since(certificate.at) : null;
+}
+
+/** Of answers that are shown together, the one from the earliest state: it tells the age of all. */
+export const earliest = (stamps) => stamps.reduce((one, other) => (other?.position < one?.position ? other : one), stamps[0]);
+
+/** Takes a read's or the stream's word: `staleness` in milliseconds was true at `at`. */
+export function certify(stamp) {
+  if (!stamp) return;
+  isUnknown = stamp.staleness === null;
+  // An older bound may still be the better one, but says nothing of a node that is behind it.
+  if (stamp.position < certificate?.position) certificate = null;
+  if (!isUnknown && (certificate === null || stamp.staleness + since(stamp.at) <= currentAge())) certificate = stamp;
+  draw();
+}
+
+/** Whether the page shows stock at all: an empty cart has no age. */
+export function showFreshness(isShown) { strip.hidden = !isShown; }
+
+// A page that was out of sight has asked nothing meanwhile; it asks first and complains afterwards.
+let seenAt = null;
+document.addEventListener("visibilitychange", () => {
+  if (!document.hidden) seenAt = moment();
+  draw();
+});
+const GRACE = 2500;
+
+function draw() {
+  const milliseconds = currentAge();
+  const isBack = document.hidden || (seenAt !== null && since(seenAt) < GRACE && state !== "old");
+  const next = milliseconds === null ? (isUnknown ? "old" : "waiting")
+    : milliseconds <= OLD ? "fresh" : isBack ? "waiting" : "old";
+  if (next !== state) {
+    if (next === "old" && !strip.hidden) announce(milliseconds === null ? t("cutOffUnknown") : t("cutOff", { age: age(milliseconds) }));
+    if (next === "fresh" && state === "old" && !strip.hidden) announce(t("recovered"));
+    state = next;
+    strip.dataset.state = next;
+    document.dispatchEvent(new CustomEvent("freshness", { detail: next }));
+  }
+  if (next === "waiting") say(text, t("asking"));
+  else if (milliseconds === null) say(text, t("cutOffUnknown"));
+  else say(text, next === "old" ? t("cutOff", { age: age(milliseconds) }) : t("asOf", { age: age(milliseconds) }));
+  strip.dataset.node = certificate?.node ?? "";
+}
+
+const calm = matchMedia("(prefers-reduced-motion: reduce)");
+/** Counts on by itself. */
+export function startFreshness() {
+  draw();
+  setTimeout(startFreshness, calm.matches ? 1000 : 250);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "icon.svg",
+text: ##"""
+<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32">
+<rect width="32" height="32" rx="6" fill="#1d4e9e"/>
+<g fill="#faf7f0"><path d="M16 4c4 3 6 6 6 8a6 6 0 0 1-12 0c0-2 2-5 6-8z"/><path d="M28 16c-3 4-6 6-8 6a6 6 0 0 1 0-12c2 0 5 2 8 6z"/><path d="M16 28c-4-3-6-6-6-8a6 6 0 0 1 12 0c0 2-2 5-6 8z"/><path d="M4 16c3-4 6-6 8-6a6 6 0 0 1 0 12c-2 0-5-2-8-6z"/></g>
+<circle cx="16" cy="16" r="3.5" fill="#d79a2b"/>
+</svg>
+
+"""##
+        ),
+        EmbeddedFile(
+name: "import.css",
+text: ##"""
+/* Bringing in files: one column, in the order in which it is done. */
+.import { max-width: 58rem; display: grid; grid-template-columns: minmax(0, 1fr); gap: 1.75rem; align-content: start; }
+.to-end { margin-left: auto; }
+.lead h1 { font-size: clamp(1.7rem, 5vw, 2.3rem); margin-bottom: .4rem; }
+.kinds { border: 0; min-width: 0; margin: 0 0 1.1rem; padding: 0; display: flex; flex-wrap: wrap; gap: .4rem 1.4rem; }
+.kinds legend { font-weight: 600; margin-bottom: .4rem; padding: 0; }
+.kinds label { display: inline-flex; align-items: center; gap: .5rem; min-height: 44px; cursor: pointer; }
+.kinds input { width: 1.2rem; height: 1.2rem; accent-color: var(--accent); margin: 0; }
+.file { display: grid; grid-template-columns: minmax(0, 1fr); gap: .8rem; justify-items: center; text-align: center; padding: clamp(1.5rem, 6vw, 3rem) 1rem; border: 2px dashed var(--field); border-radius: 12px; cursor: pointer; font-weight: 600; }
+.file input { max-width: 100%; font-weight: 400; min-height: 44px; }
+.drop[data-over] .file { border-color: var(--accent); background: var(--accent-soft); }
+#current h2 { font-size: 1.35rem; margin-bottom: .8rem; overflow-wrap: anywhere; }
+#state { display: grid; gap: 1rem; justify-items: start; }
+#state > * { max-width: 100%; }
+#state progress { width: 100%; height: 1.1rem; accent-color: var(--accent); }
+.counts { border-collapse: collapse; }
+.counts th { text-align: left; font-weight: 400; padding: .25rem 1.5rem .25rem 0; }
+.counts td { text-align: right; font-weight: 600; }
+.counts .reason th { padding-left: 1.2rem; color: var(--muted); overflow-wrap: anywhere; }
+.effects { width: 100%; overflow-x: auto; }
+.effects table { border-collapse: collapse; width: 100%; }
+.effects th, .effects td { text-align: left; padding: .4rem 1rem .4rem 0; border-bottom: 1px solid var(--line); vertical-align: top; }
+.effects .amount { text-align: right; }
+.notice { background: var(--warn-soft); border-radius: 10px; padding: .8rem 1rem; white-space: pre-wrap; overflow-wrap: anywhere; }
+.wishes { display: grid; gap: .9rem; width: min(100%, 30rem); }
+.wishes label { display: grid; gap: .3rem; font-weight: 600; }
+.wishes .flag { display: inline-flex; align-items: center; gap: .6rem; min-height: 44px; font-weight: 400; }
+.wishes :is(input:not([type="checkbox"]), select, textarea) { min-height: 46px; padding: .5rem .8rem; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); font: inherit; font-weight: 400; color: inherit; width: 100%; }
+.wishes input[type="checkbox"] { width: 1.2rem; height: 1.2rem; accent-color: var(--accent); margin: 0; }
+.actions { display: flex; flex-wrap: wrap; gap: .75rem; align-items: center; }
+.earlier { list-style: none; margin: .8rem 0 0; padding: 0; }
+.earlier li { border-top: 1px solid var(--line); }
+.earlier a { display: flex; flex-wrap: wrap; justify-content: space-between; gap: .2rem 1.5rem; padding: .8rem 0; min-height: 44px; overflow-wrap: anywhere; }
+.earlier span { color: var(--muted); }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "import.html",
+text: ##"""
+<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta name="description" content="Files that staff bring into the ledger: checked first, then imported.">
+<title>Import · Estoque</title>
+<link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
+<link rel="stylesheet" href="/assets/base.css">
+<link rel="stylesheet" href="/assets/import.css">
+<link rel="modulepreload" href="/assets/dom.js">
+<link rel="modulepreload" href="/assets/text.js">
+<link rel="modulepreload" href="/assets/words.js">
+<link rel="modulepreload" href="/assets/importwords.js">
+<link rel="modulepreload" href="/assets/importstate.js">
+<link rel="modulepreload" href="/assets/api.js">
+<link rel="modulepreload" href="/assets/signin.js">
+<script type="module" src="/assets/import.js"></script>
+</head>
+<body>
+<a class="skip" href="#main" data-text="skip">Skip to the content</a>
+<header class="bar">
+  <div class="bar-inner">
+    <a class="brand" href="/"><img src="/assets/icon.svg" alt="" width="26" height="26"><span>Estoque</span></a>
+    <div class="language to-end" role="group" aria-label="Language" data-label="language">
+      <button type="button" lang="en" data-language="en" aria-pressed="true" aria-label="English">EN</button>
+      <button type="button" lang="pt-BR" data-language="pt-BR" aria-pressed="false" aria-label="Português">PT</button>
+    </div>
+  </div>
+</header>
+<main id="main" tabindex="-1" class="import">
+  <div class="lead"><h1 data-text="importTitle">Import a file</h1><p class="muted" data-text="importLead"></p></div>
+  <form id="drop" class="drop panel">
+    <fieldset class="kinds">
+      <legend data-text="importWhat">What is in it?</legend>
+      <label><input type="radio" name="kind" value="stock" checked><span data-text="importKind_stock">Deliveries and counts</span></label>
+      <label><input type="radio" name="kind" value="items"><span data-text="importKind_items">Items</span></label>
+      <label><input type="radio" name="kind" value="offers"><span data-text="importKind_offers">Prices of shops</span></label>
+      <label><input type="radio" name="kind" value="locations"><span data-text="importKind_locations">Shops</span></label>
+      <label><input type="radio" name="kind" value="reservations"><span data-text="importKind_reservations">Holds</span></label>
+    </fieldset>
+    <label class="file"><span data-text="importChoose">Drop a spreadsheet here, or choose one</span>
+      <input type="file" id="file" accept=".csv,.tsv,.txt,.xlsx,.gz,.xz"></label>
+  </form>
+  <section id="current" aria-live="polite" aria-labelledby="h-current" hidden>
+    <h2 id="h-current"></h2>
+    <div id="state"></div>
+  </section>
+  <section aria-labelledby="h-earlier" id="earlier-panel" hidden>
+    <h2 id="h-earlier" data-text="importEarlier">Earlier files</h2>
+    <ul id="earlier" class="earlier"></ul>
+  </section>
+  <noscript><p class="empty">This page is drawn by a script from this server. Without scripts, `estoque import` does the same.</p></noscript>
+</main>
+<div id="announcer" class="hidden" aria-live="polite" role="status"></div>
+</body>
+</html>
+
+"""##
+        ),
+        EmbeddedFile(
+name: "import.js",
+text: ##"""
+// The page on which staff bring in files: a file is sent, checked, and imported when they say so.
+import "./importwords.js";
+import { ask, get, segment } from "./api.js";
+import { announce, h, say } from "./dom.js";
+import { show } from "./importstate.js";
+import { offerSignOut } from "./signin.js";
+import { onLanguage, startLanguage, t, timeOfDay } from "./text.js";
+
+const $ = (id) => document.getElementById(id);
+const drop = $("drop");
+const PATIENCE = 8000;
+const SENDING = 600_000;
+
+let current = null;
+let shown = "";
+let timer;
+/** Grows with each question: the answer to an earlier one may be of another file. */
+let turn = 0;
+
+const parameters = (values) => Object.entries(values).map(([name, value]) => `${segment(name)}=${segment(value)}`).join("&");
+const post = (path, options = {}, patience = PATIENCE) => ask(path, { method: "POST", ...options }, patience);
+
+function draw(state) {
+  const text = JSON.stringify(state);
+  if (text === shown) return;
+  shown = text;
+  if (current && current.phase !== state.phase) announce(`${state.name}: ${t(`importPhase_${state.phase}`)}`);
+  current = state;
+  $("current").hidden = false;
+  say($("h-current"), state.name);
+  $("state").replaceChildren(...show(state, {
+    check: (wishes) => act(`/v1/imports/${segment(state.id)}/check?${parameters(wishes)}`),
+    run: () => act(`/v1/imports/${segment(state.id)}/run`),
+  }));
+}
+
+/** Whether the reader may bring in nothing; the page says so then, and begins anew when somebody signs in. */
+function refuse({ status }) {
+  if (status !== 401 && status !== 403) return false;
+  if (drop.hidden) return true;
+  const why = status === 401 ? "signInHint" : "ROLE";
+  drop.after(h("p", { class: "notice", role: "alert", "data-text": why }, t(why)));
+  drop.hidden = true;
+  $("current").hidden = true;
+  return true;
+}
+
+function complain(failure) {
+  if (refuse(failure)) return;
+  const notice = h("p", { class: "notice", role: "alert" }, t("importFailed", { detail: failure.message }));
+  $("current").hidden = false;
+  $("state").append(notice);
+}
+
+/** Shows the file that an answer tells of, unless the reader has turned to another meanwhile. */
+async function turnTo(asking, failed = complain) {
+  clearTimeout(timer);
+  const mine = turn += 1;
+  try {
+    const { data } = await asking;
+    if (mine === turn) follow(data);
+    else earlier();
+  } catch (failure) {
+    if (mine === turn) failed(failure);
+  }
+}
+
+const act = (path) => turnTo(post(path));
+
+/** Shows a file, and how it gets on for as long as it does. */
+function follow(state) {
+  draw(state);
+  if (location.hash !== `#${state.id}`) history.replaceState(null, "", `#${state.id}`);
+  if (state.phase !== "checking" && state.phase !== "importing") {
+    earlier();
+    return;
+  }
+  timer = setTimeout(() => open(state.id), 400);
+}
+
+function open(id) {
+  turnTo(get(`/v1/imports/${segment(id)}`), (failure) => {
+    // A node that is starting again goes on with it; one that doesn't know the file never will.
+    if (failure.status === 404) complain(failure);
+    else if (!refuse(failure)) timer = setTimeout(() => open(id), 2000);
+  });
+}
+
+async function send(file) {
+  if (!file) return;
+  const kind = new FormData(drop).get("kind");
+  current = null;
+  shown = "";
+  $("current").hidden = false;
+  say($("h-current"), file.name);
+  $("state").replaceChildren(h("p", { class: "muted" }, t("importSending", { name: file.name })));
+  const options = { body: file, headers: { "content-type": "application/octet-stream" } };
+  await turnTo(post(`/v1/imports?${parameters({ kind, name: file.name })}`, options, SENDING));
+  $("file").value = "";
+}
+
+async function earlier() {
+  try {
+    const { imports } = (await get("/v1/imports")).data;
+    $("earlier-panel").hidden = imports.length === 0;
+    $("earlier").replaceChildren(...imports.map((one) => h("li", {}, h("a", { href: `#${one.id}` }, one.name,
+      h("span", {}, [one.owner, t(`importPhase_${one.phase}`), timeOfDay(new Date(one.takenAt * 1000))].filter(Boolean).join(" · "))))));
+  } catch (failure) {
+    // Otherwise it is asked for again after the next file.
+    refuse(failure);
+  }
+}
+
+startLanguage();
+offerSignOut();
+onLanguage(() => {
+  shown = "";
+  if (current) draw(current);
+  earlier();
+});
+$("file").addEventListener("change", () => send($("file").files[0]));
+drop.addEventListener("submit", (event) => event.preventDefault());
+for (const name of ["dragenter", "dragover"]) {
+  drop.addEventListener(name, (event) => { event.preventDefault(); drop.dataset.over = ""; });
+}
+drop.addEventListener("dragleave", () => { delete drop.dataset.over; });
+drop.addEventListener("drop", (event) => {
+  event.preventDefault();
+  delete drop.dataset.over;
+  send(event.dataTransfer.files[0]);
+});
+const fromAddress = () => { if (location.hash.length > 1 && location.hash !== `#main`) open(location.hash.slice(1)); };
+addEventListener("hashchange", fromAddress);
+fromAddress();
+earlier();
+
+"""##
+        ),
+        EmbeddedFile(
+name: "importstate.js",
+text: ##"""
+// How it stands with one file, as people read it; and what can be said about a file.
+import { h } from "./dom.js";
+import { number, t } from "./text.js";
+
+const SHOWN = 100;
+
+function counts(report) {
+  const { lines } = report;
+  const rows = [
+    ["importRead", lines.read, true], [report.dryRun ? "importWould" : "importDid", lines.imported, true],
+    ["importThere", lines.alreadyThere], ["importPassedOver", lines.passedOver], ["importRefused", lines.refused],
+  ].filter(([, count, always]) => always || count > 0)
+    .map(([name, count]) => h("tr", { "data-count": name }, h("th", { scope: "row" }, t(name)), h("td", { class: "number" }, number(count))));
+  const reasons = Object.entries(lines.refusedByReason)
+    .map(([reason, count]) => h("tr", { class: "reason" }, h("th", { scope: "row" }, reason), h("td", { class: "number" }, number(count))));
+  const silent = lines.unanswered > 0
+    ? h("tr", {}, h("th", { scope: "row" }, t("importUnanswered")), h("td", { class: "number" }, number(lines.unanswered))) : null;
+  return h("table", { class: "counts" }, h("tbody", {}, rows, reasons, silent));
+}
+
+function table(title, heads, rows) {
+  if (rows.length === 0) return null;
+  return h("div", { class: "effects", tabindex: "0", role: "region", "aria-label": t(title) },
+    h("h3", {}, t(title)),
+    h("table", {},
+      heads ? h("thead", {}, h("tr", {}, heads.map(([name, isAmount]) => h("th", { scope: "col", class: isAmount && "amount" }, t(name))))) : null,
+      h("tbody", {}, rows.slice(0, SHOWN))),
+    rows.length > SHOWN ? h("p", { class: "muted" }, t("importFirst", { count: SHOWN })) : null);
+}
+
+function effects(report) {
+  if (!report.effects) return [];
+  const changes = report.effects.changes.map((change) => h("tr", {},
+    h("th", { scope: "row" }, change.name), h("td", {}, change.new ? t("importNew") : change.details.join("; "))));
+  const movements = report.effects.movements.map((move) => h("tr", {},
+    h("th", { scope: "row" }, move.sku), h("td", {}, move.location),
+    h("td", { class: "amount number" }, number(move.before)), h("td", { class: "amount number" }, number(move.after))));
+  return [
+    table("importChanges", null, changes),
+    table("importMovements", [["importItem"], ["importPlace"], ["importBefore", true], ["importAfter", true]], movements),
+  ];
+}
+
+/** What can be said about how a file is to be read; `check` gets it as names with values. */
+function wishes(state, check) {
+  const told = state.wishes;
+  const text = (name, label) => h("label", {}, t(label), h("input", { name, value: told[name] ?? "", autocomplete: "off" }));
+  const flag = (name, label) => h("label", { class: "flag" },
+    h("input", { type: "checkbox", name, value: "true", checked: told[name] === "true" }), h("span", {}, t(label)));
+  const columns = h("textarea", { name: "columns", rows: "3", spellcheck: "false" });
+  columns.value = told.columns ?? "";
+  const signs = [["", "importDecimalAuto"], ["point", "importPoint"], ["comma", "importComma"]]
+    .map(([value, label]) => h("option", { value, selected: (told.decimal ?? "") === value }, t(label)));
+  return h("form", {
+    class: "wishes",
+    onsubmit: (event) => {
+      event.preventDefault();
+      check(Object.fromEntries([...new FormData(event.target)].filter(([, value]) => value.trim() !== "")));
+    },
+  },
+  h("label", {}, t("importDecimal"), h("select", { name: "decimal" }, signs)),
+  state.kind === "items" || state.kind === "offers" ? text("currency", "importCurrency") : null,
+  /\.xlsx$/i.test(state.name) ? text("sheet", "importSheet") : null,
+  h("label", {}, t("importColumns"), columns),
+  state.kind === "stock" ? [text("delivery", "importDelivery"), flag("continue", "importContinue")] : flag("clearEmpty", "importClearEmpty"),
+  told.acceptShortHistory || state.message?.includes("--accept-short-history") || state.report?.lines?.refusedByReason.HISTORY_DROPPED
+    ? flag("acceptShortHistory", "importShortHistory") : null,
+  state.kind === "items" ? flag("newCodes", "importNewCodes") : null,
+  h("button", { class: "button", type: "submit" }, t("importAgain")));
+}
+
+function bar(state) {
+  const part = state.bytesTotal > 0 ? Math.min(1, state.bytes / state.bytesTotal) : null;
+  return [
+    h("progress", { max: "1", value: part, "aria-label": t(`importPhase_${state.phase}`) }),
+    h("p", { class: "muted" }, `${t("importLines", { count: state.lines ?? 0 })} · ${t("importCloseLaptop")}`),
+  ];
+}
+
+/** The elements for a state; `check` and `run` are what its buttons do. */
+export function show(state, { check, run }) {
+  const { phase, report } = state;
+  const parts = [h("p", { class: "muted", "data-phase": phase }, t(`importPhase_${phase}`))];
+  if (phase === "checking" || phase === "importing") return [...parts, ...bar(state)];
+  // Two things may be one; the program says what it understood, and what it can't know.
+  for (const said of [report?.understood, report?.cameBefore]) if (said) parts.push(h("p", { class: "understood" }, said));
+  if (state.message && (phase === "asks" || phase === "stopped")) parts.push(h("p", { class: "notice", role: "alert" }, state.message));
+  if (report?.lines) {
+    parts.push(counts(report));
+    if (report.lines.refused > 0) parts.push(h("a", { href: `/v1/imports/${state.id}/refused.csv`, download: "refused.csv" }, t("importRefusedRows")));
+  }
+  if (phase === "stopped") parts.push(h("button", { type: "button", class: "button primary", id: "run", onclick: run }, t("importGoOn")));
+  if (phase === "checked") {
+    const count = report?.lines?.imported ?? 0;
+    parts.push(count > 0
+      ? h("button", { type: "button", class: "button primary", id: "run", onclick: run }, t("importDo", { count }))
+      : h("p", {}, t("importNothing")));
+    parts.push(...effects(report ?? {}));
+    parts.push(h("details", {}, h("summary", {}, t("importDecide")), wishes(state, check)));
+  }
+  if (phase === "asks") parts.push(wishes(state, check));
+  return parts.filter(Boolean);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "importwords.js",
+text: ##"""
+// The words of the page on which staff import files, beside those of the other pages.
+import { words } from "./words.js";
+
+export const importWords = {
+  en: {
+    importTitle: "Import a file",
+    importLead: "Every line is checked first. Nothing changes until you say so.",
+    importWhat: "What is in it?",
+    importKind_stock: "Deliveries and counts",
+    importKind_items: "Items",
+    importKind_offers: "Prices of shops",
+    importKind_locations: "Shops",
+    importKind_reservations: "Holds",
+    importChoose: "Drop a spreadsheet here, or choose one",
+    importEarlier: "Earlier files",
+    importSending: "Sending {name} …",
+    importPhase_checking: "Being checked",
+    importPhase_checked: "Checked, not imported yet",
+    importPhase_asks: "Needs an answer",
+    importPhase_importing: "Being imported",
+    importPhase_imported: "Imported",
+    importPhase_stopped: "Broke off",
+    importLines: { one: "{count} line so far", other: "{count} lines so far" },
+    importCloseLaptop: "It goes on without this page.",
+    importRead: "Lines in the file",
+    importWould: "To be imported",
+    importDid: "Imported",
+    importThere: "In the ledger already",
+    importPassedOver: "Passed over",
+    importRefused: "Refused",
+    importUnanswered: "Without an answer",
+    importRefusedRows: "Download the refused lines, with the reason for each",
+    importDo: { one: "Import {count} line", other: "Import {count} lines" },
+    importNothing: "There is nothing to import.",
+    importGoOn: "Go on",
+    importDecide: "Read it differently",
+    importAgain: "Check again",
+    importDecimal: "What stands before decimals",
+    importDecimalAuto: "as the file shows",
+    importPoint: "a point: 12.90",
+    importComma: "a comma: 12,90",
+    importCurrency: "Currency of prices that name none",
+    importSheet: "Sheet of the workbook",
+    importColumns: "Columns, one on a line, such as Qty=receive",
+    importDelivery: "Name of the delivery",
+    importContinue: "These lines belong to a delivery that came in before, in part",
+    importClearEmpty: "An empty field empties what is there",
+    importShortHistory: "This delivery was not imported before the journal's oldest row",
+    importNewCodes: "Codes are of other items than those that differ by zeros in front",
+    importNew: "new",
+    importChanges: "What changes",
+    importMovements: "Stock that moves",
+    importItem: "Item",
+    importPlace: "Shop",
+    importBefore: "Before",
+    importAfter: "After",
+    importFirst: "The first {count} are shown.",
+    importFailed: "That didn't work: {detail}",
+  },
+  "pt-BR": {
+    importTitle: "Importar um arquivo",
+    importLead: "Cada linha é conferida primeiro. Nada muda até você mandar.",
+    importWhat: "O que há nele?",
+    importKind_stock: "Entregas e contagens",
+    importKind_items: "Artigos",
+    importKind_offers: "Preços de lojas",
+    importKind_locations: "Lojas",
+    importKind_reservations: "Reservas",
+    importChoose: "Solte uma planilha aqui ou escolha uma",
+    importEarlier: "Arquivos anteriores",
+    importSending: "Enviando {name} …",
+    importPhase_checking: "Em conferência",
+    importPhase_checked: "Conferido, ainda não importado",
+    importPhase_asks: "Precisa de uma resposta",
+    importPhase_importing: "Sendo importado",
+    importPhase_imported: "Importado",
+    importPhase_stopped: "Interrompido",
+    importLines: { one: "{count} linha até agora", other: "{count} linhas até agora" },
+    importCloseLaptop: "Continua sem esta página.",
+    importRead: "Linhas no arquivo",
+    importWould: "A importar",
+    importDid: "Importadas",
+    importThere: "Já estão no livro",
+    importPassedOver: "Sem nada a fazer",
+    importRefused: "Recusadas",
+    importUnanswered: "Sem resposta",
+    importRefusedRows: "Baixar as linhas recusadas, com o motivo de cada uma",
+    importDo: { one: "Importar {count} linha", other: "Importar {count} linhas" },
+    importNothing: "Não há nada a importar.",
+    importGoOn: "Continuar",
+    importDecide: "Ler de outro modo",
+    importAgain: "Conferir de novo",
+    importDecimal: "O que vem antes dos decimais",
+    importDecimalAuto: "como o arquivo mostra",
+    importPoint: "um ponto: 12.90",
+    importComma: "uma vírgula: 12,90",
+    importCurrency: "Moeda dos preços que não dizem qual",
+    importSheet: "Planilha do arquivo",
+    importColumns: "Colunas, uma por linha, como Qtd=receive",
+    importDelivery: "Nome da entrega",
+    importContinue: "Estas linhas são de uma entrega que já entrou em parte",
+    importClearEmpty: "Um campo vazio esvazia o que há",
+    importShortHistory: "Esta entrega não foi importada antes da linha mais antiga do diário",
+    importNewCodes: "Os códigos são de outros itens que os que só diferem por zeros à esquerda",
+    importNew: "novo",
+    importChanges: "O que muda",
+    importMovements: "Estoque que se move",
+    importItem: "Artigo",
+    importPlace: "Loja",
+    importBefore: "Antes",
+    importAfter: "Depois",
+    importFirst: "Mostram-se os primeiros {count}.",
+    importFailed: "Não deu certo: {detail}",
+  },
+};
+
+for (const language of Object.keys(importWords)) Object.assign(words[language], importWords[language]);
+
+"""##
+        ),
+        EmbeddedFile(
+name: "journal.js",
+text: ##"""
+// The newest rows of the journal, as they are written; filtered, and further back on request.
+import { get } from "./api.js";
+import { h, say } from "./dom.js";
+import { table } from "./nodes.js";
+import { named, number, onLanguage, t, timeOfDay } from "./text.js";
+
+const ROWS = 30;
+/** So many rows are looked through at a time for those that a filter lets pass. */
+const SEARCHED = 500;
+const [root, filters, pause, older, reach] = ["journal", "filters", "pause", "older", "reach"].map((id) => document.getElementById(id));
+let page = { entries: [], nextPageToken: null };
+let isPaused = false;
+let asked = 0;
+let shown = "";
+let last = 0;
+
+function refusal({ reason, detail, lines }) {
+  const short = lines?.slice(0, 3).map((line) => h("span", { class: "move" },
+    `${line.sku}${line.location ? ` @ ${line.location}` : ""}: ${t(line.unreachable ? "shortLineUnreachable" : "shortLine", line)}`));
+  return [h("code", { class: "move" }, reason), " ", short ?? h("span", { lang: "en" }, detail)];
+}
+
+function effect(entry) {
+  if (entry.refusal) return refusal(entry.refusal);
+  const buckets = ["onHand", "reserved", "allotted", "unavailable", "incoming"];
+  const moves = entry.movements.slice(0, 3).map((movement) => {
+    const changes = buckets.filter((bucket) => movement[bucket] !== 0)
+      .map((bucket) => `${t({ incoming: "onItsWay", allotted: "allottedUnits" }[bucket] ?? bucket)} ${number(movement[bucket], { signDisplay: "always" })}`);
+    return h("span", { class: "move" }, `${movement.sku} @ ${movement.location} `, h("span", { class: "number" }, changes.join(", ")));
+  });
+  if (entry.movements.length > 3) moves.push(h("span", { class: "muted" }, `+ ${number(entry.movements.length - 3)}`));
+  return moves.length ? moves : h("span", { class: "muted" }, entry.document ?? entry.fact?.location ?? entry.reason ?? "–");
+}
+
+const kindName = (entry) => named(entry.kind === "SUBMIT_FACTS" && entry.reason === "CONNECTED" ? "storeConnected" : entry.kind);
+
+function row(entry) {
+  return h("tr", { class: entry.sequence > last && last > 0 ? "new" : null, "data-kind": entry.kind },
+    h("td", { class: "number right" }, number(entry.position)),
+    h("td", { class: "number" }, timeOfDay(new Date(entry.time))),
+    h("td", {}, h("span", { class: "kind" }, kindName(entry)), entry.refused ? h("span", { class: "bad" }, ` ${t("refused")}`) : null),
+    h("td", { class: "who" }, entry.actor ?? h("span", { class: "muted" }, t(entry.curedBy ? "lateFact" : "expiry"))),
+    h("td", { class: "effect" }, effect(entry)));
+}
+
+const wanted = () => filters.words.value.toLowerCase().split(/\s+/).filter(Boolean);
+const isFiltered = () => filters.refused.checked || wanted().length > 0;
+
+function passes(entry) {
+  const places = [...entry.movements, ...entry.refusal?.lines ?? []].flatMap(({ sku, location }) => [sku, location]);
+  const text = [kindName(entry), entry.actor, entry.document, entry.reason, entry.refusal?.reason, entry.refusal?.detail, ...places]
+    .join(" ").toLowerCase();
+  return (entry.refused || !filters.refused.checked) && wanted().every((word) => text.includes(word));
+}
+
+/** Nothing is drawn when nothing is new. */
+function draw() {
+  const entries = page.entries.filter(passes);
+  older.disabled = !page.nextPageToken;
+  say(reach, page.entries.length ? t("journalReach", { from: page.entries.at(-1).position, to: page.entries[0].position }) : "");
+  const key = JSON.stringify([entries.map((entry) => entry.sequence), isFiltered(), document.documentElement.lang]);
+  if (key === shown) return;
+  shown = key;
+  root.replaceChildren(entries.length
+    ? table("journal", ["position", "time", "what", "who", "effect"], entries.map(row), [0])
+    : h("p", { class: "muted" }, t(isFiltered() ? "journalNoMatch" : "journalEmpty")));
+  last = Math.max(last, page.entries[0]?.sequence ?? 0);
+}
+
+async function load(token) {
+  const turn = ++asked;
+  const query = new URLSearchParams({ page_size: isFiltered() ? SEARCHED : ROWS, ...(token && { page_token: token }) });
+  const { data } = await get(`/v1/movements?${query}`);
+  if (turn !== asked) return;
+  page = data;
+  draw();
+}
+
+function setPaused(isSo) {
+  isPaused = isSo;
+  asked += 1;
+  pause.dataset.text = isPaused ? "resume" : "pause";
+  pause.setAttribute("aria-pressed", String(isPaused));
+  say(pause, t(pause.dataset.text));
+}
+
+export async function refreshJournal() {
+  if (!isPaused) await load();
+}
+
+pause.addEventListener("click", () => setPaused(!isPaused));
+older.addEventListener("click", () => {
+  setPaused(true);
+  load(page.nextPageToken).catch((failure) => say(reach, failure.message));
+});
+filters.addEventListener("input", draw);
+filters.addEventListener("submit", (event) => event.preventDefault());
+onLanguage(draw);
+
+"""##
+        ),
+        EmbeddedFile(
+name: "lines.js",
+text: ##"""
+// The lines of a cart or an order, and what they come to.
+import { get, segment } from "./api.js";
+import { h } from "./dom.js";
+import { picture } from "./picture.js";
+import { money, t, total } from "./text.js";
+
+/** Items and places by their ids; asked for once. */
+const items = new Map();
+const places = new Map();
+
+export async function learn(lines) {
+  const ask = (known, path, ids) => [...new Set(ids)].filter((id) => !known.has(id)).map(async (id) => {
+    try { known.set(id, (await get(`${path}/${segment(id)}`)).data); } catch { /* the id has to do */ }
+  });
+  await Promise.all([...ask(items, "/v1/items", lines.map((line) => line.sku)), ...ask(places, "/v1/locations", lines.map((line) => line.location))]);
+}
+
+export const titleOf = (sku) => items.get(sku)?.title || sku;
+export const placesOf = (lines) => [...new Set(lines.map((line) => places.get(line.location)?.name || line.location))].join(" + ");
+
+/** `controls(line)` gives what stands before and behind its price, where it can be changed. */
+export function lineList(lines, controls = (line) => [h("span", { class: "number line-amount" }, `× ${line.quantity}`)]) {
+  return h("ul", { class: "lines" }, lines.map((line) => {
+    const item = items.get(line.sku) ?? { sku: line.sku };
+    const [before, behind] = controls(line);
+    return h("li", { class: "line" }, picture(item),
+      h("div", { class: "line-text" }, h("a", { href: `/item/${segment(line.sku)}`, class: "line-title" }, titleOf(line.sku)),
+        h("p", { class: "muted small" }, t("fromPlace", { place: placesOf([line]) }))),
+      h("div", { class: "line-amounts" }, before, h("p", { class: "number line-price" }, money(item.price, line.quantity)), behind));
+  }));
+}
+
+export function sum(lines, label = t("total")) {
+  const text = total(lines.map((line) => [items.get(line.sku)?.price, line.quantity]));
+  return text ? h("p", { class: "total" }, h("span", {}, label), h("strong", { class: "number" }, text)) : null;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "nodes.js",
+text: ##"""
+// The nodes and members of the cluster as tables.
+import { h } from "./dom.js";
+import { age, named, number, t } from "./text.js";
+
+const dash = () => h("span", { class: "muted" }, "–");
+const cell = (content, className) => h("td", { class: className }, content ?? dash());
+
+/** An age that may be hours or days. */
+export function duration(milliseconds) {
+  const hours = Math.floor(milliseconds / 3_600_000);
+  if (hours < 2) return age(milliseconds);
+  return hours < 48 ? `${number(hours)}\u00a0h` : `${number(Math.floor(hours / 24))}\u00a0d`;
+}
+
+/** What is known of each member: what it says of itself, and what the leader says of it. */
+export function nodeRows({ node, leader, members }) {
+  return members.map((member) => {
+    const own = member.state;
+    const isLost = member.silentMs !== null && member.silentMs > 1500;
+    const isSilent = own === null && member.unansweredMs !== null;
+    // A new leader begins by knowing nothing of a member, which is not the same as its having nothing.
+    const isUnknown = own === null && !member.position;
+    return {
+      id: member.id,
+      hasVote: member.part === "voter" || member.part === "incoming",
+      isHere: member.id === node.id,
+      url: /^https?:\/\//.test(member.url) ? `${member.url}/ops` : null,
+      role: own?.role ?? null,
+      term: own?.term ?? null,
+      position: isUnknown ? null : own?.position ?? member.position,
+      lag: isUnknown ? null : member.id === leader?.id ? 0 : member.lag,
+      age: own ? own.stalenessMs : undefined,
+      state: member.connection,
+      silent: isSilent || isLost ? Math.max(member.unansweredMs ?? 0, isLost ? member.silentMs : 0, member.disconnectedMs ?? 0) : null,
+    };
+  });
+}
+
+/** Whether writes go on, what would stop them and what to do, and for how long that has been so. */
+export function verdict(state) {
+  const voters = nodeRows(state).filter((row) => row.hasVote);
+  const lost = voters.filter((row) => row.silent !== null);
+  const spare = voters.length - lost.length - Math.floor(voters.length / 2) - 1;
+  const values = { all: voters.length, up: voters.length - lost.length, lost: lost.map((row) => row.id).join(", "), count: Math.max(0, spare) };
+  if (lost.length === 0) return spare === 0 ? ["warn", t("verdictAlone", values)] : ["good", t("verdictWell", values)];
+  const lasted = Math.min(...lost.map((row) => row.silent));
+  if (spare < 0) return ["bad", t("verdictStopped", values), lasted];
+  return ["warn", t(spare === 0 ? "verdictLast" : "verdictSome", values), lasted];
+}
+
+/** The table of nodes. */
+export function nodesTable(state) {
+  const rows = nodeRows(state).map((row) => h("tr", { "data-node": row.id, "data-role": row.role },
+    h("th", { scope: "row" }, h("a", { class: "node-name", href: !row.isHere && row.url }, row.id), row.isHere ? h("span", { class: "here" }, t("askedHere")) : null),
+    cell(row.role ? h("span", { class: "role", "data-role": row.role }, named(row.role)) : null),
+    cell(row.term === null ? null : number(row.term), "number right"),
+    cell(row.position === null ? null : number(row.position), "number right"),
+    cell(row.lag === null ? null : t("lagEntries", { count: row.lag }), "number right"),
+    cell(row.age === undefined ? h("span", { class: "muted", title: t("ageNotTold") }, "–", h("span", { class: "hidden" }, t("ageNotTold")))
+      : row.age === null ? t("ageUnknown") : `${number(row.age)} ms`, "number right"),
+    cell(row.silent ? h("span", { class: "bad" }, t("silent", { age: duration(row.silent) })) : named(row.state))));
+  return table("nodes", ["node", "role", "term", "position", "lag", "ageColumn", "state"], rows, [2, 3, 4, 5]);
+}
+
+/** The table of members, with their part in the configuration. */
+export function membersTable({ members }) {
+  return table("members", ["node", "part", "sending", "address", "programVersion"], members.map((member) => h("tr", {},
+    h("th", { scope: "row" }, member.id), cell(named(member.part)), cell(member.mode && member.state ? named(member.mode) : null),
+    cell(h("code", {}, member.peerAddress)), cell(member.version))));
+}
+
+/** A table with a caption for those who don't see its heading. */
+export function table(caption, columns, rows, right = []) {
+  return h("table", {}, h("caption", { class: "hidden" }, t(caption)),
+    h("thead", {}, h("tr", {}, columns.map((column, index) => h("th", { scope: "col", class: right.includes(index) ? "right" : null }, t(column))))),
+    h("tbody", {}, rows));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "offline.js",
+text: ##"""
+// Warns a customer when a cart or an order depends on a store that is offline.
+import { get, segment } from "./api.js";
+import { h } from "./dom.js";
+import { learn, placesOf } from "./lines.js";
+import { knownAt } from "./stock.js";
+import { t } from "./text.js";
+
+const POLL_INTERVAL_MS = 2000;
+
+/** @typedef {{ sku: string, location: string }} Line */
+/** @typedef {Line & { knownThrough: string | null }} OfflineLine */
+
+/**
+ * Returns one line for each offline store that the lines name.
+ *
+ * @param {Line[]} lines
+ * @param {boolean} isLinearizable
+ * @returns {Promise<OfflineLine[]>}
+ */
+async function findOffline(lines, isLinearizable) {
+  const skuByLocation = new Map(lines.map(({ sku, location }) => [location, sku]));
+  const consistency = isLinearizable ? "&consistency=linearizable" : "";
+  const found = await Promise.all([...skuByLocation].map(async ([location, sku]) => {
+    const { data } = await get(`/v1/availability?sku=${segment(sku)}&location=${segment(location)}${consistency}`);
+    const { connected, knownThrough } = data.items[0];
+    return connected === false ? [{ sku, location, knownThrough }] : [];
+  }));
+  return found.flat();
+}
+
+/** A notice that names the offline stores among some lines, and updates itself until `end` is called. */
+export class OfflineNotice {
+  /** The element is empty while all the stores are connected. */
+  node = h("div", { class: "offline-notice", role: "status" });
+  /**
+   * The ids of the stores that the notice names now.
+   *
+   * @type {string[]}
+   */
+  locations = [];
+  #getLines;
+  #onChange;
+  #timer;
+  #latestQuery = 0;
+
+  /**
+   * @param {() => Line[]} getLines Returns the lines that matter at the moment.
+   * @param {() => void} [onChange] Is called after the notice has changed.
+   */
+  constructor(getLines, onChange = () => {}) {
+    this.#getLines = getLines;
+    this.#onChange = onChange;
+    this.#timer = setInterval(() => { if (!document.hidden) this.refresh(); }, POLL_INTERVAL_MS);
+  }
+
+  /**
+   * Updates the notice. If the node doesn't answer, the notice stays as it is until the next poll.
+   *
+   * @returns {Promise<void>}
+   */
+  async refresh() {
+    await this.#query(false).catch(() => {});
+  }
+
+  /**
+   * Updates the notice from the cluster's latest state, and throws if that can't be read.
+   *
+   * @param {string[]} acknowledged The ids of the stores that the customer knows to be offline.
+   * @returns {Promise<boolean>} Whether no other store is offline.
+   */
+  async verify(acknowledged) {
+    const offline = await this.#query(true);
+    return offline.every(({ location }) => acknowledged.includes(location));
+  }
+
+  /** @returns {void} */
+  end() { clearInterval(this.#timer); }
+
+  /**
+   * @param {boolean} isLinearizable
+   * @returns {Promise<OfflineLine[]>}
+   */
+  async #query(isLinearizable) {
+    const query = ++this.#latestQuery;
+    const offline = await findOffline(this.#getLines(), isLinearizable);
+    await learn(offline);
+    // A slow poll may be about a store that is no longer selected.
+    if (isLinearizable || query === this.#latestQuery) this.#draw(offline);
+    return offline;
+  }
+
+  /**
+   * @param {OfflineLine[]} offline
+   * @returns {void}
+   */
+  #draw(offline) {
+    this.locations = offline.map(({ location }) => location);
+    const texts = offline.map((line) => t(line.knownThrough ? "storeOfflineSince" : "storeOffline", { place: placesOf([line]), when: knownAt(line) }));
+    if (texts.length) texts.push(t("storeOfflineOrder"));
+    // A screen reader would announce the same text again if it were replaced.
+    if (texts.join("") === this.node.textContent) return;
+    this.node.replaceChildren(...texts.map((text) => h("p", {}, text)));
+    this.#onChange();
+  }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "ops.css",
+text: ##"""
+/* The operations page: the storefront's colours, set closer. */
+body { font-size: .9375rem; }
+main { max-width: 84rem; padding-top: 1.25rem; }
+.bar-inner { max-width: 84rem; }
+.cluster-name { min-height: 1.2rem; color: var(--muted); font: .85rem/1.4 var(--mono); }
+.bar nav { margin-left: auto; display: flex; gap: 1rem; }
+.bar nav a { padding: .6rem .1rem; }
+.lead { display: flex; flex-wrap: wrap; align-items: baseline; gap: .25rem 1.25rem; margin-bottom: 1.25rem; }
+.lead h1 { font-size: 1.9rem; }
+.panel { margin-bottom: 1.25rem; min-width: 0; }
+main h2 { font-size: 1.2rem; margin-bottom: .75rem; }
+.panel h3 { font: 600 .9rem/1.4 var(--sans); letter-spacing: 0; margin: 1.1rem 0 .4rem; }
+.panel-head { display: flex; align-items: center; flex-wrap: wrap; gap: .25rem 1rem; margin-bottom: .75rem; }
+.panel-head h2 { margin: 0; }
+.panel-head .button { margin-left: auto; min-height: 40px; padding-block: .3rem; }
+.panel-foot { margin: .75rem 0 0; }
+select, [type="search"] { min-height: 40px; padding: 0 .6rem; background: var(--surface); border: 1px solid var(--field); border-radius: 10px; }
+#span { margin-left: auto; }
+#filters [type="search"] { flex: 0 1 24rem; min-width: 0; }
+#filters label { display: flex; align-items: center; gap: .4rem; min-height: 40px; }
+.node-name { display: inline-block; min-width: 24px; line-height: 24px; }
+.node-name:not([href]) { color: inherit; }
+.small { font-size: .8125rem; }
+.right { text-align: right; }
+.bad { color: var(--bad); font-weight: 600; }
+.halves { display: grid; gap: 0 1.25rem; }
+.charts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr)); gap: 0 1.25rem; }
+.chart { margin-inline: 0; margin-top: 0; display: flex; flex-direction: column; padding: 1rem 1.1rem; }
+.chart figcaption { display: flex; justify-content: space-between; align-items: baseline; gap: 1rem; }
+.panel .chart-name, .chart .chart-name { margin: 0; font: 600 .95rem/1.4 var(--sans); letter-spacing: 0; }
+.chart-now { font: 600 1.1rem/1.2 var(--serif); font-variant-numeric: tabular-nums lining-nums; white-space: nowrap; }
+.chart-hint { margin: .1rem 0 0; }
+.chart-box { display: grid; grid-template-columns: 3.9rem minmax(0, 1fr); gap: .45rem; margin-top: auto; }
+.chart-picture { width: 100%; height: 96px; overflow: visible; }
+.chart-line { fill: none; stroke: var(--accent); stroke-width: 1.75; stroke-linejoin: round; stroke-linecap: round; }
+.chart-line.second { stroke: var(--warn); }
+.chart-grid { fill: none; stroke: var(--line); stroke-width: 1; stroke-dasharray: 2 3; }
+.chart-cursor { stroke: var(--ink); }
+.chart-values, .chart-times { display: flex; justify-content: space-between; font-size: .72rem; line-height: 1; white-space: nowrap; }
+.chart-values { flex-direction: column; text-align: right; margin-block: -.36rem; }
+.chart-times, .chart-picked { grid-column: 2; }
+.chart-picked { height: 1rem; font-size: .8125rem; font-weight: 600; white-space: nowrap; }
+/* A shadow at the edge behind which a table goes on: covers that scroll with it hide the shadows at its ends. */
+.scroll {
+  --shade: color-mix(in srgb, var(--ink) 35%, transparent);
+  position: relative; overflow-x: auto; margin: 0 -.5rem; padding: 0 .5rem;
+  background:
+    linear-gradient(var(--surface) 0 0) left / 1.25rem 100% no-repeat local,
+    linear-gradient(var(--surface) 0 0) right / 1.25rem 100% no-repeat local,
+    linear-gradient(to right, var(--shade), transparent) left / 1rem 100% no-repeat,
+    linear-gradient(to left, var(--shade), transparent) right / 1rem 100% no-repeat;
+}
+.scroll:focus-visible { outline-offset: 2px; }
+table { border-collapse: collapse; width: 100%; }
+th, td { text-align: left; padding: .5rem .75rem .5rem 0; border-bottom: 1px solid var(--line); vertical-align: baseline; white-space: nowrap; }
+th:last-child, td:last-child { padding-right: 0; }
+th.right, td.right { text-align: right; padding-right: 1.25rem; }
+tbody tr:last-child > * { border-bottom: 0; }
+thead th { font-size: .78rem; font-weight: 600; color: var(--muted); }
+tbody th { font-weight: 600; }
+.here { margin-left: .6rem; font-size: .75rem; font-weight: 500; color: var(--muted); border: 1px solid var(--line); border-radius: 999px; padding: .05rem .5rem; }
+/* Numbers of a node that doesn't answer are what they were. */
+.unheard td, .unheard .tally dd { color: var(--muted); font-style: italic; }
+.role { display: inline-block; border-radius: 999px; padding: .05rem .65rem; border: 1px solid var(--line); }
+.role[data-role="leader"] { background: var(--accent); border-color: var(--accent); color: var(--accent-ink); font-weight: 600; }
+code { font: .85em/1.4 var(--mono); }
+.tally { display: grid; grid-template-columns: repeat(auto-fit, minmax(5.2rem, 1fr)); gap: .75rem 1rem; margin: .75rem 0 0; }
+.tally dt { color: var(--muted); font-size: .8125rem; }
+.tally dd { margin: 0; font: 600 1.5rem/1.2 var(--serif); font-variant-numeric: tabular-nums lining-nums; }
+.reasons { list-style: none; margin: 0; padding: 0; }
+.reasons li { display: flex; justify-content: space-between; gap: 1rem; padding: .25rem 0; }
+#stores, #conflicts { max-height: 24rem; overflow-y: auto; }
+#journal { height: 30rem; overflow-y: auto; }
+#journal td { font-size: .875rem; }
+#journal thead th { position: sticky; top: 0; background: var(--surface); }
+.who { max-width: 14rem; overflow: hidden; text-overflow: ellipsis; }
+.effect { width: 50%; min-width: 17rem; white-space: normal; }
+.move { display: inline-block; margin-right: 1.1rem; }
+.kind { font-weight: 600; }
+/* How tall the panels are is known with the first answers; they appear then, each where it stays. */
+.loading main > :not(.lead, noscript) { visibility: hidden; }
+.standing { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 1rem; min-height: 1.7rem; margin-bottom: 1.25rem; }
+.verdict { font: 600 1.15rem/1.5 var(--serif); }
+.verdict[data-kind="good"] { color: var(--good); }
+.verdict[data-kind="warn"] { color: var(--warn); }
+.verdict[data-kind="bad"] { color: var(--bad); }
+.alert { padding: .8rem 1.1rem; border-radius: 10px; border: 1px solid; margin-bottom: 1.25rem; color: var(--ink); font-weight: 600; }
+.alert.bad { background: var(--bad-soft); border-color: var(--bad); color: var(--ink); }
+.alert.warn { background: var(--warn-soft); border-color: var(--warn); }
+@media (min-width: 60rem) { .halves { grid-template-columns: 1fr 1fr; } }
+@media (max-width: 56rem) { .here { display: block; margin: 0; padding: 0; border: 0; } }
+@media (max-width: 40rem) {
+  .cluster-name { order: 5; flex-basis: 8.5rem; }
+  .bar nav { order: 6; }
+  .language { margin-left: auto; }
+  #machine { order: 1; flex-basis: 100%; }
+  .lead h1 { font-size: 1.6rem; }
+}
+@media (prefers-reduced-motion: no-preference) {
+  tr.new > td { animation: arrived 1.8s ease-out; }
+}
+@keyframes arrived { from { background: var(--accent-soft); } }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "ops.html",
+text: ##"""
+<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>Operations · Estoque</title>
+<link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
+<link rel="stylesheet" href="/assets/base.css">
+<link rel="stylesheet" href="/assets/ops.css">
+<link rel="modulepreload" href="/assets/dom.js">
+<link rel="modulepreload" href="/assets/text.js">
+<link rel="modulepreload" href="/assets/words.js">
+<link rel="modulepreload" href="/assets/opswords.js">
+<link rel="modulepreload" href="/assets/api.js">
+<link rel="modulepreload" href="/assets/signin.js">
+<link rel="modulepreload" href="/assets/chart.js">
+<link rel="modulepreload" href="/assets/vitals.js">
+<link rel="modulepreload" href="/assets/nodes.js">
+<link rel="modulepreload" href="/assets/journal.js">
+<link rel="modulepreload" href="/assets/agents.js">
+<script type="module" blocking="render" src="/assets/ops.js"></script>
+</head>
+<body class="loading">
+<a class="skip" href="#main" data-text="skip">Skip to the content</a>
+<header class="bar">
+  <div class="bar-inner">
+    <a class="brand" href="/ops"><img src="/assets/icon.svg" alt="" width="26" height="26"><span>Estoque</span></a>
+    <p class="cluster-name number" id="cluster-name"></p>
+    <nav><a href="/" data-text="storefront">Storefront</a><a href="/docs">API</a></nav>
+    <div class="language" role="group" aria-label="Language" data-label="language">
+      <button type="button" lang="en" data-language="en" aria-pressed="true" aria-label="English">EN</button>
+      <button type="button" lang="pt-BR" data-language="pt-BR" aria-pressed="false" aria-label="Português">PT</button>
+    </div>
+  </div>
+</header>
+<main id="main" tabindex="-1">
+  <div class="lead"><h1 data-text="opsTitle">Operations</h1><p class="muted" data-text="opsLead"></p></div>
+  <div class="standing"><p id="verdict" class="verdict" role="status"></p><p id="since" class="muted number"></p></div>
+  <div id="notices" role="status"></div>
+  <section class="panel">
+    <h2 id="h-nodes" data-text="nodes">Nodes</h2>
+    <div class="scroll" id="nodes" tabindex="0" role="region" aria-labelledby="h-nodes"></div>
+  </section>
+  <section aria-labelledby="h-charts">
+    <div class="panel-head">
+      <h2 id="h-charts" data-text="thisNode">This node</h2><p id="machine" class="muted small number"></p>
+      <select id="span" aria-label="Time shown" data-label="span"><option value="2">2 min</option><option value="15" selected>15 min</option><option value="60">1 h</option></select>
+    </div>
+    <div class="charts" id="charts"></div>
+  </section>
+  <div class="halves">
+    <section aria-labelledby="h-reservations" class="panel">
+      <h2 id="h-reservations" data-text="reservations">Reservations</h2>
+      <p class="muted small" data-text="reservationsHint"></p>
+      <div id="reservations"></div>
+    </section>
+    <section class="panel">
+      <h2 id="h-members" data-text="members">Members</h2>
+      <div class="scroll" id="members" tabindex="0" role="region" aria-labelledby="h-members"></div>
+    </section>
+  </div>
+  <section class="panel" id="stores-panel" hidden>
+    <h2 id="h-stores" data-text="stores">Stores</h2>
+    <p class="muted small" data-text="storesHint"></p>
+    <div class="scroll" id="stores" tabindex="0" role="region" aria-labelledby="h-stores"></div>
+    <h3 id="h-conflicts" data-text="openConflicts">Open conflicts</h3>
+    <div class="scroll" id="conflicts" tabindex="0" role="region" aria-labelledby="h-conflicts"></div>
+  </section>
+  <section class="panel">
+    <div class="panel-head"><h2 id="h-journal" data-text="journal">Journal</h2><p class="muted small" data-text="journalHint"></p><button type="button" class="button" id="pause" aria-pressed="false" data-text="pause">Pause</button></div>
+    <form id="filters" class="panel-head">
+      <input type="search" name="words" data-label="journalWords" data-placeholder="journalWords" autocomplete="off">
+      <label><input type="checkbox" name="refused"><span data-text="onlyRefused">Only refused</span></label>
+    </form>
+    <div class="scroll" id="journal" tabindex="0" role="region" aria-labelledby="h-journal"></div>
+    <div class="panel-head panel-foot"><p id="reach" class="muted small number"></p><button type="button" class="button" id="older" data-text="older">Older</button></div>
+  </section>
+  <noscript><p class="empty">This page is drawn by a script from this server. Without scripts, /v1/cluster and /metrics have the same numbers.</p></noscript>
+</main>
+<div id="announcer" class="hidden" aria-live="polite" role="status"></div>
+</body>
+</html>
+
+"""##
+        ),
+        EmbeddedFile(
+name: "ops.js",
+text: ##"""
+// The operations page: asks its node once a second, and only looks.
+import "./opswords.js";
+import { refreshStores, storeProblems } from "./agents.js";
+import { get, moment, since } from "./api.js";
+import { announce, h, say } from "./dom.js";
+import { refreshJournal } from "./journal.js";
+import { duration, membersTable, nodesTable, verdict } from "./nodes.js";
+import { offerSignOut } from "./signin.js";
+import { age, number, onLanguage, startLanguage, t, timeOfDay } from "./text.js";
+import { bytes, drawVitals, takeVitals } from "./vitals.js";
+
+const element = (id) => document.getElementById(id);
+
+let state = null;
+let heard = null;
+let notice = "";
+/** Why the node tells this reader nothing; whoever signs in begins the page anew. */
+let refusal = null;
+
+/** What is wrong, in whole sentences; nothing when all is well. */
+function problems() {
+  if (refusal) return [["bad", t(refusal)]];
+  if (heard && since(heard) > 3000) return [["bad", t("nodeGone", { age: age(since(heard)) })]];
+  if (!state) return [];
+  const found = [];
+  if (!state.leader) found.push(["bad", `${t("noLeaderTitle")}. ${t("noLeaderHint")}`]);
+  if (state.node.writeRefusal) found.push(["bad", t("writeRefused", { why: state.node.writeRefusal })]);
+  if (state.joint) found.push(["warn", t("isJoint")]);
+  if (state.clocksDisputed) found.push(["warn", t("clocksDisputed")]);
+  for (const { id, clockAheadMs } of state.members) {
+    if (clockAheadMs) found.push(["warn", t(clockAheadMs > 0 ? "clockAhead" : "clockBehind", { node: id, by: duration(Math.abs(clockAheadMs)) })]);
+  }
+  const { diskFreeBytes: free, diskSizeBytes: size } = state.recent.at(-1) ?? {};
+  if (free < Math.min(size / 10, 1e9)) found.push(["warn", t("diskLow", { free: bytes(free) })]);
+  const { certificatesEndSeconds: end, plaintext, unguarded } = state.ports;
+  const days = end === null ? Infinity : Math.floor((end - Date.now() / 1000) / 86400);
+  // The alert for the metric begins then, too.
+  if (days < 14) found.push(["warn", days < 0 ? t("certificatesEnded") : t("certificatesEnd", { days })]);
+  if (plaintext.length) found.push(["warn", t("speaksPlaintext", { where: plaintext.join(", ") })]);
+  if (unguarded.length) found.push(["warn", t("isUnguarded", { where: unguarded.join(", ") })]);
+  return found;
+}
+
+/** The verdict on the nodes, preceded by what is wrong with the stores. */
+function overallVerdict() {
+  const [kind, text, lasted] = verdict(state);
+  // While nothing can be written, every store falls silent, and only the nodes need attention.
+  const found = kind === "bad" ? [] : storeProblems();
+  if (!found.length) return [kind, text, lasted];
+  return [found.some(([severity]) => severity === "bad") ? "bad" : "warn", [...found.map(([, sentence]) => sentence), text].join(" "), lasted];
+}
+
+function drawNotices() {
+  const found = problems();
+  document.body.classList.toggle("unheard", heard !== null && since(heard) > 3000);
+  const isKnown = state && !refusal && since(heard) <= 3000;
+  const [kind, text, lasted] = isKnown ? overallVerdict() : ["unknown", ""];
+  element("verdict").dataset.kind = kind;
+  say(element("verdict"), text);
+  say(element("since"), lasted ? t("since", { time: timeOfDay(heard.wall - lasted), age: duration(lasted) }) : "");
+  const root = element("notices");
+  root.replaceChildren(...found.map(([kind, text]) => h("p", { class: `alert ${kind}` }, text)));
+  const kinds = found.map(([kind]) => kind).join();
+  if (kinds !== notice && found.length) announce(found[0][1]);
+  notice = kinds;
+}
+
+/** The counters of a family by the value of their label: `name{reason="X"}`. */
+function byLabel(counters, name, label) {
+  const pattern = new RegExp(`^${name}\\{(?:.*,)?${label}="([^"]*)"`);
+  return Object.entries(counters).filter(([key]) => pattern.test(key)).map(([key, value]) => [key.match(pattern)[1], value]);
+}
+
+/** The reservations that this node has seen come and go. */
+function drawReservations() {
+  const counters = state.counters;
+  const family = "estoque_reservations_total";
+  const outcomes = new Map(byLabel(counters, family, "state"));
+  const count = (name) => outcomes.get(name) ?? 0;
+  const refused = byLabel(counters, "estoque_reservations_refused_total", "reason").filter(([, value]) => value > 0)
+    .sort((a, b) => b[1] - a[1]);
+  const tally = [["heldCount", count("held")], ["confirmedCount", count("confirmed")], ["expiredCount", count("expired")],
+    ["releasedCount", count("released")], ["refusedCount", refused.reduce((sum, [, value]) => sum + value, 0)]];
+  element("reservations").replaceChildren(
+    h("dl", { class: "tally" }, tally.map(([key, value]) => h("div", {}, h("dt", {}, t(key)), h("dd", { class: "number", id: key }, number(value))))),
+    h("h3", {}, t("refusedBy")),
+    refused.length ? h("ul", { class: "reasons" }, refused.slice(0, 12).map(([reason, value]) => h("li", {}, h("code", {}, reason.toUpperCase()), h("span", { class: "number" }, number(value)))))
+      : h("p", { class: "muted small" }, t("noneRefused")));
+}
+
+function draw() {
+  say(element("cluster-name"), state.cluster ? t("cluster", { id: state.cluster.slice(0, 8) }) : "");
+  const { id } = state.node;
+  const version = state.members.find((member) => member.id === id)?.version ?? "–";
+  say(element("machine"), t("machine", { node: id, version, uptime: duration(state.uptimeMs), clock: timeOfDay(state.clock) }));
+  const focused = document.activeElement.closest("#nodes tr")?.dataset.node;
+  element("nodes").replaceChildren(nodesTable(state));
+  if (focused) element("nodes").querySelector(`[data-node="${CSS.escape(focused)}"] a`)?.focus({ preventScroll: true });
+  element("members").replaceChildren(membersTable(state));
+  drawReservations();
+}
+
+async function ask() {
+  try {
+    const { data, date } = await get("/v1/cluster", 2500);
+    state = { ...data, clock: date };
+    heard = moment();
+    draw();
+    await Promise.all([takeVitals(data), refreshJournal(), refreshStores(element("stores-panel"))]);
+  } catch (failure) {
+    if (failure.status === undefined) throw failure;
+    refusal = { 401: "signInHint", 403: "ROLE" }[failure.status] ?? null;
+  }
+  drawVitals();
+  drawNotices();
+  document.body.classList.remove("loading");
+}
+
+async function run() {
+  if (!document.hidden && !refusal) await ask().catch((error) => { console.error(error); });
+  setTimeout(run, 1000);
+}
+
+onLanguage(() => {
+  drawVitals();
+  document.title = `${t("opsTitle")} · Estoque`;
+  if (state) draw();
+  drawNotices();
+});
+startLanguage();
+document.title = `${t("opsTitle")} · Estoque`;
+offerSignOut();
+run();
+
+"""##
+        ),
+        EmbeddedFile(
+name: "opswords.js",
+text: ##"""
+// The words of the operations page, beside those of the other pages.
+import { words } from "./words.js";
+
+Object.assign(words.en, {
+  opsTitle: "Operations",
+  opsLead: "What each node says of itself, and the leader of all. It only looks; changes are made with the command line.",
+  nodes: "Nodes",
+  node: "Node",
+  role: "Role",
+  term: "Term",
+  position: "Position",
+  lag: "Lag",
+  ageColumn: "Age",
+  state: "State",
+  leader: "leader",
+  follower: "follower",
+  candidate: "candidate",
+  learner: "learner",
+  askedHere: "you are here",
+  ageUnknown: "unknown",
+  ageNotTold: "not known, as it doesn’t answer",
+  lagEntries: { one: "{count} entry", other: "{count} entries" },
+  self: "itself",
+  connected: "connected",
+  silent: "silent for {age}",
+  noLeaderTitle: "No leader answers",
+  verdictWell: { one: "All {all} nodes are up. One may fail, and writes go on.", other: "All {all} nodes are up. {count} may fail, and writes go on." },
+  verdictAlone: "All is up, but writes stop when one node fails. With three nodes they don’t.",
+  verdictSome: "{up} of {all} nodes are up, and writes go on. Start {lost} again, or replace it.",
+  verdictLast: "{up} of {all} nodes are up: one more failure stops writes. Start {lost} again, or replace it.",
+  verdictStopped: "{up} of {all} nodes are up: nothing can be written. Start {lost} again.",
+  verdictFrozen: { one: "{count} store is frozen ({names}).", other: "{count} stores are frozen ({names})." },
+  verdictSilent: { one: "{count} store has been silent for over a minute ({names}).", other: "{count} stores have been silent for over a minute ({names})." },
+  verdictConflicts: { one: "{count} conflict is open.", other: "{count} conflicts are open." },
+  verdictManyConflicts: "More than {count} conflicts are open.",
+  verdictQuarantine: { one: "{count} store has facts in quarantine ({names}).", other: "{count} stores have facts in quarantine ({names})." },
+  verdictStoresUnknown: "The state of the stores can’t be read.",
+  noLeaderHint: "Writes are refused until one is elected; reads go on, with their age.",
+  nodeGone: "This node doesn’t answer. Last heard {age} ago.",
+  writeRefused: "This node refuses writes: {why}",
+  certificatesEnd: "This node's certificates end in {days} days.",
+  certificatesEnded: "This node's certificates have expired.",
+  speaksPlaintext: "Plain text at {where}: whoever is on the way reads and changes what passes.",
+  isUnguarded: "Whoever reaches {where} may do everything.",
+  isJoint: "The members are changing: two majorities decide together.",
+  members: "Members",
+  part: "Part",
+  voter: "voter",
+  incoming: "joining the voters",
+  outgoing: "leaving the voters",
+  address: "Address for peers",
+  connection: "Connection",
+  sending: "Sending",
+  probe: "finding its place",
+  replicate: "keeping up",
+  snapshot: "gets a whole state",
+  writes: "Writes",
+  writesHint: "entries of the log, whole cluster",
+  perSecond: "{value} / s",
+  latency: "Write latency",
+  latencyHint: "50 % · 99 % of what this node was asked, within",
+  reads: "HTTP latency",
+  readsHint: "99 % of this node’s answers within",
+  age: "Age",
+  ageHint: "of what this node shows, at most",
+  reservations: "Reservations",
+  reservationsHint: "since this node started",
+  heldCount: "held",
+  confirmedCount: "confirmed",
+  expiredCount: "expired",
+  releasedCount: "given back",
+  refusedCount: "refused",
+  refusedBy: "Refused, by reason",
+  noneRefused: "Nothing has been refused.",
+  journal: "Journal",
+  journalHint: "the newest rows of the ledger, as they are written",
+  journalEmpty: "Nothing has happened yet.",
+  time: "Time",
+  what: "What",
+  who: "Who",
+  effect: "Effect",
+  refused: "refused",
+  expiry: "the clock",
+  thisNode: "This node",
+  machine: "{node} · version {version} · up for {uptime} · its clock {clock}",
+  span: "Time shown",
+  since: "Since {time} ({age}).",
+  memory: "Memory",
+  memoryHint: "of this node’s process",
+  disk: "Free disk",
+  diskHint: "where its data is",
+  diskLow: "Only {free} are left on this node’s disk. Make room, or it will stop writing.",
+  clocksDisputed: "No majority of the nodes’ clocks agrees. Check their time service.",
+  clockAhead: "The clock of {node} is {by} ahead. Check its time service.",
+  clockBehind: "The clock of {node} is {by} behind. Check its time service.",
+  shortLine: "{requested} asked for, {available} to be had",
+  shortLineUnreachable: "{requested} asked for, {available} to be had, {unreachable} in a store that can’t be reached",
+  journalWords: "Item, shop, kind, who or why",
+  onlyRefused: "Only refused",
+  journalReach: "Positions {from} to {to}",
+  journalNoMatch: "Nothing like that at these positions.",
+  older: "Older",
+  chartNow: "{name}: {value} now, at most {most} in the last {minutes} minutes",
+  pause: "Pause",
+  resume: "Go on",
+  stores: "Stores",
+  storesHint: "sell while they are cut off, and tell afterwards; those of which least is known come first",
+  epoch: "Epoch",
+  knownAge: "Age of what is known",
+  heardOf: "Heard of",
+  ago: "{age} ago",
+  neverTold: "never told all",
+  lastFact: "Last fact",
+  allotted: "Allotted",
+  conflicts: "Conflicts",
+  putAside: "Put aside",
+  openConflicts: "Open conflicts",
+  noConflicts: "Nothing waits for anybody.",
+  moreStores: "{shown} of {all} stores: those that wait for a person, and those of which least is known. /v1/stores has all.",
+  moreConflicts: "The first {count} are shown; /v1/conflicts has the others.",
+  kind: "Kind",
+  item: "Item",
+  units: "Units",
+  fact: "Fact",
+  factName: "{sequence} of epoch {epoch}",
+  conflictName: "Name",
+  lateFact: "a late fact",
+  ACTIVE: "active", FROZEN: "frozen",
+  OVERSOLD: "more promised than there is", NEGATIVE_ON_HAND: "less than nothing on hand", UNKNOWN_ITEM: "unknown item",
+  UNMATCHED: "document doesn’t match", EDIT: "price changed on both sides", FORK: "two databases for one store",
+  COUNT_OUTDATED: "stock moved around a count",
+  cluster: "Cluster {id}",
+  programVersion: "Version",
+  onHand: "on hand", reserved: "reserved", allottedUnits: "allotted", unavailable: "set aside", onItsWay: "on its way",
+  UPSERT_ITEM: "item", UPSERT_LOCATION: "location", RECEIVE: "receipt", ADJUST: "adjustment", SELL: "sale",
+  RESERVE: "hold", EXTEND: "extension", CONFIRM: "confirmation", FULFILL: "handover", RELEASE: "release", EXPIRE: "expiry",
+  MARK_UNAVAILABLE: "set aside", WRITE_OFF: "write-off", SET_STOCK_POLICY: "policy", RETURN: "return", COUNT: "count",
+  CREATE_TRANSFER: "transfer", SHIP_TRANSFER: "shipment", RECEIVE_TRANSFER: "arrival", CANCEL_TRANSFER: "transfer’s end",
+  SET_OFFER: "offer", BATCH: "batch",
+  REGISTER_STORE: "store’s agent", SUBMIT_FACTS: "facts", GRANT_ALLOTMENT: "allotment", RECALL_ALLOTMENT: "recall",
+  REVOKE_ALLOTMENT: "revocation", RESOLVE_CONFLICT: "decision", REPLAY_FACT: "replayed fact", RETURN_ALLOTMENT: "rights given back",
+  SET_ASIDE_FACT: "fact put aside", SET_RETENTION: "days kept", REOPEN: "reopened for a return",
+  DISCONNECT_STORE: "store offline", storeConnected: "store connected",
+});
+
+Object.assign(words["pt-BR"], {
+  opsTitle: "Operações",
+  opsLead: "O que cada nó diz de si, e o líder de todos. Aqui só se olha; mudanças são feitas na linha de comando.",
+  nodes: "Nós",
+  node: "Nó",
+  role: "Papel",
+  term: "Mandato",
+  position: "Posição",
+  lag: "Atraso",
+  ageColumn: "Idade",
+  state: "Estado",
+  leader: "líder",
+  follower: "seguidor",
+  candidate: "candidato",
+  learner: "aprendiz",
+  askedHere: "você está aqui",
+  ageUnknown: "desconhecida",
+  ageNotTold: "não se sabe, pois ele não responde",
+  lagEntries: { one: "{count} entrada", other: "{count} entradas" },
+  self: "ele mesmo",
+  connected: "conectado",
+  silent: "calado há {age}",
+  noLeaderTitle: "Nenhum líder responde",
+  verdictWell: { one: "Os {all} nós estão no ar. Um pode falhar, e a escrita continua.", other: "Os {all} nós estão no ar. {count} podem falhar, e a escrita continua." },
+  verdictAlone: "Tudo está no ar, mas a escrita para quando um nó falha. Com três nós, não para.",
+  verdictSome: "{up} de {all} nós estão no ar, e a escrita continua. Inicie {lost} de novo, ou substitua.",
+  verdictLast: "{up} de {all} nós estão no ar: mais uma falha interrompe a escrita. Inicie {lost} de novo, ou substitua.",
+  verdictStopped: "{up} de {all} nós estão no ar: nada pode ser escrito. Inicie {lost} de novo.",
+  verdictFrozen: { one: "{count} loja está congelada ({names}).", other: "{count} lojas estão congeladas ({names})." },
+  verdictSilent: { one: "{count} loja está sem comunicação há mais de um minuto ({names}).", other: "{count} lojas estão sem comunicação há mais de um minuto ({names})." },
+  verdictConflicts: { one: "{count} conflito está aberto.", other: "{count} conflitos estão abertos." },
+  verdictManyConflicts: "Mais de {count} conflitos estão abertos.",
+  verdictQuarantine: { one: "{count} loja tem fatos em quarentena ({names}).", other: "{count} lojas têm fatos em quarentena ({names})." },
+  verdictStoresUnknown: "Não foi possível ler o estado das lojas.",
+  noLeaderHint: "Escritas são recusadas até um ser eleito; leituras continuam, com sua idade.",
+  nodeGone: "Este nó não responde. Última notícia: {age} atrás.",
+  writeRefused: "Este nó recusa escritas: {why}",
+  certificatesEnd: "Os certificados deste nó acabam dentro de {days} dias.",
+  certificatesEnded: "Os certificados deste nó já não são válidos.",
+  speaksPlaintext: "Sem cifra em {where}: quem estiver no caminho lê e altera o que passa.",
+  isUnguarded: "Quem chegar a {where} pode fazer tudo.",
+  isJoint: "Os membros estão mudando: duas maiorias decidem juntas.",
+  members: "Membros",
+  part: "Parte",
+  voter: "votante",
+  incoming: "entrando nos votantes",
+  outgoing: "saindo dos votantes",
+  address: "Endereço entre pares",
+  connection: "Conexão",
+  sending: "Envio",
+  probe: "achando seu lugar",
+  replicate: "acompanhando",
+  snapshot: "recebe um estado inteiro",
+  writes: "Escritas",
+  writesHint: "entradas do log, cluster inteiro",
+  perSecond: "{value} / s",
+  latency: "Latência de escrita",
+  latencyHint: "50 % · 99 % do que foi pedido a este nó, em até",
+  reads: "Latência HTTP",
+  readsHint: "99 % das respostas deste nó em até",
+  age: "Idade",
+  ageHint: "do que este nó mostra, no máximo",
+  reservations: "Reservas",
+  reservationsHint: "desde que este nó começou",
+  heldCount: "feitas",
+  confirmedCount: "confirmadas",
+  expiredCount: "vencidas",
+  releasedCount: "devolvidas",
+  refusedCount: "recusadas",
+  refusedBy: "Recusadas, por motivo",
+  noneRefused: "Nada foi recusado.",
+  journal: "Diário",
+  journalHint: "as linhas mais novas do livro, conforme são escritas",
+  journalEmpty: "Nada aconteceu ainda.",
+  time: "Hora",
+  what: "O quê",
+  who: "Quem",
+  effect: "Efeito",
+  refused: "recusado",
+  expiry: "o relógio",
+  thisNode: "Este nó",
+  machine: "{node} · versão {version} · no ar há {uptime} · relógio {clock}",
+  span: "Período",
+  since: "Desde {time} ({age}).",
+  memory: "Memória",
+  memoryHint: "do processo deste nó",
+  disk: "Disco livre",
+  diskHint: "onde ficam os dados",
+  diskLow: "Restam só {free} no disco deste nó. Libere espaço, ou ele deixará de gravar.",
+  clocksDisputed: "Não há maioria entre os relógios dos nós. Verifique o serviço de hora.",
+  clockAhead: "O relógio de {node} está {by} adiantado. Verifique o serviço de hora.",
+  clockBehind: "O relógio de {node} está {by} atrasado. Verifique o serviço de hora.",
+  shortLine: "pedido {requested}, disponível {available}",
+  shortLineUnreachable: "pedido {requested}, disponível {available}, {unreachable} em uma loja sem conexão",
+  journalWords: "Item, loja, tipo, quem ou por quê",
+  onlyRefused: "Só recusados",
+  journalReach: "Posições {from} a {to}",
+  journalNoMatch: "Nada assim nestas posições.",
+  older: "Anteriores",
+  chartNow: "{name}: {value} agora, no máximo {most} nos últimos {minutes} minutos",
+  pause: "Pausar",
+  resume: "Continuar",
+  stores: "Lojas",
+  storesHint: "vendem enquanto estão isoladas, e contam depois; primeiro aquelas de que menos se sabe",
+  epoch: "Época",
+  knownAge: "Idade do que se sabe",
+  heardOf: "Última notícia",
+  ago: "{age} atrás",
+  neverTold: "nunca contou tudo",
+  lastFact: "Último fato",
+  allotted: "Alocado",
+  conflicts: "Conflitos",
+  putAside: "De lado",
+  openConflicts: "Conflitos abertos",
+  noConflicts: "Nada espera por ninguém.",
+  moreStores: "{shown} de {all} lojas: as que esperam por alguém e aquelas de que menos se sabe. /v1/stores tem todas.",
+  moreConflicts: "Estes são os primeiros {count}; /v1/conflicts tem os outros.",
+  kind: "Tipo",
+  item: "Item",
+  units: "Unidades",
+  fact: "Fato",
+  factName: "{sequence} da época {epoch}",
+  conflictName: "Nome",
+  lateFact: "um fato tardio",
+  ACTIVE: "ativa", FROZEN: "congelada",
+  OVERSOLD: "prometido mais do que há", NEGATIVE_ON_HAND: "menos que nada em mãos", UNKNOWN_ITEM: "item desconhecido",
+  UNMATCHED: "documento não confere", EDIT: "preço mudado dos dois lados", FORK: "dois bancos de dados para uma loja",
+  COUNT_OUTDATED: "estoque movimentado perto de uma contagem",
+  cluster: "Cluster {id}",
+  programVersion: "Versão",
+  onHand: "em mãos", reserved: "reservado", allottedUnits: "alocado", unavailable: "separado", onItsWay: "a caminho",
+  UPSERT_ITEM: "item", UPSERT_LOCATION: "local", RECEIVE: "recebimento", ADJUST: "ajuste", SELL: "venda",
+  RESERVE: "reserva", EXTEND: "prorrogação", CONFIRM: "confirmação", FULFILL: "entrega", RELEASE: "devolução", EXPIRE: "vencimento",
+  MARK_UNAVAILABLE: "separação", WRITE_OFF: "baixa", SET_STOCK_POLICY: "política", RETURN: "retorno", COUNT: "contagem",
+  CREATE_TRANSFER: "transferência", SHIP_TRANSFER: "envio", RECEIVE_TRANSFER: "chegada", CANCEL_TRANSFER: "fim da transferência",
+  SET_OFFER: "oferta", BATCH: "lote",
+  REGISTER_STORE: "agente da loja", SUBMIT_FACTS: "fatos", GRANT_ALLOTMENT: "alocação", RECALL_ALLOTMENT: "pedido de volta",
+  REVOKE_ALLOTMENT: "revogação", RESOLVE_CONFLICT: "decisão", REPLAY_FACT: "fato retomado", RETURN_ALLOTMENT: "direitos devolvidos",
+  SET_ASIDE_FACT: "fato posto de lado", SET_RETENTION: "dias guardados", REOPEN: "reaberto para devolução",
+  DISCONNECT_STORE: "loja sem conexão", storeConnected: "loja conectada",
+});
+
+"""##
+        ),
+        EmbeddedFile(
+name: "order.js",
+text: ##"""
+// How an order stands. Its address has the reservation's random id; the node tells nobody who has ordered.
+import { get, segment } from "./api.js";
+import { cart } from "./cart.js";
+import { announce, h, say } from "./dom.js";
+import { showFreshness } from "./freshness.js";
+import { learn, lineList, placesOf, sum } from "./lines.js";
+import { OfflineNotice } from "./offline.js";
+import { settings } from "./settings.js";
+import { t } from "./text.js";
+
+const EVERY = 3000;
+const KEY = "estoque.recipient";
+
+/** What was typed is shown again in this tab, and ends with it. */
+export function noteRecipient(id, recipient) {
+  try { sessionStorage.setItem(KEY, JSON.stringify({ [id]: recipient })); } catch { /* the page does without */ }
+}
+
+function recipientOf(id) {
+  try { return Object.values(JSON.parse(sessionStorage.getItem(KEY))[id]).filter(Boolean).join(" · "); } catch { return null; }
+}
+
+const openLines = (hold) => hold.lines.filter((line) => line.requested > line.fulfilled + line.released);
+
+/** The keys of its title and of what that means. */
+function standing(hold) {
+  const isSent = hold.handover === "DELIVERY";
+  const hasLeft = hold.lines.some((line) => line.fulfilled > 0);
+  if (openLines(hold).length) return [hasLeft ? "partlyTitle" : "confirmedTitle", isSent ? "toBeSent" : "toBePickedUp"];
+  return hasLeft ? [isSent ? "sentTitle" : "pickedUpTitle", "thanks"] : ["cancelledTitle", "cancelledHint"];
+}
+
+function details(hold, hint) {
+  const lines = (count) => hold.lines.map((line) => ({ ...line, quantity: count(line) })).filter((line) => line.quantity > 0);
+  const [kept, cancelled] = [lines((line) => line.requested - line.released), lines((line) => line.released)];
+  const recipient = recipientOf(hold.reservation);
+  const payment = hold.state === "CONFIRMED" && settings.paymentUrl?.replace(/\{(order|reservation)\}/g, (_, name) => segment(hold[name]));
+  return h("div", {},
+    h("section", { class: "panel done", "data-state": hold.state },
+      h("h2", {}, t("order"), " ", h("span", { class: "order-number number" }, hold.order)),
+      h("p", {}, t(hint, { place: placesOf(openLines(hold)) })),
+      recipient && h("p", {}, recipient),
+      h("p", { class: "muted small" }, t("keepPage")),
+      h("div", { class: "actions start" }, payment && h("a", { class: "button primary", href: payment }, t("pay")),
+        h("a", { class: "button", href: "/" }, t("keepShopping")))),
+    lineList(kept), sum(kept, t("totalToday")),
+    cancelled.length > 0 && [h("h2", {}, t("cancelledLines")), lineList(cancelled)]);
+}
+
+/** Shows an order in `root`; returns what ends it. */
+export function order(root, id) {
+  showFreshness(false);
+  const heading = h("h1", {}, t("loading"));
+  const content = h("div");
+  const trouble = h("p", { class: "muted", role: "status" });
+  let waitingLines = [];
+  const offline = new OfflineNotice(() => waitingLines);
+  root.replaceChildren(h("div", { class: "narrow" }, heading, trouble, offline.node, content));
+  let version = 0;
+  let isGone = false;
+
+  async function draw(hold) {
+    // A node that is behind takes nothing back.
+    if (!hold?.order || hold.version <= version) return;
+    await learn(hold.lines);
+    const [title, hint] = standing(hold);
+    if (version && !isGone) announce(t(title));
+    version = hold.version;
+    say(heading, t(title));
+    content.replaceChildren(details(hold, hint));
+    waitingLines = openLines(hold);
+    offline.refresh();
+  }
+
+  async function ask() {
+    if (isGone) return;
+    try {
+      if (!document.hidden || !version) await draw((await get(`/v1/reservations/${segment(id)}`)).data);
+      say(trouble, "");
+    } catch (failure) {
+      say(trouble, [400, 404].includes(failure.status) ? "" : t(failure.status === 401 ? "UNAUTHENTICATED" : "failedHint"));
+    }
+    if (!version) say(heading, t(trouble.textContent ? "order" : "noOrder"));
+    setTimeout(ask, EVERY);
+  }
+
+  draw(cart.ordered?.reservation === id ? cart.ordered : null).then(ask);
+  return { title: t("order"), heading, end() { isGone = true; offline.end(); } };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "picture.js",
+text: ##"""
+// A product's picture, or its initial where it has none. The title stands beside it, so nothing is read out.
+import { h } from "./dom.js";
+import { settings } from "./settings.js";
+
+function origin(address) {
+  try { return new URL(address).origin; } catch { return null; }
+}
+
+/** What the page's policy lets in; others aren't even tried. */
+const allowed = new Set([location.origin, ...settings.imageHosts.map(origin).filter(Boolean)]);
+
+export const hasPicture = (item) => allowed.has(origin(item.image));
+
+export function picture(item) {
+  const initial = h("span", { class: "initial" }, (item.title || item.sku).match(/[\p{L}\p{N}]/u)?.[0]);
+  return h("div", { class: "picture", "aria-hidden": "true" }, hasPicture(item)
+    ? h("img", { alt: "", loading: "lazy", src: item.image, onerror: (event) => event.target.replaceWith(initial) })
+    : initial);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "places.js",
+text: ##"""
+// Where a product is: the picker of shops, and what is said when the chosen one has none.
+import { list, segment } from "./api.js";
+import { stockLine } from "./catalogue.js";
+import { h, say } from "./dom.js";
+import { earliest } from "./freshness.js";
+import { reservable } from "./stock.js";
+import { calendarDay, t } from "./text.js";
+
+/** Shops that a note names; the picker has all. */
+const NAMED = 3;
+
+export const nameOf = (place) => place.name || place.location;
+
+export async function locationsOf(sku, position) {
+  const { rows, answers } = await list(`/v1/items/${segment(sku)}/locations`, "locations", position);
+  return { locations: rows, stamp: earliest(answers.map(({ stamp }) => stamp)) };
+}
+
+/** A choice of where the units come from: any shop, which is "", or one. */
+export function picker(choose) {
+  const rows = new Map();
+  const chosen = h("strong", {}, t("anywhere"));
+  const group = h("div", { class: "places", role: "radiogroup", "aria-label": t("where") });
+  const node = h("details", { class: "picker" }, h("summary", {}, h("span", { class: "muted" }, t("where")), " ", chosen), group);
+  function row(id, name, hint) {
+    const stock = stockLine("stock place-stock");
+    const radio = h("input", { type: "radio", name: "place", value: id, checked: id === "", onchange: () => { say(chosen, name); choose(id); } });
+    // A finger has chosen, and the button is near again; arrow keys only pass by.
+    const onclick = (event) => { if (event.detail > 0) setTimeout(() => { node.open = false; node.firstChild.focus(); }); };
+    group.append(h("label", { class: "place", onclick }, radio,
+      h("span", { class: "place-name" }, h("span", {}, name), h("span", { class: "muted" }, hint)), stock.node));
+    rows.set(id, { radio, stock });
+    return rows.get(id);
+  }
+  row("", t("anywhere"), t("anywhereHint"));
+  return {
+    node,
+    select(id) { rows.get(id).radio.click(); },
+    /** One place, as an event tells it. */
+    told(place) { rows.get(place.location)?.stock.show(place, true); },
+    show(total, locations, isLive) {
+      rows.get("").stock.show(total, isLive);
+      for (const place of locations) {
+        const one = rows.get(place.location) ?? row(place.location, nameOf(place), t(place.kind === "WAREHOUSE" ? "warehouse" : "store"));
+        one.stock.show(place, isLive);
+      }
+    },
+  };
+}
+
+/** The day that a `restock` attribute names; one that has passed promises nothing. */
+function comingDay(text) {
+  // Clocks may skip the first or the last hour of a day, but never noon.
+  const noon = new Date(`${text}T12:00:00`);
+  return /^\d{4}-\d\d-\d\d$/.test(text) && noon >= new Date().setHours(0, 0, 0, 0) ? calendarDay(noon) : null;
+}
+
+/** Where there is some, and where and when there will be. `isOffline`: the chosen shelf is in a store that is offline. */
+export function prospects(item, locations, isOffline, select) {
+  const coming = locations.filter((place) => place.incoming).slice(0, NAMED).map((place) => t("onItsWayTo", { place: nameOf(place) }));
+  const day = comingDay(item.attributes?.restock);
+  if (day) coming.push(t("expected", { day }));
+  return h("div", { class: "prospects" },
+    (isOffline ? [t("offlineHint")] : coming.length ? coming : [t("notExpected")]).map((text) => h("p", {}, text)),
+    locations.filter((place) => reservable(place) > 0).slice(0, NAMED).map((place) => (
+      h("button", { type: "button", class: "button", onclick: () => select(place.location) }, t("takeFrom", { place: nameOf(place) })))));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "problem.js",
+text: ##"""
+// What went wrong, in the reader's words, and what can be done about it.
+import { h } from "./dom.js";
+import { t } from "./text.js";
+
+const KNOWN = new Set([
+  "INSUFFICIENT_STOCK", "ITEM_NOT_FOUND", "ITEM_ARCHIVED", "LOCATION_NOT_FOUND", "LOCATION_CLOSED", "RESERVATION_EXPIRED",
+  "RESERVATION_CLOSED", "RESERVATION_NOT_FOUND", "MAX_TTL_REACHED", "HOLD_QUOTA_EXCEEDED", "TOO_MANY_HOLDS", "NO_LEADER",
+  "OVERLOADED", "OUTCOME_UNKNOWN", "UNREACHABLE", "UNAUTHENTICATED", "ROLE",
+]);
+
+/**
+ * A panel about a failure; `retry` and `takeLeft` become buttons where they help.
+ *
+ * `added` units were asked for beside what the cart has; `seemedThere`: the page showed that many.
+ */
+export function problem(failure, { titleOf, retry = null, takeLeft = null, added = 0, seemedThere = false }) {
+  const short = failure.reason === "INSUFFICIENT_STOCK" ? failure.problem.lines ?? [] : [];
+  const lines = short.map((line) => {
+    const title = titleOf(line.sku);
+    if (line.unreachable) {
+      return h("li", {}, t("unreachableUnits", { title, count: line.unreachable }),
+        line.available > 0 && ` ${t("unreachableRest", { count: line.available, asked: line.requested })}`);
+    }
+    return h("li", {}, line.available > 0
+      ? t("insufficientSome", { title, count: line.available, asked: line.requested })
+      : t("insufficientNone", { title }));
+  });
+  const title = short.some((line) => line.unreachable) ? t("storeUnreachable")
+    : short.length && seemedThere ? t("someoneFaster")
+    : short.some((line) => line.available > 0) ? t("notThatMany")
+    // The nodes are in the middle of an upgrade.
+    : failure.problem.violations?.[0].field === "command" ? t("notYet")
+    : KNOWN.has(failure.reason) ? t(failure.reason) : t("OTHER", { detail: failure.message });
+  const left = short.length === 1 ? added - (short[0].requested - short[0].available) : 0;
+  return h("div", { class: "problem", role: "alert", "data-reason": failure.reason },
+    h("p", { class: "problem-title" }, title),
+    lines.length ? h("ul", {}, lines) : null,
+    left > 0 && takeLeft ? h("button", { type: "button", class: "button", onclick: () => takeLeft(left) }, t(short[0].unreachable ? "takeReachable" : "takeLeft", { count: left })) : null,
+    retry ? h("button", { type: "button", class: "button", onclick: retry }, t("tryAgain")) : null);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "product.js",
+text: ##"""
+// One product: its picture, price and details, where it is, and a hold on it.
+import { get, including, segment } from "./api.js";
+import { cart } from "./cart.js";
+import { stockLine } from "./catalogue.js";
+import { announce, glow, h, say } from "./dom.js";
+import { certify, earliest, showFreshness } from "./freshness.js";
+import { hasPicture, picture } from "./picture.js";
+import { locationsOf, picker, prospects } from "./places.js";
+import { problem } from "./problem.js";
+import { entitle } from "./settings.js";
+import { availability, gathered, reservable, shelf, watch, withReservable } from "./stock.js";
+import { money, t } from "./text.js";
+
+const QUANTITY_MAX = 99;
+/** How often the shops are listed again. The stream doesn't cover a shop that gets the product for the first time. */
+const RELIST_EVERY = 15_000;
+
+/** A number with a step down and a step up beside it. */
+export function stepper(value, most, changed, label = t("quantity")) {
+  const input = h("input", {
+    type: "number", class: "stepper-value number", inputmode: "numeric", min: 1, max: most, value, "aria-label": label,
+    onchange: () => set(Number(input.value)),
+  });
+  function set(next) {
+    const quantity = Math.min(Math.max(Math.round(next) || 1, 1), most);
+    input.value = quantity;
+    changed(quantity);
+  }
+  const step = (by, sign, name) => h("button", {
+    type: "button", class: "stepper-step", "aria-label": name, onclick: () => set(Number(input.value) + by),
+  }, sign);
+  return { node: h("div", { class: "stepper" }, step(-1, "−", t("less")), input, step(1, "+", t("moreOne"))), set, get value() { return Number(input.value); } };
+}
+
+/** Shows a product in `root`; returns what ends it. */
+export function product(root, sku) {
+  let stop = () => {};
+  let isGone = false;
+  let retry = null;
+  let listener = null;
+  /** Of the last event: an answer from before it, out of a cache, would bring back what was sold. */
+  let position = 0;
+  /** The last event of each place. */
+  const events = new Map();
+  const heading = h("h1", { class: "product-title" }, t("loading"));
+  const body = h("div", { class: "product" }, heading);
+  root.replaceChildren(h("p", { class: "trail" }, h("a", { href: "/" }, "← ", t("back"))), body);
+  const view = { title: sku, heading, end() { isGone = true; clearTimeout(retry); clearInterval(listener); stop(); } };
+
+  /** All at once, so that nothing jumps when a part comes later. Places that the stream keeps up to date may be given. */
+  async function look(kept) {
+    const [item, total, places] = await Promise.all([
+      get(including(position, `/v1/items/${segment(sku)}`)), availability([sku], position),
+      kept ?? locationsOf(sku, position)]);
+    if (!kept) certify(earliest([item.stamp, total.stamp, places.stamp]));
+    const newest = (place) => {
+      const event = events.get(place.location);
+      return event?.position > places.stamp.position ? { ...place, ...event } : place;
+    };
+    const locations = places.locations.map(newest);
+    return { item: item.data, entry: withReservable(total.found.get(sku), locations), locations, places };
+  }
+
+  async function load() {
+    try {
+      const found = await look();
+      if (!isGone) show(found);
+    } catch (failure) {
+      if (isGone) return;
+      if (failure.status === 404 || failure.status === 400) return missing();
+      // Whoever signs in begins the page anew.
+      const isStranger = failure.status === 401;
+      say(heading, t(isStranger ? "signIn" : "failed"));
+      heading.nextSibling?.remove();
+      heading.after(h("p", { class: "muted" }, t(isStranger ? "signInHint" : "failedHint")));
+      showFreshness(!isStranger);
+      if (!isStranger) retry = setTimeout(load, 2000);
+    }
+  }
+
+  function missing() {
+    showFreshness(false);
+    root.replaceChildren(h("div", { class: "empty" }, h("h1", {}, t("notFoundTitle")), h("p", {}, t("notFoundHint")),
+      h("a", { class: "button", href: "/" }, t("back"))));
+  }
+
+  function show(first) {
+    const { item } = first;
+    showFreshness(true);
+    const price = h("p", { class: "product-price number" });
+    const order = orderForm(item);
+    const facts = [[t("skuLabel"), item.sku], ...Object.entries(item.attributes ?? {}).filter(([name]) => name !== "restock")];
+    // The heading stays where it is: taken out it would lose the focus.
+    heading.nextSibling?.remove();
+    heading.after(h("div", { class: "product-body" }, price, order.node), h("section", { class: "facts", "aria-label": t("details") },
+      h("dl", {}, facts.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]))));
+    if (hasPicture(item)) heading.after(picture(item));
+
+    function draw(found, isLive) {
+      if (isGone) return;
+      say(heading, found.item.title || sku);
+      entitle(heading.textContent);
+      const text = money(found.item.price) || t("noPrice");
+      if (isLive && text !== price.textContent) glow(price);
+      say(price, text);
+      order.show(found, isLive);
+    }
+    draw(first, false);
+    // What is nowhere in an event, such as the sum over all places, is asked for; a rush makes few questions.
+    // The places are kept unless they are wished for: else each sale costs a chain's whole list for everybody who looks.
+    let { places } = first;
+    let [wishes, granted] = [0, 0];
+    const refresh = gathered(async () => {
+      const wish = wishes;
+      const found = await look(wish === granted ? places : null);
+      [places, granted] = [found.places, wish];
+      draw(found, true);
+    }, 300);
+    const ask = () => { wishes += 1; refresh(); };
+    const told = (kind, data) => {
+      position = Math.max(position, data.position);
+      if (kind !== "availability" || !data.location) return ask();
+      events.set(data.location, data);
+      order.told(data);
+      // Only the list says what is on its way to an empty shelf.
+      return data.available > 0 ? refresh() : ask();
+    };
+    listener = setInterval(() => { if (!document.hidden) ask(); }, RELIST_EVERY);
+    // By places, since a sum that is capped doesn't move with each of them.
+    stop = watch([sku], { told, ask }, first.locations.map((place) => place.location));
+  }
+
+  load();
+  return view;
+}
+
+function orderForm(item) {
+  let place = "";
+  let known = null;
+  let isHolding = false;
+  /** Held by the reader since the stock was last told: that is nobody who was faster. */
+  let taken = 0;
+  const where = picker((id) => { place = id; draw(); });
+  const stock = stockLine("stock product-stock");
+  const quantity = stepper(1, QUANTITY_MAX, () => {});
+  const result = h("div", { class: "result", role: "status" });
+  const button = h("button", { type: "submit", class: "button primary wide" });
+  let note = h("p");
+  const chosen = () => (place ? known.locations.find((one) => one.location === place) : known.entry);
+
+  function draw(isLive = false) {
+    const { kind, key } = shelf(chosen());
+    const isOffline = kind === "offline";
+    stock.show(chosen(), isLive);
+    // Not `disabled`, which would drop the focus of whoever has just taken the last one.
+    button.setAttribute("aria-disabled", String(isHolding || isOffline || kind === "out"));
+    say(button, t(isHolding ? "holding" : isOffline ? "cannotReserve" : kind !== "out" ? "hold" : place ? "outOfStockHere" : key));
+    const next = isOffline || key === "outOfStock"
+      ? prospects(known.item, known.locations, isOffline, (id) => { where.select(id); button.focus(); })
+      : h("p", { class: "muted small" }, kind !== "out" && t("holdNote"));
+    if (next.textContent !== note.textContent) { note.replaceWith(next); note = next; }
+  }
+
+  async function hold(amount, isRepeated = false) {
+    const seemedThere = chosen() && reservable(chosen()) - taken >= amount;
+    isHolding = true;
+    draw();
+    result.replaceChildren();
+    try {
+      await cart.add(item.sku, amount, place || undefined, isRepeated);
+      taken += amount;
+      result.replaceChildren(h("p", { class: "held-note" }, h("span", {}, t("held", { count: amount })), " ",
+        h("a", { href: "/cart" }, t("toCart"))));
+    } catch (failure) {
+      result.replaceChildren(problem(failure, {
+        titleOf: (sku) => (sku === item.sku && item.title) || sku, added: amount, seemedThere,
+        retry: failure.isUncertain ? () => hold(amount, true) : null,
+        takeLeft: (left) => { quantity.set(left); hold(left); },
+      }));
+    } finally {
+      result.firstChild?.scrollIntoView({ block: "nearest" });
+      isHolding = false;
+      draw();
+    }
+  }
+
+  const node = h("form", { class: "order", onsubmit: (event) => {
+    event.preventDefault();
+    if (button.getAttribute("aria-disabled") !== "true") hold(quantity.value);
+  } }, h("div", { class: "order-row" }, quantity.node, button), result, stock.node, note, where.node);
+
+  return { node, told: where.told, show(found, isLive) {
+    where.show(found.entry, found.locations, isLive);
+    const { key, values } = shelf(found.entry);
+    if (isLive && JSON.stringify(shelf(found.entry)) !== JSON.stringify(shelf(known.entry))) {
+      announce(t("changedTo", { title: item.title || item.sku, stock: t(key, values) }));
+    }
+    known = found;
+    taken = 0;
+    draw(isLive);
+  } };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "settings.js",
+text: ##"""
+// The shop's settings, with what holds where it says nothing.
+import { brand } from "./brand.js";
+import { words } from "./words.js";
+
+export const settings = { name: "Estoque", imageHosts: [], category: "category", filters: null, delivery: true, paymentUrl: null, ...brand };
+
+for (const [language, texts] of Object.entries(brand.texts ?? {})) Object.assign(words[language], texts);
+
+export function entitle(title) { document.title = title ? `${title} · ${settings.name}` : settings.name; }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "signin.js",
+text: ##"""
+// Signing in where a node wants to know who asks: the token goes into a cookie that no script can read.
+import { h, say } from "./dom.js";
+import { t } from "./text.js";
+
+/** Only that somebody has signed in here, so that the page can offer to sign out. */
+const MARK = "estoque-signed-in";
+let dialog = null;
+/** The reader went on without: a page that asks its node again and again must not ask them each time. */
+let isDeclined = false;
+
+function isMarked() {
+  try { return localStorage.getItem(MARK) === "yes"; } catch { return false; }
+}
+
+function mark(isIn) {
+  // Without storage there is only no button to sign out; the cookie ends with the browser.
+  try { if (isIn) localStorage.setItem(MARK, "yes"); else localStorage.removeItem(MARK); } catch { /* as above */ }
+}
+
+/** The status of the answer; 0 without one. */
+async function send(token) {
+  try {
+    const response = await fetch("/v1/session", {
+      method: "POST", credentials: "same-origin", headers: { "content-type": "application/json" },
+      body: JSON.stringify({ token }), signal: AbortSignal.timeout(4000),
+    });
+    return response.status;
+  } catch {
+    return 0;
+  }
+}
+
+/** Puts the way in, or out, into the page's head. */
+function offer(key, onclick) {
+  document.querySelector(".signout")?.remove();
+  document.querySelector(".bar-inner")?.append(h("button", { type: "button", class: "signout", "data-text": key, onclick }, t(key)));
+}
+
+/** Asks for a token, once at a time; the page begins anew with it. After a no, only what the reader does asks again. */
+export function signIn({ isWanted = false } = {}) {
+  if (dialog || (isDeclined && !isWanted)) return;
+  const complaint = h("p", { class: "signin-complaint", role: "alert" });
+  const field = h("input", { type: "password", name: "token", required: true, autocomplete: "current-password", "aria-label": t("token") });
+  const submit = async (event) => {
+    event.preventDefault();
+    say(complaint, "");
+    const status = await send(field.value.trim());
+    if (status === 200) {
+      mark(true);
+      location.reload();
+      return;
+    }
+    say(complaint, t(status === 401 ? "tokenUnknown" : "signInFailed"));
+    field.select();
+  };
+  const decline = () => {
+    dialog.remove();
+    dialog = null;
+    isDeclined = true;
+    offer("signIn", () => signIn({ isWanted: true }));
+  };
+  dialog = h("dialog", { class: "signin", "aria-labelledby": "signin-title", onclose: decline },
+    h("form", { onsubmit: submit },
+      h("h2", { id: "signin-title" }, t("signIn")), h("p", { class: "muted" }, t("signInHint")), field, complaint,
+      h("div", { class: "signin-buttons" },
+        h("button", { type: "submit", class: "button primary" }, t("signIn")),
+        h("button", { type: "button", class: "button quiet", onclick: () => dialog.close() }, t("notNow")))));
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
+async function signOut(event) {
+  if (await send("") !== 200) {
+    say(event.target, t("tryAgain"));
+    return;
+  }
+  mark(false);
+  location.reload();
+}
+
+/** A way out for those who came in. */
+export function offerSignOut() {
+  if (isMarked()) offer("signOut", signOut);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "stock.js",
+text: ##"""
+// What is available of some SKUs, and how that changes: by the stream of events, or by asking while there is none.
+import { get, including, moment, segment } from "./api.js";
+import { OLD, certify, earliest } from "./freshness.js";
+import { number, shortDay, t, time } from "./text.js";
+
+/** SKUs in one question; the node takes no more. */
+const BATCH = 100;
+const POLL = 2000;
+/** A stream that vouches for nothing so long is given up; each further one gets twice as long, since all nodes may be old. */
+const PATIENCE = 4000;
+const PATIENCE_MAX = 60_000;
+
+const query = (skus) => skus.map((sku) => `sku=${segment(sku)}`).join("&");
+
+/** The availability of SKUs, by SKU, and its stamp. */
+export async function availability(skus, position) {
+  const found = new Map();
+  const stamps = [];
+  for (let start = 0; start < skus.length; start += BATCH) {
+    const { data, stamp } = await get(including(position, `/v1/availability?${query(skus.slice(start, start + BATCH))}`));
+    for (const entry of data.items) found.set(entry.sku, entry);
+    stamps.push(stamp);
+  }
+  return { found, stamp: earliest(stamps) };
+}
+
+/** Bytes of a question that a node reads; SKUs are short, so it is some hundred of them. */
+const QUERY_MAX = 14000;
+
+/** Whether so many SKUs can be watched at once. */
+export const canWatch = (skus) => query(skus).length <= QUERY_MAX;
+
+/**
+ * Watches SKUs, at some places or over all of them, until the function that it returns is called.
+ *
+ * `told(kind, data)` gets each event: the whole state of its key, so one that comes twice does no harm. `ask()` is
+ * called when events may be missing, and again and again while there is no stream.
+ */
+export function watch(skus, { told, ask }, locations = []) {
+  const path = `/v1/changes?mode=latest&${query(skus)}${locations.map((id) => `&location=${segment(id)}`).join("")}`;
+  let stream = null;
+  let poll = null;
+  let retry = null;
+  let patience = PATIENCE;
+
+  const startPolling = () => { poll ??= setInterval(ask, POLL); };
+  const stopPolling = () => { clearInterval(poll); poll = null; };
+
+  /** Another connection may lead to another node. Pages that lost theirs together don't come back together. */
+  function replaceAfter(milliseconds) {
+    clearTimeout(retry);
+    retry = setTimeout(() => {
+      patience = Math.min(2 * patience, PATIENCE_MAX);
+      connect();
+    }, milliseconds + Math.random() * POLL);
+  }
+
+  function connect() {
+    stream?.close();
+    if (document.hidden) return;
+    // Until the stream's first word it isn't known whether there is one.
+    startPolling();
+    // No question has room for all shops of a large chain.
+    if (path.length > QUERY_MAX) return;
+    replaceAfter(patience);
+    stream = new EventSource(path);
+    stream.addEventListener("bookmark", (event) => {
+      const { stalenessMs, node, position } = JSON.parse(event.data);
+      // The stream flows: asking on would only be a load.
+      stopPolling();
+      certify({ staleness: stalenessMs ?? null, node, position, at: moment() });
+      if ((stalenessMs ?? Infinity) > OLD) return;
+      patience = PATIENCE;
+      replaceAfter(patience);
+    });
+    for (const kind of ["availability", "price", "item"]) {
+      stream.addEventListener(kind, (event) => told(kind, JSON.parse(event.data)));
+    }
+    stream.addEventListener("reset", ask);
+    stream.addEventListener("error", () => {
+      startPolling();
+      // The browser comes back by itself after a lost connection, but not after a refusal.
+      if (stream.readyState === EventSource.CLOSED) replaceAfter(POLL);
+    });
+  }
+
+  function disconnect() {
+    stopPolling();
+    clearTimeout(retry);
+    stream?.close();
+  }
+
+  // A page that nobody sees holds no connection: browsers have few for each server, and nodes have others to serve.
+  function seen() {
+    if (document.hidden) return disconnect();
+    connect();
+    ask();
+  }
+
+  connect();
+  document.addEventListener("visibilitychange", seen);
+  return () => {
+    disconnect();
+    document.removeEventListener("visibilitychange", seen);
+  };
+}
+
+/** Gathers calls that come in a rush into one, and never runs two at once. */
+export function gathered(work, pause = 120) {
+  let timer = null;
+  let isRunning = false;
+  async function run() {
+    timer = null;
+    if (isRunning) { timer = setTimeout(run, pause); return; }
+    isRunning = true;
+    try { await work(); } catch { /* the age of what is shown tells the reader */ } finally { isRunning = false; }
+  }
+  return () => { timer ??= setTimeout(run, pause); };
+}
+
+/** The units that a customer can reserve now. A total over all shops needs `withReservable` first. */
+export const reservable = (entry) => entry.reservable ?? (entry.connected === false ? entry.guaranteed : entry.available);
+
+/** Whether a total over all shops may include units that can't be reserved. */
+export const needsLocations = (total) => total?.connected === false && total.guaranteed < total.available;
+
+/**
+ * Adds to a total over all shops how many of its units can be reserved.
+ *
+ * The total's own `guaranteed` is too low for that: it leaves out the allotments of the stores that are still connected.
+ */
+export function withReservable(total, locations) {
+  if (!needsLocations(total)) return total;
+  return { ...total, reservable: Math.min(total.available, locations.reduce((sum, place) => sum + reservable(place), 0)) };
+}
+
+/** The time up to which a store's sales are known: "at 14:05", with the day if that isn't today. */
+export function knownAt({ knownThrough }) {
+  if (!knownThrough) return t("atLastReport");
+  const date = new Date(knownThrough);
+  return t(date.toDateString() === new Date().toDateString() ? "atTime" : "onDayAtTime", { day: shortDay(date), time: time(date) });
+}
+
+/** The words and the kind for an offline store's shelf. The kind is "offline" if none of it can be reserved. */
+function offlineShelf(entry) {
+  const count = reservable(entry);
+  const units = entry.availableCapped ? t("orMore", { count: entry.available }) : number(entry.available);
+  // A shop's own texts for the `notReporting` keys may use `{time}`.
+  const values = { units, count, when: knownAt(entry), time: entry.knownThrough && time(new Date(entry.knownThrough)) };
+  if (count === 0) return { kind: "offline", key: entry.available > 0 ? "offlineNone" : "offlineEmpty", values };
+  return { kind: "partly", key: entry.availableCapped && count === entry.available ? "notReportingMany" : "notReporting", values };
+}
+
+/** The words and the kind of a status. */
+export function shelf(entry) {
+  if (!entry) return { kind: "unknown", key: "stockUnknown", values: {} };
+  // An offline store changes nothing about a total whose units can all be reserved.
+  const isOffline = entry.connected === false && (entry.location || reservable(entry) < entry.available);
+  if (isOffline && ["IN_STOCK", "LOW_STOCK", "OUT_OF_STOCK"].includes(entry.status)) return offlineShelf(entry);
+  const values = { count: entry.available };
+  switch (entry.status) {
+    case "IN_STOCK": return { kind: "in", key: entry.availableCapped ? "inStockMany" : "inStock", values };
+    case "LOW_STOCK": return { kind: "low", key: "lowStock", values };
+    case "BACKORDER": return { kind: "back", key: "backorder", values };
+    case "OUT_OF_STOCK": return { kind: "out", key: "outOfStock", values };
+    default: return { kind: "out", key: "notSold", values };
+  }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "store.css",
+text: ##"""
+/* The storefront. */
+/* The foot is out of sight until the page has come, so that it doesn't jump. */
+main { flex: 1 0 auto; min-height: calc(100vh - 4rem); }
+html { scroll-padding-bottom: 5rem; }
+.bar-inner { flex-wrap: nowrap; }
+.cart-link, .signout { flex: none; }
+.narrow { max-width: 48rem; margin: 0 auto; }
+.brand img { width: auto; max-width: 8rem; object-fit: contain; }
+.search { position: relative; flex: 1 0 8rem; max-width: 34rem; }
+.search input { width: 100%; min-height: 44px; padding: .5rem 2.6rem; border: 1px solid var(--field); border-radius: 999px; background: var(--paper); }
+.search input::placeholder { color: var(--muted); opacity: 1; }
+.search input::-webkit-search-cancel-button { cursor: pointer; }
+.search input:focus-visible { outline-offset: 0; border-radius: 999px; }
+.search-glass { position: absolute; left: .95rem; top: 50%; width: 18px; height: 18px; margin-top: -9px; fill: none; stroke: var(--muted); stroke-width: 1.8; stroke-linecap: round; pointer-events: none; }
+.search-key { position: absolute; right: .8rem; top: 50%; transform: translateY(-50%); font: .8rem/1.5 var(--mono); color: var(--muted); border: 1px solid var(--line); border-radius: 5px; padding: 0 .45rem; pointer-events: none; }
+.search:focus-within .search-key, .search input:not(:placeholder-shown) ~ .search-key { visibility: hidden; }
+.bar .language { margin-left: auto; }
+.cart-link { display: inline-flex; align-items: center; gap: .5rem; min-height: 44px; padding: 0 1.1rem; border-radius: 999px; border: 1px solid var(--field); font-weight: 600; color: var(--ink); text-decoration: none; background: var(--surface); }
+.cart-basket { width: 18px; height: 18px; fill: none; stroke: currentcolor; stroke-width: 1.6; stroke-linejoin: round; stroke-linecap: round; }
+.cart-link:hover { background: var(--raised); }
+.cart-time { font: 600 .85rem/1.6 var(--sans); font-variant-numeric: tabular-nums; background: var(--accent); color: var(--accent-ink); border-radius: 999px; padding: 0 .6rem; margin-right: -.5rem; }
+.cart-count:not(:empty)::after { content: " · "; white-space: pre; }
+.cart-link[data-phase="expired"] .cart-time { background: var(--warn); color: var(--paper); }
+
+.certificate { background: var(--paper); font-size: .875rem; }
+.foot { padding-bottom: .5rem; }
+.certificate-inner { max-width: 76rem; margin: 0 auto; padding: .45rem clamp(1rem, 4vw, 2.5rem); display: flex; gap: .1rem .6rem; align-items: baseline; flex-wrap: wrap; min-height: 2.2rem; color: var(--muted); font-variant-numeric: tabular-nums; }
+.certificate-dot { width: .6rem; height: .6rem; border-radius: 50%; background: var(--good); align-self: center; flex: none; }
+.certificate:not([data-state="fresh"]) .certificate-dot { background: none; border: 2px solid var(--muted); }
+.certificate[data-state="old"] { position: sticky; bottom: 0; z-index: 5; background: var(--warn-soft); border-top: 1px solid var(--warn); }
+.certificate[data-state="old"] .certificate-inner { color: var(--ink); padding-block: .75rem; }
+.certificate[data-state="old"] #certificate-text { font-weight: 600; flex: 1 1 12rem; }
+.certificate[data-state="old"] .certificate-dot { border-color: var(--warn); border-radius: 2px; transform: rotate(45deg); }
+
+.shelf-head { margin: .25rem 0 1rem; }
+.shelf-count { min-height: 1.55em; margin-top: .25rem; }
+.filters { margin-bottom: 1.25rem; }
+.filters summary { width: fit-content; padding: .6rem 0; color: var(--accent); font-weight: 600; cursor: pointer; }
+.filter-fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(10rem, 40vw), 1fr)); gap: .75rem; align-items: end; }
+.chips { position: relative; display: flex; flex-wrap: wrap; gap: .5rem; }
+.chip { flex: none; padding: .5rem 1rem; border: 1px solid var(--field); border-radius: 999px; color: var(--ink); background: var(--surface); text-decoration: none; }
+.chip[aria-current] { background: var(--accent); border-color: var(--accent); color: var(--accent-ink); }
+.field { display: grid; gap: .25rem; min-width: 0; }
+.field label { font-size: .875rem; color: var(--muted); }
+.field label::first-letter { text-transform: uppercase; }
+.field select, .field input { width: 100%; min-width: 0; min-height: 44px; padding: 0 .6rem; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); text-overflow: ellipsis; }
+.shelf-title { font-size: clamp(1.6rem, 1.1rem + 2.2vw, 2.4rem); }
+.shelf { list-style: none; margin: 0; padding: 0; display: grid; grid-template-columns: repeat(auto-fill, minmax(min(13.5rem, 40vw), 1fr)); gap: clamp(1.25rem, 2.5vw, 2.25rem) clamp(.9rem, 2vw, 1.75rem); }
+.card { display: flex; min-width: 0; }
+.card-link { display: flex; flex-direction: column; width: 100%; color: inherit; text-decoration: none; border-radius: 12px; }
+.picture { position: relative; display: grid; place-items: center; aspect-ratio: 1; border-radius: 10px; overflow: hidden; background: var(--raised); }
+.picture img { position: absolute; width: 100%; height: 100%; object-fit: contain; }
+.initial { font: 600 1.35rem/1 var(--serif); color: var(--muted); text-transform: uppercase; }
+.card .picture { margin-bottom: .8rem; }
+.compact { grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr)); gap: 0 2rem; }
+.compact .card { border-top: 1px solid var(--line); }
+.compact .card-link { display: grid; grid-template-columns: 3rem auto minmax(0, 1fr); gap: 0 .75rem; align-content: start; align-items: baseline; padding: .75rem 0; }
+.compact .picture { grid-row: span 2; align-self: start; margin: 0; }
+.compact .card-title { grid-column: span 2; margin: 0; text-wrap: wrap; overflow-wrap: anywhere; }
+.compact .card .stock { margin: 0; padding: 0; align-self: center; font-size: .8125rem; }
+.card-title { font: 500 1rem/1.35 var(--sans); letter-spacing: 0; margin-bottom: .25rem; }
+.card-link:hover .card-title { text-decoration: underline; text-decoration-thickness: .06em; text-underline-offset: .2em; }
+.price { font-weight: 650; }
+.card .stock { margin-top: auto; padding-top: .3rem; }
+.stock { display: inline-flex; align-items: center; gap: .5rem; font-size: .9rem; color: var(--muted); border-radius: 6px; align-self: flex-start; }
+.stock-mark { width: .55rem; height: .55rem; border-radius: 50%; flex: none; background: var(--good); }
+.stock[data-kind="in"] { color: var(--good); }
+.stock[data-kind="low"] { color: var(--warn); font-weight: 600; }
+.stock[data-kind="low"] .stock-mark { background: linear-gradient(var(--warn) 0 0) bottom / 100% 50% no-repeat; border: 1.5px solid var(--warn); }
+.stock[data-kind="out"] .stock-mark { background: none; border: 1.5px solid var(--muted); }
+.stock:is([data-kind="offline"], [data-kind="partly"]) { color: var(--warn); }
+.stock:is([data-kind="offline"], [data-kind="partly"]) .stock-mark { background: none; border: 1.5px dashed var(--warn); }
+.stock[data-kind="back"] .stock-mark { background: var(--muted); border-radius: 1px; transform: rotate(45deg); }
+.stock[data-kind="unknown"] .stock-mark { background: var(--line); }
+/* What can't be confirmed doesn't look confirmed. */
+main:has(~ .certificate[data-state="old"]) .stock { color: var(--muted); font-style: italic; font-weight: 400; }
+main:has(~ .certificate[data-state="old"]) .stock-mark { background: none; border: 1.5px dashed var(--muted); }
+.shelf-more { text-align: center; margin-top: 2.5rem; }
+
+.trail { margin: -.75rem 0 .25rem; }
+.trail a { display: inline-block; padding: .6rem 0; text-decoration: none; font-weight: 500; }
+.trail a:hover { text-decoration: underline; }
+.product { display: grid; grid-template-columns: minmax(0, 1fr); gap: .75rem 3rem; align-items: start; }
+.product > .picture { width: 100%; max-height: 26vh; }
+.product-title { font-size: clamp(1.5rem, 1rem + 2.2vw, 2.6rem); }
+.product-price { font-size: 1.35rem; font-weight: 600; margin: 0 0 .75rem; border-radius: 6px; display: inline-block; }
+.picker { border: 1px solid var(--field); border-radius: 12px; background: var(--surface); }
+.picker summary { padding: .75rem 1rem; cursor: pointer; }
+.picker:not([open]) .places { display: none; }
+.picker strong { margin-left: .35rem; }
+.places { border-top: 1px solid var(--line); border-radius: 0 0 12px 12px; max-height: 24rem; overflow-y: auto; }
+.prospects { display: grid; gap: .5rem; justify-items: start; padding: .9rem 1.1rem; border-radius: 10px; background: var(--raised); }
+.product-stock { justify-self: start; }
+.place { display: flex; align-items: center; gap: .3rem .8rem; padding: .75rem 1rem; min-height: 56px; cursor: pointer; flex-wrap: wrap; }
+.place + .place { border-top: 1px solid var(--line); }
+.place:hover { background: var(--raised); }
+.place:has(:checked) { background: var(--accent-soft); }
+.place:focus-within { outline: 3px solid var(--accent); outline-offset: -3px; border-radius: 12px; }
+.place input { width: 1.15rem; height: 1.15rem; accent-color: var(--accent); margin: 0; flex: none; outline: none; }
+.place-name { display: flex; flex-direction: column; line-height: 1.3; flex: 1 1 8rem; }
+.place-name .muted, .small { font-size: .875rem; }
+.place-stock { align-self: center; padding: .1rem .3rem; }
+.place-stock:is([data-kind="offline"], [data-kind="partly"]) { flex-basis: 100%; padding-left: 1.95rem; }
+.order { display: grid; gap: .75rem; }
+.order-row { display: flex; gap: .75rem; flex-wrap: wrap; }
+.wide { flex: 1 1 14rem; }
+.stepper { display: inline-flex; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); overflow: hidden; }
+.stepper:focus-within { outline: 3px solid var(--accent); outline-offset: 2px; }
+.stepper-step { width: 44px; min-height: 44px; border: 0; background: none; font-size: 1.2rem; cursor: pointer; }
+.stepper-step:hover { background: var(--raised); }
+.stepper-step:focus-visible { background: var(--accent-soft); outline: none; }
+.stepper-value { width: 3.2rem; border: 0; text-align: center; background: none; appearance: textfield; -moz-appearance: textfield; outline: none; }
+.stepper-value::-webkit-inner-spin-button { appearance: none; }
+/* Nothing yet: it takes no room, and is there for screen readers. */
+.order .result:empty { margin-top: -.75rem; }
+.narrow .problem { margin-top: 1rem; }
+.held-note { background: var(--accent-soft); border-radius: 10px; padding: .9rem 1.1rem; }
+.held-note a { white-space: nowrap; font-weight: 600; }
+.problem { background: var(--bad-soft); border: 1px solid var(--bad); border-radius: 10px; padding: .9rem 1.1rem; }
+.problem-title { font-weight: 600; color: var(--bad); }
+.problem ul { margin: .4rem 0 0; padding-left: 1.1rem; }
+.problem .button { margin-top: .8rem; }
+.facts { margin-top: .75rem; border-top: 1px solid var(--line); padding-top: 1.25rem; }
+.facts dl { display: grid; grid-template-columns: minmax(7rem, auto) 1fr; gap: .45rem 1.5rem; margin: 0; font-size: .95rem; }
+.facts dt { color: var(--muted); }
+.facts dt::first-letter { text-transform: uppercase; }
+.facts dd { margin: 0; overflow-wrap: anywhere; }
+
+.timer { display: grid; gap: .9rem; margin: 1.25rem 0 .75rem; justify-items: start; }
+.timer-value { font: 600 1.6rem/1 var(--serif); font-variant-numeric: tabular-nums lining-nums; margin-left: .2rem; }
+.timer-bar { width: 100%; height: 6px; border-radius: 3px; background: var(--raised); overflow: hidden; }
+.timer-bar span { display: block; height: 100%; background: var(--accent); border-radius: 3px; }
+.timer.low .timer-value { color: var(--warn); }
+.timer.low .timer-bar span { background: var(--warn); }
+.lines { list-style: none; margin: 0; padding: 0; }
+.line { display: grid; grid-template-columns: 3.5rem minmax(0, 1fr); gap: .75rem 1rem; align-items: center; padding: 1.1rem 0; border-bottom: 1px solid var(--line); }
+.line-title { display: inline-block; padding: .15rem 0; color: inherit; font-weight: 600; text-decoration: none; }
+.line-title:hover { text-decoration: underline; }
+.line-amounts { grid-column: 1 / -1; display: flex; align-items: center; gap: .75rem; flex-wrap: wrap; }
+.line-price { margin-left: auto; font-weight: 600; min-width: 5rem; text-align: right; }
+.line-amount { color: var(--muted); }
+.total { display: flex; justify-content: space-between; align-items: baseline; padding: 1.1rem 0; font-size: 1.1rem; }
+.total strong { font-size: 1.4rem; }
+.actions { display: flex; flex-wrap: wrap; justify-content: flex-end; gap: .75rem; margin-top: .5rem; }
+.actions.start { justify-content: flex-start; margin-top: 1.1rem; }
+.checkout { display: grid; gap: 1rem; margin-top: 1.25rem; scroll-margin-top: 1rem; }
+.narrow:has(.checkout:not([hidden])) :is(.check-out, .orders) { display: none; }
+.ways { border: 1px solid var(--field); border-radius: 12px; overflow: hidden; }
+.orders { margin-top: 2rem; }
+.done p + p { margin-top: .5rem; }
+.notice { background: var(--warn-soft); border-color: var(--warn); margin: 1.25rem 0; }
+.offline-notice:not(:empty) { display: grid; gap: .25rem; padding: .9rem 1.1rem; border: 1px solid var(--warn); border-radius: 10px; background: var(--warn-soft); }
+.offline-notice p:not(:last-child) { font-weight: 600; }
+.narrow > .offline-notice:not(:empty) { margin-top: 1.25rem; }
+.narrow:has(.checkout:not([hidden])) > .offline-notice { display: none; }
+/* An empty notice takes no room, but stays in the page so that screen readers announce its text. */
+.checkout .offline-notice:empty { margin-top: -1rem; }
+.done { background: var(--accent-soft); border-color: var(--accent); margin: 1.25rem 0; }
+.notice h2, .done h2 { font-size: 1.5rem; margin-bottom: .5rem; outline: none; }
+h1:focus { outline: none; }
+[aria-busy="true"] .button { cursor: progress; }
+
+@media (min-width: 48rem) {
+  .timer { grid-template-columns: 1fr auto; align-items: center; }
+  .timer-text { grid-area: 1 / 1; }
+  .timer .button { grid-area: 1 / 2; }
+  .timer-bar { grid-column: 1 / -1; }
+  .product { grid-template-columns: repeat(2, minmax(0, 1fr)); grid-template-rows: auto auto 1fr; }
+  .product-title { grid-column: 1 / -1; margin-bottom: .5rem; }
+  .product > .picture { grid-row: span 2; max-height: 65vh; }
+  .line { grid-template-columns: 3.5rem minmax(0, 1fr) auto; }
+  .line-amounts { grid-column: auto; flex-wrap: nowrap; }
+}
+@media (max-width: 56rem) {
+  .bar-inner { gap: .5rem .75rem; }
+  .cart-word, .search-key { display: none; }
+  .search input { padding-right: .75rem; }
+}
+@media (max-width: 40rem) {
+  .chips { flex-wrap: nowrap; overflow-x: auto; margin: -6px -1rem; padding: 6px 1rem; }
+  .brand { flex: 1 1 calc(100% - 7rem); }
+  .bar-inner { flex-wrap: wrap; }
+  .brand span { font-size: 1.2rem; }
+  .cart-link { padding: 0 .85rem; }
+  .place-stock { flex-basis: 100%; padding-left: 1.95rem; }
+  .search { order: 3; flex: 1 1 8rem; max-width: none; }
+  .cart-link { order: 4; }
+  .cart-count { display: none; }
+  .line-amounts { gap: .5rem; }
+  .line-amounts .button { padding-inline: .25rem; font-size: .875rem; }
+  .actions .button { flex: 1 1 auto; }
+}
+@media (prefers-reduced-motion: no-preference) {
+  .changed { animation: changed 2.4s ease-out; }
+  .timer-bar span { transition: inline-size .25s linear; }
+}
+@keyframes changed { 0%, 35% { background: var(--accent-soft); box-shadow: 0 0 0 5px var(--accent-soft); } 100% { background: transparent; box-shadow: 0 0 0 5px transparent; } }
+@media (forced-colors: active) {
+  .stock-mark, .certificate-dot { forced-color-adjust: none; }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "store.html",
+text: ##"""
+<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>Estoque</title>
+<link rel="icon" href="/assets/icon.svg">
+<link rel="stylesheet" href="/assets/base.css">
+<link rel="stylesheet" href="/assets/store.css">
+<link rel="stylesheet" href="/assets/brand.css">
+<link rel="modulepreload" href="/assets/dom.js">
+<link rel="modulepreload" href="/assets/text.js">
+<link rel="modulepreload" href="/assets/words.js">
+<link rel="modulepreload" href="/assets/api.js">
+<link rel="modulepreload" href="/assets/signin.js">
+<link rel="modulepreload" href="/assets/freshness.js">
+<link rel="modulepreload" href="/assets/stock.js">
+<link rel="modulepreload" href="/assets/brand.js">
+<link rel="modulepreload" href="/assets/settings.js">
+<link rel="modulepreload" href="/assets/picture.js">
+<link rel="modulepreload" href="/assets/filters.js">
+<link rel="modulepreload" href="/assets/places.js">
+<link rel="modulepreload" href="/assets/lines.js">
+<link rel="modulepreload" href="/assets/problem.js">
+<link rel="modulepreload" href="/assets/cart.js">
+<link rel="modulepreload" href="/assets/catalogue.js">
+<link rel="modulepreload" href="/assets/product.js">
+<link rel="modulepreload" href="/assets/offline.js">
+<link rel="modulepreload" href="/assets/basket.js">
+<link rel="modulepreload" href="/assets/checkout.js">
+<link rel="modulepreload" href="/assets/order.js">
+<script type="module" src="/assets/store.js"></script>
+</head>
+<body>
+<a class="skip" href="#main" data-text="skip">Skip to the content</a>
+<header class="bar">
+  <div class="bar-inner">
+    <a class="brand" href="/"><img src="/assets/icon.svg" alt="" width="26" height="26"><span>Estoque</span></a>
+    <form class="search" role="search" action="/" method="get">
+      <label class="hidden" for="search" data-text="search">Search</label>
+      <svg class="search-glass" viewBox="0 0 20 20" aria-hidden="true"><circle cx="8.5" cy="8.5" r="5.5"/><path d="m13 13 4.5 4.5"/></svg>
+      <input id="search" name="q" type="search" autocomplete="off" spellcheck="false" maxlength="120" enterkeyhint="search" placeholder="Search" data-placeholder="search">
+      <kbd class="search-key" aria-hidden="true">/</kbd>
+    </form>
+    <div class="language" role="group" aria-label="Language" data-label="language">
+      <button type="button" lang="en" data-language="en" aria-pressed="true" aria-label="English">EN</button>
+      <button type="button" lang="pt-BR" data-language="pt-BR" aria-pressed="false" aria-label="Português">PT</button>
+    </div>
+    <a class="cart-link" href="/cart" id="cart-link"><svg class="cart-basket" viewBox="0 0 20 20" aria-hidden="true"><path d="M2.5 8h15l-1.6 8.5H4.1zM6.5 8l2-5M13.5 8l-2-5"/></svg><span class="cart-word" data-text="cart">Cart</span> <span class="cart-time" id="cart-time" hidden><span class="cart-count"></span><span></span></span></a>
+  </div>
+</header>
+<main id="main" tabindex="-1">
+  <noscript><p class="empty">The shelves are drawn by a script from this server, and scripts are switched off. The same data is at <a href="/v1/items">/v1/items</a>.</p></noscript>
+</main>
+<footer class="foot">
+  <p data-text="footer">What is in your cart is held for you.</p>
+</footer>
+<aside class="certificate" id="certificate" aria-label="How fresh the stock is" data-label="freshness">
+  <div class="certificate-inner"><span class="certificate-dot" aria-hidden="true"></span><p id="certificate-text"></p></div>
+</aside>
+<div id="announcer" class="hidden" aria-live="polite" role="status"></div>
+</body>
+</html>
+
+"""##
+        ),
+        EmbeddedFile(
+name: "store.js",
+text: ##"""
+// The storefront: which page is shown, the search, and the way from one to the other.
+import { basket } from "./basket.js";
+import { cart } from "./cart.js";
+import { catalogue } from "./catalogue.js";
+import { say } from "./dom.js";
+import { shelfPath, wanted } from "./filters.js";
+import { startFreshness } from "./freshness.js";
+import { order } from "./order.js";
+import { product } from "./product.js";
+import { entitle } from "./settings.js";
+import { offerSignOut } from "./signin.js";
+import { clock, onLanguage, startLanguage, t } from "./text.js";
+
+const main = document.getElementById("main");
+const search = document.getElementById("search");
+let view = null;
+/** The address of what is shown. */
+let shown = "";
+const address = () => location.pathname + location.search;
+
+/** Shows the page of the address. */
+function show({ focuses = false } = {}) {
+  view?.end();
+  shown = address();
+  const [, kind, name] = location.pathname.match(/^\/(item|order)\/([^/]+)$/) ?? [];
+  if (kind) view = (kind === "item" ? product : order)(main, decoded(name));
+  else if (location.pathname === "/cart") view = basket(main, navigate);
+  else view = catalogue(main, wanted(), navigate);
+  entitle(view.title);
+  if (document.activeElement !== search) search.value = wanted().text;
+  if (focuses) {
+    scrollTo(0, 0);
+    // A screen reader goes on where the new page begins.
+    view.heading.tabIndex = -1;
+    view.heading.focus({ preventScroll: true });
+  }
+}
+
+function decoded(text) {
+  try { return decodeURIComponent(text); } catch { return text; }
+}
+
+// The shelves come too late for the browser to find the place again, so history keeps it for them.
+history.scrollRestoration = "manual";
+function notePlace(key = document.activeElement?.dataset.key) {
+  const place = view.place?.();
+  if (place && address() === shown) history.replaceState({ ...place, key }, "");
+}
+let scrolling = null;
+addEventListener("scroll", () => { clearTimeout(scrolling); scrolling = setTimeout(notePlace, 300); });
+
+/** Goes to a page of this shop without loading it anew. */
+function navigate(path, { replaces = false, focuses = !replaces, state = { isAfterShelves: location.pathname === "/" } } = {}) {
+  if (replaces) history.replaceState(state, "", path);
+  else history.pushState(state, "", path);
+  show({ focuses });
+}
+
+document.addEventListener("click", (event) => {
+  const link = event.target.closest?.("a[href]");
+  if (!link || event.defaultPrevented || event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return;
+  const url = new URL(link.href);
+  if (url.origin !== location.origin || !/^\/($|item\/|order\/|cart$)/.test(url.pathname) || url.hash) return;
+  event.preventDefault();
+  if (link.matches(".trail a") && history.state?.isAfterShelves) return history.back();
+  notePlace(link.dataset.key);
+  navigate(url.pathname + url.search);
+});
+// A leap within the page, such as to its content, is told in the same way, and shows nothing new.
+addEventListener("popstate", () => { if (address() !== shown) show(); });
+
+// The search begins as one types, and each pause is one question.
+let typing = null;
+function find() {
+  clearTimeout(typing);
+  const path = shelfPath({ text: search.value.trim(), sort: wanted().sort });
+  if (address() === path) return;
+  navigate(path, { replaces: location.pathname === "/", focuses: false });
+}
+search.addEventListener("input", () => {
+  clearTimeout(typing);
+  typing = setTimeout(find, 250);
+});
+search.form.addEventListener("submit", (event) => { event.preventDefault(); find(); });
+document.addEventListener("keydown", (event) => {
+  const isTyping = /^(INPUT|TEXTAREA|SELECT)$/.test(document.activeElement?.tagName ?? "");
+  if (event.key === "/" && !isTyping && !event.metaKey && !event.ctrlKey && !event.altKey) {
+    event.preventDefault();
+    search.focus();
+    search.select();
+  } else if (event.key === "ArrowDown" && document.activeElement === search) {
+    const first = main.querySelector(".card-link");
+    if (first) { event.preventDefault(); first.focus(); }
+  } else if (/^Arrow/.test(event.key) && document.activeElement?.matches(".card-link")) {
+    move(event);
+  }
+});
+
+/** Arrow keys go from card to card, by where they are. */
+function move(event) {
+  const links = [...main.querySelectorAll(".card-link")];
+  const here = links.indexOf(document.activeElement);
+  const top = links[here].getBoundingClientRect();
+  const column = links.filter((link) => Math.abs(link.getBoundingClientRect().left - top.left) < 4);
+  const next = {
+    ArrowRight: links[here + 1], ArrowLeft: links[here - 1],
+    ArrowDown: column[column.indexOf(links[here]) + 1], ArrowUp: column[column.indexOf(links[here]) - 1],
+  }[event.key];
+  if (next) { event.preventDefault(); next.focus(); }
+  else if (event.key === "ArrowUp") { event.preventDefault(); search.focus(); }
+}
+
+const cartLink = document.getElementById("cart-link");
+const cartTime = document.getElementById("cart-time");
+const [cartCount, cartClock] = cartTime.children;
+function drawCart() {
+  const isHeld = cart.phase === "held";
+  cartTime.hidden = !isHeld && cart.phase !== "expired";
+  cartLink.dataset.phase = cart.phase;
+  if (isHeld) { say(cartCount, String(cart.count)); say(cartClock, clock(cart.left)); }
+  else if (cart.phase === "expired") { say(cartCount, ""); say(cartClock, "!"); }
+  cartLink.setAttribute("aria-label", isHeld ? `${t("cart")}: ${t("held", { count: cart.count })}`
+    : cart.phase === "expired" ? `${t("cart")}: ${t("expiredTitle")}` : t("cart"));
+}
+cart.addEventListener("change", drawCart);
+setInterval(drawCart, 1000);
+
+onLanguage(() => { drawCart(); show(); });
+startLanguage();
+startFreshness();
+offerSignOut();
+cart.load();
+show();
+
+"""##
+        ),
+        EmbeddedFile(
+name: "text.js",
+text: ##"""
+// The reader's language: words, plurals, money, numbers and times.
+import { words } from "./words.js";
+
+const KEY = "estoque.language";
+const LANGUAGES = ["en", "pt-BR"];
+
+function remembered() {
+  try { return localStorage.getItem(KEY); } catch { return null; }
+}
+
+function preferred() {
+  for (const tag of navigator.languages ?? []) {
+    if (/^pt\b/i.test(tag)) return "pt-BR";
+    if (/^en\b/i.test(tag)) return "en";
+  }
+  return "en";
+}
+
+let language = LANGUAGES.includes(remembered()) ? remembered() : preferred();
+/** English as it is written where the reader is: dates and numbers differ. */
+const english = (navigator.languages ?? []).find((tag) => /^en\b/i.test(tag)) ?? "en";
+const locale = () => (language === "en" ? english : language);
+
+let formats = new Map();
+function format(kind, options) {
+  const key = JSON.stringify([kind.name, options]);
+  if (!formats.has(key)) formats.set(key, new kind(locale(), options));
+  return formats.get(key);
+}
+
+/** The words for a key, with `{name}` filled in; with `count`, the plural that fits. */
+export function t(key, values = {}) {
+  let text = words[language][key];
+  // Nothing is many in both languages, whatever Portuguese's rules for numbers say.
+  if (typeof text === "object") text = text[values.count === 0 ? "other" : format(Intl.PluralRules, {}).select(values.count)] ?? text.other;
+  return text.replace(/\{(\w+)\}/g, (_, name) => {
+    const value = values[name];
+    return typeof value === "number" ? number(value) : String(value ?? "");
+  });
+}
+
+/** Whether there are words for a key: other names are shown as they are. */
+export const named = (key) => (Object.hasOwn(words[language], key) ? t(key) : key);
+
+export const number = (value, options = {}) => format(Intl.NumberFormat, options).format(value);
+
+/** Decimals by ISO 4217 where they aren't two; what browsers know of is what price tags show. */
+const DECIMALS = new Map([
+  [0, "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF"],
+  [3, "BHD IQD JOD KWD LYD OMR TND"],
+  [4, "CLF UYW"],
+].flatMap(([decimals, currencies]) => currencies.split(" ").map((currency) => [currency, decimals])));
+
+/** A price in minor units of its currency. */
+export function money(price, quantity = 1) {
+  if (!price) return "";
+  const { currency } = price;
+  const decimals = DECIMALS.get(currency) ?? 2;
+  try {
+    const shown = format(Intl.NumberFormat, { style: "currency", currency }).resolvedOptions().maximumFractionDigits;
+    return format(Intl.NumberFormat, {
+      style: "currency", currency, minimumFractionDigits: decimals, maximumFractionDigits: decimals,
+      trailingZeroDisplay: shown < decimals ? "stripIfInteger" : "auto",
+    }).format((price.amount * quantity) / 10 ** decimals);
+  } catch {
+    return `${price.amount * quantity} ${currency}`;
+  }
+}
+
+/** What pairs of price and quantity come to, a sum for each currency; nothing unless all have a price. */
+export function total(pairs) {
+  const amounts = new Map();
+  for (const [price, quantity] of pairs) {
+    if (!price) return "";
+    amounts.set(price.currency, (amounts.get(price.currency) ?? 0) + price.amount * quantity);
+  }
+  return [...amounts].map(([currency, amount]) => money({ amount, currency })).join(" + ");
+}
+
+/** `0.3 s`, `14 s`, `3 min`: an age, in as many digits as it deserves; rounded up, as a bound is. */
+export function age(milliseconds) {
+  const seconds = milliseconds / 1000;
+  if (seconds < 9.95) return `${number(Math.ceil(seconds * 10) / 10, { minimumFractionDigits: 1 })}\u00a0s`;
+  if (seconds < 119) return `${number(Math.ceil(seconds))}\u00a0s`;
+  return `${number(Math.ceil(seconds / 60))}\u00a0min`;
+}
+
+/** `9:05`, for what runs down. */
+export function clock(milliseconds) {
+  const seconds = Math.max(0, Math.ceil(milliseconds / 1000));
+  const rest = String(seconds % 60).padStart(2, "0");
+  return seconds < 3600
+    ? `${Math.floor(seconds / 60)}:${rest}`
+    : `${Math.floor(seconds / 3600)}:${String(Math.floor(seconds / 60) % 60).padStart(2, "0")}:${rest}`;
+}
+
+export const time = (date) => format(Intl.DateTimeFormat, { timeStyle: "short" }).format(date);
+export const shortDay = (date) => format(Intl.DateTimeFormat, { day: "numeric", month: "short" }).format(date);
+export const calendarDay = (date) => format(Intl.DateTimeFormat, { dateStyle: "long" }).format(date);
+export const timeOfDay = (date) => format(Intl.DateTimeFormat, { timeStyle: "medium" }).format(date);
+
+const listeners = new Set();
+/** Calls back after each change of the language. */
+export const onLanguage = (listener) => listeners.add(listener);
+export const currentLanguage = () => language;
+
+/** Puts words into what the server sent: `data-text` is content, `data-label` and `data-placeholder` are attributes. */
+function translateDocument() {
+  document.documentElement.lang = language;
+  for (const node of document.querySelectorAll("[data-text]")) node.textContent = t(node.dataset.text);
+  for (const node of document.querySelectorAll("[data-label]")) node.setAttribute("aria-label", t(node.dataset.label));
+  for (const node of document.querySelectorAll("[data-placeholder]")) node.placeholder = t(node.dataset.placeholder);
+  for (const button of document.querySelectorAll("[data-language]")) {
+    button.setAttribute("aria-pressed", String(button.dataset.language === language));
+  }
+}
+
+/** Takes up the language and listens to its switch. */
+export function startLanguage() {
+  translateDocument();
+  for (const button of document.querySelectorAll("[data-language]")) {
+    button.addEventListener("click", () => {
+      language = button.dataset.language;
+      try { localStorage.setItem(KEY, language); } catch { /* it lasts as long as the page then */ }
+      formats = new Map();
+      translateDocument();
+      for (const listener of listeners) listener();
+    });
+  }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "till.css",
+text: ##"""
+/* The till: big enough for fingers, and readable at an arm's length. */
+body { height: 100dvh; min-height: 0; }
+.bar-inner, .standing-inner, .till { max-width: 90rem; padding-inline: clamp(.5rem, 2vw, 1.5rem); }
+.bar-inner { padding-block: .15rem; flex-wrap: nowrap; }
+.store-name { flex: 1; font: 600 1.05rem/1.2 var(--serif); overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.standing { background: var(--paper); border-bottom: 1px solid var(--line); font-size: .9rem; line-height: 1.3; }
+.standing-inner { margin: 0 auto; padding-block: .35rem; display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 .7rem; min-height: 1.9rem; }
+.standing-dot { width: .7rem; height: .7rem; border-radius: 50%; border: 2px solid var(--muted); align-self: center; flex: none; }
+#standing-text { flex: 1 1 8rem; }
+#standing-outbox { color: var(--muted); }
+.standing[data-state="connected"] .standing-dot { background: var(--good); border-color: var(--good); }
+.standing[data-state="cut-off"] { background: var(--warn-soft); border-color: var(--warn); }
+.standing[data-state="cut-off"] .standing-dot { border-color: var(--warn); border-radius: 2px; transform: rotate(45deg); }
+.standing[data-state="stopped"] { background: var(--bad-soft); border-color: var(--bad); }
+.standing[data-state="stopped"] .standing-dot { background: var(--bad); border-color: var(--bad); border-radius: 2px; }
+.standing:is([data-state="cut-off"], [data-state="stopped"]) #standing-text { font-weight: 600; }
+.standing:is([data-state="cut-off"], [data-state="stopped"]) #standing-outbox { color: var(--ink); }
+
+/* The page itself doesn't scroll: the total and its button have one place. */
+.till { min-height: 0; display: flex; flex-direction: column; gap: .5rem; padding-block: .5rem; }
+.shelf { position: relative; overflow-y: auto; }
+.slip { flex: 1; min-height: 0; display: flex; flex-direction: column; background: var(--surface); border: 1px solid var(--line); border-radius: 14px; --side: clamp(.6rem, 2vw, 1.25rem); }
+#slip { flex: 1 1 0; overflow-y: auto; padding: .4rem var(--side); }
+#answer { min-height: 0; display: flex; flex-direction: column; padding: 0 var(--side); }
+fieldset { border: 0; margin: 0; padding: 0; min-width: 0; }
+.find input { width: 100%; min-height: 48px; padding: .4rem .8rem; border: 2px solid var(--field); border-radius: 12px; background: var(--surface); }
+.find input::placeholder { color: var(--muted); opacity: 1; }
+.items { list-style: none; margin: 0; padding: 0; display: grid; gap: .4rem; grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr)); }
+.item { display: grid; grid-template-columns: minmax(0, 1fr) fit-content(60%); gap: .1rem .75rem; width: 100%; height: 100%; text-align: left; padding: .5rem .8rem; border: 1px solid var(--line); border-radius: 12px; background: var(--surface); cursor: pointer; align-content: start; }
+.item:hover { border-color: var(--accent); }
+.item-title { font: 600 1.05rem/1.25 var(--serif); overflow-wrap: anywhere; }
+.item-price { font-weight: 600; font-variant-numeric: tabular-nums lining-nums; text-align: right; }
+.item-sku { color: var(--muted); font: .8rem/1.5 var(--mono); overflow-wrap: anywhere; }
+.item-stock { font-size: .88rem; color: var(--muted); text-align: right; }
+.item-stock[data-level="none"] { color: var(--bad); }
+.item-stock[data-level="low"] { color: var(--warn); }
+.item:focus-visible { outline-offset: -3px; }
+.note:not(:empty) { margin: .5rem; }
+
+.modes { display: grid; grid-template-columns: repeat(4, 1fr); gap: 2px; border: 1px solid var(--line); border-radius: 12px; padding: 3px; }
+.mode { position: relative; white-space: nowrap; border: 0; background: none; border-radius: 9px; min-height: 36px; padding: 0 .1rem; font-size: clamp(.75rem, 1.7vw, 1rem); font-weight: 600; color: var(--muted); cursor: pointer; }
+.mode .badge:empty { display: none; }
+.mode[aria-checked="true"] { background: var(--ink); color: var(--paper); }
+.mode .badge { position: absolute; top: -.45em; right: 0; min-width: 1.5em; outline: 1px solid var(--line); padding: 0 .4em; border-radius: 1em; background: var(--accent); color: var(--paper); font-size: .85em; font-variant-numeric: tabular-nums lining-nums; }
+.mode[aria-checked="true"] .badge { background: var(--paper); color: var(--ink); }
+.waitings { list-style: none; margin: 0; padding: 0; display: grid; gap: .8rem; }
+.waiting { border: 1px solid var(--line); border-radius: 12px; padding: .9rem 1rem; background: var(--surface); }
+.waiting h3 { font-size: 1.05rem; overflow-wrap: anywhere; }
+.waiting ul { margin: .4rem 0 .8rem; padding-left: 1.1rem; }
+.waiting .receipt { font: 600 .95rem/1.5 var(--mono); }
+.waiting .button { width: 100%; min-height: 50px; }
+.waiting .buttons .button { flex: 1 1 12rem; }
+.guide { padding: .3rem 0 .5rem; border-bottom: 1px solid var(--line); }
+.guide h3 { font-size: 1.05rem; margin-bottom: .2rem; overflow-wrap: anywhere; }
+.guide p { font-size: .88rem; line-height: 1.3; }
+.slip-hint { color: var(--muted); padding: 1.25rem 0; text-align: center; }
+.field { display: grid; gap: .3rem; margin-bottom: 1rem; font-weight: 600; }
+.field select { min-height: 46px; padding: .4rem; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); color: inherit; font: inherit; font-weight: 400; width: 100%; }
+.field input { min-height: 46px; padding: .4rem .8rem; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); font: 1rem/1.4 var(--mono); width: 100%; }
+.lines { list-style: none; margin: 0; padding: 0; }
+.line { display: grid; grid-template: "title title sum" "left tools tools" / minmax(0, 1fr) 5.5rem auto; gap: 0 .4rem; padding: .35rem 0 .35rem .7rem; border-bottom: 1px solid var(--line); align-items: center; }
+.line-title { grid-area: title; font-weight: 600; overflow-wrap: anywhere; }
+.line-sum { grid-area: sum; text-align: right; font-variant-numeric: tabular-nums lining-nums; font-weight: 600; }
+.line-left { grid-area: left; line-height: 1.25; color: var(--muted); font-size: .88rem; }
+.line[data-over] .line-left { color: var(--warn); font-weight: 600; }
+.line-tools { grid-area: tools; display: flex; gap: .4rem; justify-content: flex-end; }
+.stepper { display: inline-flex; border: 1px solid var(--field); border-radius: 10px; background: var(--surface); overflow: hidden; }
+.stepper:focus-within { outline: 3px solid var(--accent); outline-offset: 2px; }
+.stepper button { width: 44px; min-height: 44px; border: 0; background: none; font-size: 1.2rem; cursor: pointer; }
+.stepper button:hover { background: var(--raised); }
+.stepper :focus-visible { outline: none; background: var(--accent-soft); }
+.stepper input { width: 4rem; border: 0; text-align: center; background: none; appearance: textfield; -moz-appearance: textfield; font-variant-numeric: tabular-nums lining-nums; }
+.stepper input::-webkit-inner-spin-button { appearance: none; }
+.remove { width: 44px; min-height: 44px; border: 0; background: none; border-radius: 10px; color: var(--muted); font-size: 1.2rem; cursor: pointer; }
+.remove:hover { background: var(--bad-soft); color: var(--bad); }
+.line[data-last] { box-shadow: inset 4px 0 var(--accent); }
+.line[data-split] { grid-template: "title" "left" "tools" / minmax(0, 1fr); }
+.line[data-split] .line-sum { display: none; }
+.line[data-split] .line-tools { align-items: end; }
+.line[data-split] .remove { flex: none; width: clamp(26px, 8vw, 44px); }
+.captioned { flex: 0 1 9.6rem; min-width: 0; display: grid; grid-template-columns: minmax(0, 1fr); }
+.captioned > span { font-size: .8rem; color: var(--muted); }
+.captioned .stepper > * { min-width: 26px; padding: 0; }
+.condition { grid-column: 1 / -1; grid-template-columns: auto minmax(0, 1fr); gap: .6rem; align-items: center; margin: 0; font-size: .85rem; }
+.condition[data-condition="damaged"] select { border-color: var(--warn); background: var(--warn-soft); font-weight: 600; }
+.slip-end { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: .3rem .5rem; padding: .4rem var(--side) .6rem; border-top: 1px solid var(--line); }
+.pay, .total { grid-column: 1 / -1; }
+.pay { display: grid; grid-template-columns: 1.2fr 1fr auto; gap: .5rem; align-items: end; }
+.pay .field { margin: 0; gap: 0; font-size: .85rem; }
+.pay .button { padding-inline: .6rem; font-size: .85rem; }
+.pay :focus-visible { outline-offset: -2px; }
+.pay input:disabled { background: var(--raised); border-color: var(--line); }
+.total { display: flex; align-items: center; gap: .6rem; font-size: 1.1rem; }
+#total-note { white-space: pre-line; font-size: clamp(.75rem, 2vw, 1.05rem); line-height: 1.2; font-weight: 600; }
+.total strong { flex: 1; text-align: right; font: 600 clamp(1.6rem, 5vw, 2.6rem)/1.2 var(--serif); font-variant-numeric: tabular-nums lining-nums; }
+.do { min-height: 54px; font-size: 1.2rem; line-height: 1.1; }
+.row { display: flex; justify-content: space-between; align-items: center; gap: .75em; font-variant-numeric: tabular-nums lining-nums; }
+.row > :first-child { overflow-wrap: anywhere; }
+.row > :last-child:not(:first-child) { flex: none; }
+.large { font-size: 1.35em; line-height: 1.3; font-weight: 700; }
+.paid, .takings { margin-top: .75rem; }
+.paid { font-size: .88rem; }
+.differences li { padding: .5rem 0; border-top: 1px solid var(--line); }
+.pair { display: grid; grid-template-columns: 3fr 2fr; gap: .5rem; }
+.buttons { display: flex; flex-wrap: wrap; gap: .5rem; }
+hr { border: 0; border-top: 1px dashed; }
+.question { width: min(28rem, 100vw - 1rem); padding: 1.25rem; border: 1px solid var(--field); border-radius: 14px; background: var(--paper); color: var(--ink); }
+.question::backdrop { background: rgb(0 0 0 / .4); }
+.question h2 { font-size: 1.25rem; margin-bottom: 1rem; }
+.question .button { flex: auto; }
+.summary { list-style: none; margin: 0 0 .75rem; padding: 0; max-height: 50dvh; overflow-y: auto; line-height: 1.35; }
+.summary li { padding: .5rem .6rem; border-top: 1px solid var(--line); overflow-wrap: anywhere; }
+.summary li[data-over] { background: var(--warn-soft); }
+.summary-end { margin-bottom: .75rem; }
+.lost { grid-template-columns: minmax(0, 1fr) 5.5rem; align-items: center; margin: .3rem 0 0; }
+
+.told { margin-bottom: .5rem; border-radius: 12px; padding: .6rem .9rem; border: 1px solid; overflow-y: auto; }
+.told h3 { font-size: 1.15rem; }
+.told ul { margin: .5rem 0 0; padding-left: 1.1rem; }
+.told .receipt { font: 600 .95rem/1.5 var(--mono); overflow-wrap: anywhere; user-select: all; }
+.told[data-kind="done"] { border-color: var(--good); }
+.told[data-kind="done"] h3 { color: var(--good); }
+.told[data-kind="refused"] { border-color: var(--bad); background: var(--bad-soft); }
+.told[data-kind="unknown"] { border-color: var(--warn); background: var(--warn-soft); }
+.told > .button { margin-top: .5rem; line-height: 1.2; }
+@media (max-width: 39.99rem) {
+  .line[data-long]:not([data-split]) { grid-template: "title sum" "left left" "tools tools" / minmax(0, 1fr) auto; }
+}
+@media (max-width: 30rem) {
+  .brand span { position: absolute; clip-path: inset(50%); pointer-events: none; }
+  .find input::placeholder, .told { font-size: .88rem; }
+  .told h3 { font-size: 1rem; }
+}
+@media (min-width: 40rem) {
+  .modes { grid-template-columns: repeat(8, 1fr); }
+  .mode { min-height: 42px; }
+  .line { grid-template: "title tools sum" "left tools sum" / minmax(0, 1fr) auto minmax(6.5rem, auto); font-size: 1.1rem; }
+  .line[data-split] { grid-template: "title tools" "left tools" / minmax(0, 1fr) auto; }
+  .captioned { width: 9.6rem; }
+  .button[aria-keyshortcuts]::after, [data-shortcut]::after { content: attr(aria-keyshortcuts) attr(data-shortcut) / ""; margin-left: .4rem; padding: .1rem .25rem; border: 1px solid; border-radius: 4px; font: 400 .7rem/1 var(--mono); }
+}
+@media (max-width: 59.99rem) {
+  .shelf { flex: none; max-height: 22dvh; }
+  .shelf:not([data-searching]) { display: none; }
+}
+@media (min-width: 60rem) {
+  .till { display: grid; grid-template: auto auto minmax(0, 1fr) / minmax(18rem, 1fr) minmax(0, 2fr); column-gap: 1rem; }
+  .modes { grid-column: 1 / -1; }
+  .slip { grid-area: 2 / 2 / 4; }
+}
+/* Too low for that, as when it is zoomed: the page scrolls under the total. */
+@media (max-height: 38rem) {
+  html { scroll-padding-bottom: 8.5rem; }
+  body { height: auto; min-height: 100dvh; }
+  .shelf { max-height: 50dvh; }
+  #slip { flex: auto; overflow: visible; }
+  .slip-end { position: sticky; bottom: 0; background: var(--surface); border-radius: 0 0 14px 14px; }
+}
+@media (max-height: 38rem) and (min-width: 40rem) {
+  .slip-end { grid-template-columns: minmax(0, 1fr) 14rem auto; }
+  .total { grid-column: 1; }
+  .total strong { font-size: 1.6rem; }
+  .do { grid-column: 2; min-height: 46px; }
+  .pay .field { grid-template-columns: auto 1fr; gap: .4rem; align-items: center; }
+}
+@media (max-height: 38rem) and (max-width: 39.99rem) {
+  html { scroll-padding-bottom: 12rem; }
+}
+
+/* Laid out unseen, so that its length is known before it is printed. */
+#paper { position: fixed; top: 0; visibility: hidden; width: 80mm; padding: 4mm 5mm; font: 9pt/1.35 var(--sans); color: #000; }
+#paper[data-width="58"] { width: 58mm; font-size: 8pt; }
+#paper h2, .centred { text-align: center; }
+#paper svg { margin: 3mm auto 1mm; shape-rendering: crispEdges; }
+.paying { padding: 8mm 0; }
+@media print {
+  :root { color-scheme: light; }
+  body { height: auto; min-height: 0; background: #fff; }
+  body > :not(#paper) { display: none; }
+  #paper { position: static; visibility: visible; }
+}
+@media (prefers-reduced-motion: no-preference) {
+  .item, .mode, .standing { transition: background-color .15s, border-color .15s, color .15s; }
+}
+@media (forced-colors: active) {
+  .mode[aria-checked="true"] { outline: 2px solid Highlight; }
+  .standing-dot { forced-color-adjust: none; }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "till.html",
+text: ##"""
+<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta name="description" content="The till of one store: it sells whether the cluster can be reached or not.">
+<title>Till · Estoque</title>
+<link rel="icon" href="/assets/icon.svg" type="image/svg+xml">
+<link rel="stylesheet" href="/assets/base.css">
+<link rel="stylesheet" href="/assets/till.css">
+<link rel="modulepreload" href="/assets/dom.js">
+<link rel="modulepreload" href="/assets/text.js">
+<link rel="modulepreload" href="/assets/words.js">
+<link rel="modulepreload" href="/assets/tillwords.js">
+<link rel="modulepreload" href="/assets/api.js">
+<link rel="modulepreload" href="/assets/signin.js">
+<link rel="modulepreload" href="/assets/tillstatus.js">
+<link rel="modulepreload" href="/assets/tillscanner.js">
+<link rel="modulepreload" href="/assets/tillshelf.js">
+<link rel="modulepreload" href="/assets/tillslip.js">
+<link rel="modulepreload" href="/assets/tillwaiting.js">
+<link rel="modulepreload" href="/assets/tillanswer.js">
+<link rel="modulepreload" href="/assets/tillask.js">
+<link rel="modulepreload" href="/assets/tillbars.js">
+<link rel="modulepreload" href="/assets/tillcodes.js">
+<link rel="modulepreload" href="/assets/tillcount.js">
+<link rel="modulepreload" href="/assets/tillday.js">
+<link rel="modulepreload" href="/assets/tillkeys.js">
+<link rel="modulepreload" href="/assets/tilllines.js">
+<link rel="modulepreload" href="/assets/tillmoney.js">
+<link rel="modulepreload" href="/assets/tillpaper.js">
+<link rel="modulepreload" href="/assets/tillsend.js">
+<link rel="modulepreload" href="/assets/tillstate.js">
+<link rel="modulepreload" href="/assets/tillstock.js">
+<link rel="modulepreload" href="/assets/tilltransfer.js">
+<link rel="modulepreload" href="/assets/tilltransferask.js">
+<link rel="modulepreload" href="/assets/tilltransferplan.js">
+<link rel="modulepreload" href="/assets/tilltransfersend.js">
+<link rel="modulepreload" href="/assets/tillview.js">
+<script type="module" src="/assets/till.js"></script>
+</head>
+<body>
+<a class="skip" href="#main" data-text="skip">Skip to the content</a>
+<header class="bar">
+  <div class="bar-inner">
+    <a class="brand" href="/"><img src="/assets/icon.svg" alt="" width="26" height="26"><span>Estoque</span></a>
+    <p class="store-name" id="store-name"></p>
+    <div class="language" role="group" aria-label="Language" data-label="language">
+      <button type="button" lang="en" data-language="en" aria-pressed="true" aria-label="English">EN</button>
+      <button type="button" lang="pt-BR" data-language="pt-BR" aria-pressed="false" aria-label="Português">PT</button>
+    </div>
+  </div>
+</header>
+<aside class="standing" id="standing" data-state="unknown" aria-label="Connection" data-label="tillStanding">
+  <div class="standing-inner">
+    <span class="standing-dot" aria-hidden="true"></span>
+    <p id="standing-text"></p>
+    <p id="standing-outbox" class="number"></p>
+  </div>
+</aside>
+<main id="main" tabindex="-1" class="till">
+  <h1 class="hidden" data-text="tillTitle">Till</h1>
+  <div id="modes" class="modes" role="radiogroup" aria-label="Sales and stock" data-label="tillSlip">
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="sell"><span data-text="tillSell">Sell</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="return"><span data-text="tillReturn">Return</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="count"><span data-text="tillCount">Count</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="receive"><span data-text="tillReceive">Receive</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="damage"><span data-text="tillDamage">Damaged</span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="pickups"><span data-text="tillPickups">Pick-ups</span> <span class="badge"></span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="deliveries"><span data-text="tillDeliveries">Deliveries</span> <span class="badge"></span></button>
+    <button type="button" class="mode" role="radio" aria-checked="false" data-mode="day"><span data-text="tillDay">Takings</span></button>
+  </div>
+  <form id="find" class="find" role="search">
+    <label class="hidden" for="query" data-text="tillFind">Scan or search a product</label>
+    <input id="query" name="q" type="search" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="120" enterkeyhint="go" placeholder="Scan or search a product" data-placeholder="tillFind">
+  </form>
+  <section class="shelf" aria-labelledby="h-shelf">
+    <h2 id="h-shelf" class="hidden" data-text="tillShelf">Products</h2>
+    <ul id="items" class="items"></ul>
+    <p id="items-note" class="muted note"></p>
+  </section>
+  <section class="slip" aria-labelledby="h-slip">
+    <h2 id="h-slip" class="hidden" data-text="tillSlip">Sales and stock</h2>
+    <div id="slip">
+      <fieldset id="fields">
+        <label class="field" hidden><span data-text="tillReceipt">Number on the receipt</span>
+          <input id="receipt" type="text" autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="64"></label>
+        <label class="field" hidden><span data-text="tillReason">Why</span>
+          <select id="reason">
+            <option value="broken" data-text="tillBroken">Broken</option>
+            <option value="spoiled" data-text="tillSpoiled">Spoiled</option>
+            <option value="faulty" data-text="tillFaulty">Faulty</option>
+          </select></label>
+        <div id="guide" class="guide" hidden><h3 id="guide-title"></h3><p id="guide-text" class="muted"></p></div>
+        <ul id="lines" class="lines"></ul>
+        <div id="view"></div>
+      </fieldset>
+    </div>
+    <div id="answer"></div>
+    <fieldset id="end" class="slip-end">
+      <div id="pay" class="pay">
+        <label class="field"><span data-text="tillPaidBy" data-shortcut="F4">Paid by</span>
+          <select id="method" aria-keyshortcuts="F4">
+            <option value="CASH" data-text="tillCash">Cash</option>
+            <option value="CARD" data-text="tillCard">Card</option>
+            <option value="PIX" data-text="tillPix">Pix</option>
+            <option value="VOUCHER" data-text="tillVoucher">Voucher</option>
+            <option value="OTHER" data-text="tillOther">Other</option>
+          </select></label>
+        <label class="field"><span data-text="tillCashGiven" data-shortcut="F6">Cash given</span>
+          <input id="cash" type="text" inputmode="decimal" autocomplete="off" aria-keyshortcuts="F6"></label>
+        <button id="discount" type="button" class="button" aria-keyshortcuts="F8" data-text="tillDiscount">Discount</button>
+      </div>
+      <label class="field condition" hidden><span data-text="tillCondition" data-shortcut="F4">Scans count as</span>
+        <select id="condition" aria-keyshortcuts="F4">
+          <option value="good" data-text="tillGood">Good</option>
+          <option value="damaged" data-text="tillDamagedUnits">Damaged</option>
+        </select></label>
+      <p id="total" class="total"><span id="total-name">Total</span><span id="total-note"></span><strong id="due">–</strong></p>
+      <button id="do" type="button" class="button primary do" aria-keyshortcuts="F2" disabled>Sell</button>
+      <button id="undo" type="button" class="button quiet undo">Clear</button>
+    </fieldset>
+  </section>
+  <noscript><p class="empty">This till is drawn by a script from this server. Programs sell over /v1/sales.</p></noscript>
+</main>
+<div id="paper" data-width="80"></div>
+<div id="announcer" class="hidden" aria-live="polite" role="status"></div>
+</body>
+</html>
+
+"""##
+        ),
+        EmbeddedFile(
+name: "till.js",
+text: ##"""
+// The till of one store: what is on its shelves, what is done with it, and how it stands with the cluster.
+import "./tillwords.js";
+import { offerSignOut } from "./signin.js";
+import { onLanguage, startLanguage, t } from "./text.js";
+import { dismiss, home } from "./tillask.js";
+import { take, takeUnknown } from "./tillcodes.js";
+import { askCount } from "./tillcount.js";
+import { inTurn, startKeys } from "./tillkeys.js";
+import { drawLines } from "./tilllines.js";
+import { startScanner } from "./tillscanner.js";
+import { settled, unknownView } from "./tillsend.js";
+import { look, startShelf } from "./tillshelf.js";
+import { choose } from "./tillslip.js";
+import { isLocked, onChange, slip, tell } from "./tillstate.js";
+import { drawStatus, onStatus, startStatus } from "./tillstatus.js";
+import { shelfNotes } from "./tillstock.js";
+import { isTransferOpen } from "./tilltransfer.js";
+import { draw } from "./tillview.js";
+import { askWaiting, startWaiting } from "./tillwaiting.js";
+
+function title() { document.title = `${t("tillTitle")} · Estoque`; }
+
+startLanguage();
+const shelf = startShelf((item) => {
+  home();
+  inTurn(async () => { await settled(); await choose(item); });
+}, (text) => inTurn(async () => {
+  if (await take(text)) return;
+  const found = await shelf.find(text);
+  if (found.length === 1) await choose(found[0]);
+  else if (found.length === 0) await takeUnknown(text);
+}));
+onChange(draw);
+startWaiting(draw);
+startKeys();
+tell(isLocked() ? unknownView : null);
+if (slip.mode === "count") askCount();
+startStatus();
+offerSignOut();
+startScanner((code) => {
+  dismiss();
+  home();
+  inTurn(async () => await take(code) || takeUnknown(code));
+});
+// Whatever has happened at the store, here or at another till, changes what may be sold.
+let due = null;
+onStatus(() => {
+  due ??= setTimeout(async () => {
+    due = null;
+    await shelf.ask();
+    await askWaiting();
+    // One after another, so that a scan never waits behind them.
+    const lines = isTransferOpen() ? slip.transfer.lines : slip.mode === "count" ? [] : slip.lines;
+    for (const { sku } of [...lines.slice(-10), ...shelfNotes().map((note) => note.dataset)]) await look(sku).catch(() => null);
+    draw();
+  }, 120);
+});
+onLanguage(() => { title(); shelf.draw(); drawLines([]); draw(); drawStatus(); });
+title();
+home();
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillanswer.js",
+text: ##"""
+// What came of it, in words that a customer may read too.
+import { Failure } from "./api.js";
+import { h } from "./dom.js";
+import { named, t } from "./text.js";
+import { home } from "./tillask.js";
+import { paidRows, printReceipt } from "./tillpaper.js";
+import { beep } from "./tillscanner.js";
+import { titleOf } from "./tillshelf.js";
+import { isLocked, slip, tell } from "./tillstate.js";
+import { shelfNote, shortageText } from "./tillstock.js";
+
+/** Whether nobody knows what became of a request: the agent says of these that it did nothing. */
+const isUnknown = (failure) => failure.isUncertain
+  && !["STORE_FROZEN", "NOT_READY", "OUTBOX_FULL", "DISK_FULL", "OVERLOADED"].includes(failure.reason);
+
+/** The same for a request that `wasUnknown` already: that the agent does nothing now doesn't say what it did before. */
+export const staysUnknown = (failure, wasUnknown) => isUnknown(failure)
+  || (wasUnknown && (failure.isUncertain || [401, 403].includes(failure.status)));
+
+/** The one thing that an answer offers to do. */
+export const offer = (name, act) => h("button", {
+  type: "button", class: "button offer", "aria-keyshortcuts": "F9", onclick: () => { home(); act(); },
+}, t(name));
+
+/** Says and sounds why nothing came of it. */
+export function refuse(key, values, more) {
+  beep();
+  // That nobody knows what became of a sale is more important.
+  if (!isLocked()) tell(() => h("div", { class: "told", "data-kind": "refused", role: "alert" }, h("h3", {}, t(key, values)), more?.()));
+}
+
+export function complain(failure) {
+  if (!(failure instanceof Failure)) console.error(failure);
+  refuse(failure.status === 0 ? "tillGone" : "tillRefused", {}, () => failure.status !== 0 && h("p", {}, failure.message));
+}
+
+/** Done, under a heading: what was paid, the receipt's number, and what is on the shelf now. */
+export function done(said, receipt) {
+  const { payment, lines } = receipt;
+  const name = payment?.receipt ?? receipt.sale;
+  const item = (key, line, count, note) => h("li", {}, t(key, { title: line.title ?? titleOf(line.sku), count }), note);
+  return h("div", { class: "told", "data-kind": "done", tabindex: 0 },
+    h("div", { class: "row" }, h("h3", {}, t(said)), payment && offer("tillPrint", () => printReceipt(receipt))),
+    payment && paidRows(receipt),
+    name ? h("p", {}, `${t("tillReceiptIs")} `, h("span", { class: "receipt" }, name)) : null,
+    h("ul", {},
+      lines.filter((line) => line.overdrawn > 0).map((line) => item("tillOverdrawn", line, line.overdrawn)),
+      lines.map((line) => item("tillNowOnShelf", line, line.onHand, shelfNote(line)))));
+}
+
+function shortLine(failure, line) {
+  const values = { title: titleOf(line.sku), count: line.available, asked: line.requested };
+  if (failure.reason !== "INSUFFICIENT_STOCK") return t(failure.reason === "EXCEEDS_SOLD_QUANTITY" ? "tillExceeds" : "tillExceedsOpen", values);
+  const wasOffline = Boolean(failure.problem.cutOffSince);
+  const key = slip.mode === "deliveries" ? "tillShortToShip" : wasOffline ? "tillShortCutOff" : "tillShortLine";
+  return `${t(key, values)}. ${shortageText(line, wasOffline)}`;
+}
+
+/** Returns the sentence for a refusal that has no lines. */
+function explanation({ reason, problem, message }) {
+  const isSale = slip.mode === "sell";
+  switch (reason) {
+    case "ITEM_ARCHIVED": return t(isSale ? "tillArchivedSale" : "tillArchivedReceipt", { title: titleOf(problem.sku) });
+    case "LOCATION_CLOSED": return t(isSale ? "tillClosedSale" : "tillClosedReceipt");
+    case "TRANSFER_NOT_FOUND": return t("tillTransferGone");
+    default: return problem.state ? t("tillFrozen", { reason: named(problem.state) }) : message;
+  }
+}
+
+/** Refused, or not known: `again` sends the very same request. */
+export function failed(failure, again, more) {
+  if (isUnknown(failure)) {
+    return h("div", { class: "told", "data-kind": "unknown", role: "alert" },
+      h("h3", {}, t("tillUnknown")), h("p", {}, t("tillUnknownHint")),
+      offer("tillAskAgain", again));
+  }
+  const lines = failure.problem.lines ?? [];
+  const isShort = failure.reason === "INSUFFICIENT_STOCK";
+  return h("div", { class: "told", "data-kind": "refused", "data-reason": failure.reason, role: "alert" },
+    h("h3", {}, t(!isShort ? "tillRefused" : slip.mode === "deliveries" ? "tillShortShipment" : "tillShort")),
+    failure.reason === "COUNT_OUTDATED" ? h("p", {}, t("tillCountMoved")) : lines.length
+      ? h("ul", {}, lines.map((line) => h("li", {}, shortLine(failure, line))))
+      : h("p", {}, explanation(failure)),
+    more);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillask.js",
+text: ##"""
+// Questions to the person at the till, and the place to which the keyboard goes back.
+import { h } from "./dom.js";
+import { t } from "./text.js";
+import { agent } from "./tillstatus.js";
+
+/** On a touch screen the search field would bring up a keyboard over the slip. */
+export function home() {
+  document.getElementById(matchMedia("(pointer: coarse)").matches ? "main" : "query").focus({ preventScroll: true });
+}
+
+let end = null;
+/** Answers the open question with no. */
+export const dismiss = () => end?.(null);
+
+export const field = (label, control) => h("label", { class: "field" }, t(label), control);
+
+/** What the named fields say once the person agrees, else null. Without fields, Enter is no. */
+export function question(title, yes, ...parts) {
+  dismiss();
+  return new Promise((resolve) => {
+    const onsubmit = (event) => { event.preventDefault(); end(Object.fromEntries(new FormData(event.target))); };
+    const dialog = h("dialog", { class: "question", "aria-label": title, oncancel: dismiss },
+      h("form", { onsubmit, autocomplete: "off" }, h("h2", {}, title), parts,
+        h("div", { class: "buttons" },
+          h("button", { type: "button", class: "button", onclick: dismiss }, t("tillCancel")),
+          h("button", { class: "button primary" }, t(yes)))));
+    end = (answer) => { end = null; dialog.remove(); home(); resolve(answer); };
+    document.body.append(dialog);
+    dialog.showModal();
+  });
+}
+
+/** Beyond it a quantity is asked about, also in a shop that has set no bound. */
+export const bound = () => agent.status?.quantityBound || 999;
+
+/** The largest number that a quantity field accepts. No barcode is as short as five digits. */
+export const quantityMax = () => Math.max(99_999, bound());
+
+/** Whether the quantities of these lines are meant. */
+export async function areMeant(lines) {
+  const unusual = lines.filter((line) => Math.abs(line.quantity) > bound());
+  return unusual.length === 0 || Boolean(await question(t("tillReally"), "tillYesReally",
+    h("ul", {}, unusual.map(({ title, quantity }) => h("li", {}, t("tillTimes", { title, count: quantity }))))));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillbars.js",
+text: ##"""
+// The till's own barcodes: digits alone, which every layout of a keyboard types alike and which fit on 58 mm.
+import { s } from "./dom.js";
+import { agent } from "./tillstatus.js";
+
+/** Code 128: the widths of bars and gaps of the symbols 0 to 102. */
+const SYMBOLS = `212222 222122 222221 121223 121322 131222 122213 122312 132212 221213 221312 231212 112232 122132 122231 113222 123122 123221 223211 221132
+221231 213212 223112 312131 311222 321122 321221 312212 322112 322211 212123 212321 232121 111323 131123 131321 112313 132113 132311 211313
+231113 231311 112133 112331 132131 113123 113321 133121 313121 211331 231131 213113 213311 213131 311123 311321 331121 312113 312311 332111
+314111 221411 431111 111224 111422 121124 121421 141122 141221 112214 112412 122114 122411 142112 142211 241211 221114 413111 241112 134111
+111242 121142 121241 114212 124112 124211 411212 421112 421211 212141 214121 412121 111143 111341 131141 114113 114311 411113 411311 113141
+114131 311141 411131`.split(/\s/);
+const [START_C, STOP, QUIET] = ["211232", "2331112", 10];
+
+/** Of an even number of digits; the thinnest bar is two dots of a receipt printer. */
+export function barcode(digits) {
+  const pairs = digits.match(/../g).map(Number);
+  const check = pairs.reduce((all, pair, index) => all + pair * (index + 1), 105) % 103;
+  let [x, d] = [QUIET, ""];
+  [...START_C + [...pairs, check].map((pair) => SYMBOLS[pair]).join("") + STOP].forEach((width, index) => {
+    if (index % 2 === 0) d += `M${x} 0h${width}v48h-${width}z`;
+    x += Number(width);
+  });
+  x += QUIET;
+  return s("svg", { role: "img", "aria-label": digits, viewBox: `0 0 ${x} 48`, width: `${x / 4}mm`, height: "12mm" }, s("path", { d }));
+}
+
+/** Scanned, they end a sale by a way of payment. */
+export const PAYING = new Map([["9900000000000001", "CASH"], ["9900000000000002", "CARD"]]);
+/** The end of a receipt's number: day, counter, and which of the shop's databases counted. */
+export const NUMBER = /(?:^|-)(\d{6})-(\d+)(?:\.(\d+))?$/;
+export const RECEIPT_CODE = /^98(\d{4})(\d{6})(\d{5})(\d{3})$/;
+
+const shopDigits = () => String([...agent.status.location].reduce((all, letter) => (all * 131 + letter.charCodeAt(0)) % 9973, 0)).padStart(4, "0");
+
+export function codeOf(number) {
+  const [, day, counter, epoch = ""] = NUMBER.exec(number);
+  return `98${shopDigits()}${day}${counter.padStart(5, "0")}${epoch.padStart(3, "0")}`;
+}
+
+/** Null for another shop's. */
+export function numberOf(code) {
+  const [, shop, day, counter, epoch] = RECEIPT_CODE.exec(code);
+  return shop === shopDigits() ? `${day}-${Number(counter)}${Number(epoch) ? `.${Number(epoch)}` : ""}` : null;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillcodes.js",
+text: ##"""
+// What a code means: goods, a receipt, or the end of a sale; and what becomes of one that nobody knows.
+import { get, post, segment, uuid } from "./api.js";
+import { h } from "./dom.js";
+import { t } from "./text.js";
+import { complain, offer, refuse } from "./tillanswer.js";
+import { field, question } from "./tillask.js";
+import { NUMBER, numberOf, PAYING, RECEIPT_CODE } from "./tillbars.js";
+import { send, settled } from "./tillsend.js";
+import { look } from "./tillshelf.js";
+import { choose, openSale } from "./tillslip.js";
+import { change, isLocked, slip } from "./tillstate.js";
+
+/** What goods that anybody can buy have on them: EAN and UPC codes. */
+const BARCODE = /^(\d{8}|\d{12,14})$/;
+
+async function attach(code) {
+  const found = h("select", { name: "sku", size: 4, required: true });
+  async function oninput({ target }) {
+    const text = target.value;
+    found.replaceChildren();
+    const answer = await get(`/v1/items?q=${segment(text.trim())}`).catch(complain);
+    if (!answer || text !== target.value) return;
+    const { items } = answer.data;
+    found.replaceChildren(...items.map((item) => h("option", { value: item.sku, selected: items.length === 1 }, `${item.title} · ${item.sku}`)));
+  }
+  const said = await question(t("tillAttachCode", { code }), "tillAttach",
+    field("tillSearch", h("input", { type: "text", maxlength: 60, oninput })), field("tillShelf", found),
+    field("tillUnits", h("input", { name: "units", type: "number", min: 1, max: 10000, value: 1, required: true })));
+  if (!said) return;
+  try {
+    await post("/v1/codes", { sku: said.sku, code, units: Number(said.units) }, 10000, { "idempotency-key": uuid() });
+    choose(await look(said.sku), Number(said.units));
+  } catch (failure) {
+    if (failure.isUncertain) refuse("tillAttachOffline");
+    else if (failure.reason === "BARCODE_TAKEN") refuse("tillCodeTaken", { code });
+    else complain(failure);
+  }
+}
+
+/** Takes a code; false when it means nothing. */
+export async function take(code) {
+  // A sale on its way takes no more items; they are the next one's.
+  await settled();
+  const item = await look(code);
+  if (isLocked()) refuse("tillUnknown");
+  else if (item) await choose(item, item.units);
+  else if (PAYING.has(code)) {
+    if (slip.mode !== "sell" || slip.lines.length === 0) refuse("tillSellHint");
+    else {
+      change(() => { slip.method = PAYING.get(code); });
+      send();
+    }
+  } else if (RECEIPT_CODE.test(code) || NUMBER.test(code)) {
+    const number = NUMBER.test(code) ? code : numberOf(code);
+    if (slip.mode !== "return" && slip.lines.length > 0) refuse("tillFinishFirst");
+    else if (!number || !await openSale(number)) refuse("tillNoReceipt");
+  } else return false;
+  return true;
+}
+
+/** What is neither goods nor one of this till's receipts may be another till's. */
+export async function takeUnknown(code) {
+  if (slip.mode !== "return" || slip.receipt.trim() || BARCODE.test(code)) {
+    refuse("tillNoCode", { code }, () => /^[!-~]{6,64}$/.test(code) && offer("tillAttach", () => attach(code)));
+  } else if (!await openSale(code)) change(() => { slip.receipt = code; });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillcount.js",
+text: ##"""
+// The shop's open count: what everybody has handed in, shown as differences before it is booked.
+import { get, post, segment, uuid } from "./api.js";
+import { h } from "./dom.js";
+import { number, t } from "./text.js";
+import { complain, done, failed } from "./tillanswer.js";
+import { areMeant, question } from "./tillask.js";
+import { now, tell } from "./tillstate.js";
+
+export const LINES_MAX = 200;
+/** Never renewed behind the reader's back: what is shown is what is booked. */
+export let counted = [];
+
+export async function askCount() {
+  const lines = [];
+  try {
+    for (let after = ""; after !== null;) {
+      const { data } = await get(`/v1/counts/open?limit=${LINES_MAX}${after && `&after=${segment(after)}`}`);
+      lines.push(...data.lines.map((line) => ({ ...line, title: line.title || line.sku, quantity: line.counted - line.book })));
+      after = data.nextAfter;
+    }
+    counted = lines;
+    tell(now.told);
+  } catch (failure) {
+    complain(failure);
+  }
+}
+
+const differs = (line) => line.quantity !== 0 || line.damaged !== line.bookDamaged;
+
+/** Shows one comparison with the books; `current` is the stock now, to which booking adds the difference. */
+const comparison = (label, found, book, current) => h("p", { class: "row" },
+  h("span", { class: "muted" }, `${t(label)}: ${t("tillCountLine", { counted: found, book, after: current + found - book })}`), " ",
+  h("b", {}, number(found - book, { signDisplay: "exceptZero" })));
+
+/** A part that another program submitted may have no number of damaged units. */
+const comparisons = (line) => (typeof line.damaged !== "number" ? comparison("tillAllUnits", line.counted, line.book, line.onHand) : [
+  comparison("tillGood", line.counted - line.damaged, line.book - line.bookDamaged, line.onHand - line.unavailable),
+  comparison("tillDamagedUnits", line.damaged, line.bookDamaged, line.unavailable),
+]);
+
+export function countView() {
+  const differing = counted.filter(differs);
+  return h("div", { class: "differences" },
+    h("div", { class: "row" }, h("p", {}, t("tillCountSoFar", { count: counted.length, differing: differing.length })),
+      h("button", { type: "button", class: "button quiet", onclick: askCount }, t("tillRefresh"))),
+    h("ul", { class: "lines" }, differing.map((line) => h("li", {}, h("p", {}, h("b", {}, line.title)), comparisons(line)))));
+}
+
+/** Lines leave the open count with the request that books them, so that none is booked twice, whoever asks. */
+async function end(step) {
+  const [shown, booked] = [counted, []];
+  now.isSending = true;
+  tell(null);
+  try {
+    for (let first = 0; first < shown.length; first += LINES_MAX) {
+      const lines = shown.slice(first, first + LINES_MAX).map((line) => ({ sku: line.sku, counted: line.counted, book: line.book }));
+      booked.push(...(await post("/v1/counts", { step, lines, really: true }, 10000, { "idempotency-key": uuid() })).data.lines);
+    }
+    const lines = booked.map((line, index) => ({ ...line, title: shown[index].title })).filter((_, index) => differs(shown[index]));
+    if (step === "BOOK") now.told = () => done("tillCounted", { lines });
+  } catch (failure) {
+    now.told = () => failed(failure, () => { tell(null); askCount(); });
+  }
+  await askCount();
+  now.isSending = false;
+  tell(now.told);
+}
+
+/** It asks, since the same key has just handed in a part. */
+export async function bookCount() {
+  if (await question(t("tillAllCounted"), "tillDoCount") && await areMeant(counted)) await end("BOOK");
+}
+
+export async function discardCount() { if (await question(t("tillDiscardCount"), "tillYesReally")) await end("DISCARD"); }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillday.js",
+text: ##"""
+// The close of a day: what all tills of the shop took, by way of payment.
+import { get } from "./api.js";
+import { h } from "./dom.js";
+import { money, number, t } from "./text.js";
+import { field } from "./tillask.js";
+import { barcode, PAYING } from "./tillbars.js";
+import { labelled, sum, today } from "./tillmoney.js";
+import { paperField, printOut, row } from "./tillpaper.js";
+
+/** The agent reads every receipt of the day, and its tills go first. */
+const PATIENCE = 30_000;
+
+const distinct = (list, name) => [...new Set(list.map((one) => one[name]))];
+
+function rows(day) {
+  const net = [...day.taken, ...day.refunded.map((part) => ({ ...part, amount: -part.amount }))];
+  return [
+    distinct(net, "currency").map((currency) => {
+      const parts = net.filter((part) => part.currency === currency);
+      const shown = (some) => money({ amount: sum(some), currency });
+      return [
+        distinct(parts, "label").map((label) => row(labelled(label), shown(parts.filter((part) => part.label === label)))),
+        row(t("tillTotal"), shown(parts), "large"), h("hr")];
+    }),
+    row(t("tillSales"), number(day.sales)), row(t("tillReturns"), number(day.returns)),
+    day.refunded.map((part) => row(`${t("tillRefund")}: ${labelled(part.label)}`, money(part))),
+    day.discounts.map((part) => row(`${t("tillDiscount")}: ${labelled(part.label)}`, money(part))),
+    row(t("tillMarked"), number(day.overdrawnUnits)),
+  ];
+}
+
+export function dayView() {
+  const sums = h("div", { class: "takings" });
+  const date = h("input", { type: "date", value: today(), onchange: ask });
+  async function ask() {
+    const day = date.value;
+    const parts = await get(`/v1/days/${day || today()}`, PATIENCE).then(({ data }) => rows(data), (failure) => (failure.status ? failure.message : t("tillGone")));
+    if (day === date.value) sums.replaceChildren(h("div", {}, parts));
+  }
+  async function printDay() {
+    await ask();
+    printOut(h("p", { class: "centred" }, `${t("tillDay")} ${date.value || today()}`), h("hr"), sums.firstChild.cloneNode(true));
+  }
+  const printCodes = () => printOut([...PAYING].map(([code, method]) => (
+    h("div", { class: "paying" }, barcode(code), h("p", { class: "centred" }, `${t("tillDoSell")}: ${labelled(method)}`)))));
+  ask();
+  return h("div", {}, h("div", { class: "pair" }, field("tillDate", date), paperField()),
+    h("div", { class: "buttons" },
+      h("button", { type: "button", class: "button primary", onclick: printDay }, t("tillPrint")),
+      h("button", { type: "button", class: "button", onclick: printCodes }, t("tillPrintCodes"))), sums);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillkeys.js",
+text: ##"""
+// What the slip's buttons and fields do, and the keys for them.
+import { complain } from "./tillanswer.js";
+import { home } from "./tillask.js";
+import { discardCount } from "./tillcount.js";
+import { askDiscount, methods } from "./tillmoney.js";
+import { isReviewing, send } from "./tillsend.js";
+import { nameReceipt, openSale, pick } from "./tillslip.js";
+import { change, empty, MODES, slip } from "./tillstate.js";
+import { closeTransfer, isTransferOpen } from "./tilltransfer.js";
+import { part } from "./tillview.js";
+
+let turn = Promise.resolve();
+/** In the order in which it was asked for: Sell mustn't overtake the last scan. */
+export function inTurn(work) { turn = turn.then(work).catch(complain); }
+
+const beside = (list, one, step) => list.at((list.indexOf(one) + step) % list.length);
+
+function finish() {
+  // A quantity that is refused as its field is left must be looked at first.
+  const isRight = document.activeElement.validity?.valid ?? true;
+  home();
+  if (isRight) inTurn(() => send());
+}
+
+const KEYS = {
+  F2: finish,
+  F4: () => {
+    if (part("condition").parentNode.hidden) change(() => { slip.method = beside(methods, slip.method, 1); });
+    // The scans that are still queued must keep their condition.
+    else inTurn(() => change(() => { slip.condition = beside(["good", "damaged"], slip.condition, 1); }));
+  },
+  F6: () => { change(() => { slip.method = "CASH"; }); part("cash").focus(); },
+  F7: () => inTurn(() => document.querySelector(".line[data-last] input")?.focus()),
+  F8: () => inTurn(() => { if (slip.mode === "sell") part("discount").click(); }),
+  F9: () => document.querySelector(".offer")?.click(),
+  Escape: home,
+};
+
+export function startKeys() {
+  const on = (id, kind, listener) => part(id).addEventListener(kind, listener);
+  const onEnter = (id, act) => on(id, "keydown", (event) => { if (event.key === "Enter" && !event.ctrlKey) { event.preventDefault(); act(); } });
+  on("do", "click", finish);
+  on("undo", "click", () => { home(); if (isTransferOpen()) closeTransfer(); else if (isReviewing()) discardCount(); else change(empty); });
+  on("discount", "click", askDiscount);
+  for (const id of ["reason", "method", "cash", "condition"]) on(id, "input", () => change(() => { slip[id] = part(id).value; }));
+  onEnter("cash", finish);
+  onEnter("receipt", home);
+  on("receipt", "input", () => change(() => nameReceipt(part("receipt").value)));
+  on("receipt", "blur", () => inTurn(() => !slip.sale && slip.receipt.trim() && openSale(slip.receipt.trim())));
+  on("modes", "click", ({ target }) => {
+    const mode = target.closest(".mode")?.dataset.mode;
+    home();
+    if (mode) inTurn(() => pick(mode));
+  });
+  on("modes", "keydown", (event) => {
+    const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
+    if (!step) return;
+    event.preventDefault();
+    pick(beside(Object.keys(MODES), event.target.dataset.mode, step));
+    part("modes").querySelector('[aria-checked="true"]').focus();
+  });
+  document.addEventListener("keydown", (event) => {
+    const act = event.ctrlKey ? event.key === "Enter" && finish : KEYS[event.key];
+    if (!act || event.altKey || event.metaKey || document.querySelector("dialog[open]")) return;
+    if (event.key !== "Escape") event.preventDefault();
+    if (!event.repeat) act();
+  });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilllines.js",
+text: ##"""
+// The lines of the slip. They are changed in place: a field that was replaced would lose what is being typed or scanned.
+import { h, say } from "./dom.js";
+import { money, t } from "./text.js";
+import { bound, home } from "./tillask.js";
+import { priceOf } from "./tillmoney.js";
+import { known } from "./tillshelf.js";
+import { least, most, remove, set } from "./tillslip.js";
+import { slip, soldLine } from "./tillstate.js";
+import { isOffline, saleText, sellable, stockText } from "./tillstock.js";
+
+const list = document.getElementById("lines");
+const rows = new Map();
+
+function note(line) {
+  const item = known.get(line.sku);
+  if (line.quantity + (slip.mode === "count" ? line.damaged : 0) > bound()) return [t("tillReally"), true];
+  if (slip.sale) return [t("tillSoldLine", soldLine(line.sku)), false];
+  // Who counts isn't told what to find.
+  if (!item || slip.mode === "count") return ["", false];
+  if (slip.mode !== "sell") return [stockText(item), false];
+  return [saleText(item), line.quantity > sellable(item) || item.state === "ARCHIVED"];
+}
+
+/** How the slip's own lines are shown and edited. A transfer has an editor with the same members. */
+const slipEditor = {
+  note,
+  set: (line, units, field) => set(line, units, field),
+  remove: (line) => remove(line),
+  least: () => least(),
+  most: (line) => most(line.sku),
+  last: () => slip.last,
+  hasDamaged: () => slip.mode === "count",
+  sum: (line) => (slip.mode === "sell" && !line.price ? t("tillNoPrice") : money(priceOf(line), line.quantity)),
+};
+
+function makeRow(line, editor) {
+  const hasDamaged = editor.hasDamaged();
+  const button = (label, sign, act, kind) => h("button", {
+    type: "button", class: kind, "aria-label": t(label, line), onclick: () => { act(); home(); },
+  }, sign);
+  function stepper(field, label, less, more) {
+    const input = h("input", {
+      type: "number", inputmode: "numeric", "aria-label": t(label, line),
+      onfocus: () => input.select(),
+      onblur: () => { if (rows.has(line)) editor.set(line, input.valueAsNumber, field); input.value = line[field]; },
+      onkeydown: (event) => { if (event.key === "Enter") { event.preventDefault(); home(); } },
+    });
+    const step = (units) => () => editor.set(line, line[field] + units, field);
+    return { field, input, shown: null, node: h("div", { class: "stepper" }, button(less, "−", step(-1)), input, button(more, "+", step(1))) };
+  }
+  const steppers = hasDamaged
+    ? [stepper("quantity", "tillGoodQuantity", "tillLess", "tillMoreOf"), stepper("damaged", "tillDamagedQuantity", "tillLessDamaged", "tillMoreDamaged")]
+    : [stepper("quantity", "tillQuantity", "tillLess", "tillMoreOf")];
+  const captioned = ({ field, node }) => h("div", { class: "captioned" },
+    h("span", { "aria-hidden": "true" }, t(field === "damaged" ? "tillDamagedUnits" : "tillGood")), node);
+  const [sum, left] = [h("span", { class: "line-sum" }), h("span", { class: "line-left" })];
+  const node = h("li", { class: "line", "data-sku": line.sku, "data-split": hasDamaged }, h("span", { class: "line-title" }, line.title), sum, left,
+    h("div", { class: "line-tools" },
+      hasDamaged ? steppers.map(captioned) : steppers[0].node,
+      button("tillRemove", "×", () => editor.remove(line), "remove")));
+  let drawnOf = [];
+  /** Whether its quantity is new. */
+  function draw() {
+    // A scan changes one line of up to 200.
+    const isLast = editor.last() === line.sku;
+    const of = [line.quantity, line.damaged, line.expected, line.limit, line.price, isLast, slip.mode, slip.sale, known.get(line.sku), bound(), isOffline()];
+    if (of.every((one, index) => one === drawnOf[index])) return false;
+    drawnOf = of;
+    const [text, isOver] = editor.note(line);
+    say(left, text);
+    say(sum, editor.sum(line));
+    node.toggleAttribute("data-over", isOver);
+    // On a phone, only a few words fit beside the stepper.
+    node.toggleAttribute("data-long", text.length > 18);
+    node.toggleAttribute("data-last", isLast);
+    for (const { input } of steppers) Object.assign(input, { min: editor.least(), max: editor.most(line) });
+    const changed = steppers.filter((one) => one.shown !== line[one.field]);
+    for (const one of changed) one.input.value = one.shown = line[one.field];
+    return changed.length > 0;
+  }
+  list.append(node);
+  return { node, draw, hasDamaged };
+}
+
+export function drawLines(lines, editor = slipEditor) {
+  for (const [line, row] of rows) {
+    if (lines.includes(line) && row.hasDamaged === editor.hasDamaged()) continue;
+    rows.delete(line);
+    row.node.remove();
+  }
+  for (const line of lines) if (!rows.has(line)) rows.set(line, makeRow(line, editor));
+  const changed = lines.filter((line) => rows.get(line).draw());
+  rows.get(changed.find((line) => line.sku === editor.last()))?.node.scrollIntoView({ block: "nearest" });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillmoney.js",
+text: ##"""
+// What a slip comes to, and how it is paid; all in minor units.
+import { h } from "./dom.js";
+import { money, t } from "./text.js";
+import { field, question } from "./tillask.js";
+import { change, slip, soldLine } from "./tillstate.js";
+
+/** What the ledger is told, and how it is called here. */
+const METHODS = { CASH: "tillCash", CARD: "tillCard", PIX: "tillPix", VOUCHER: "tillVoucher", OTHER: "tillOther" };
+const DISCOUNTS = { promotion: "tillPromotion", damaged: "tillFlawed", staff: "tillStaff", goodwill: "tillGoodwill" };
+const LABELS = new Map(Object.entries({ ...METHODS, ...DISCOUNTS }));
+export const methods = Object.keys(METHODS);
+/** Other programs' labels are shown as they are. */
+export const labelled = (label) => (LABELS.has(label) ? t(LABELS.get(label)) : label);
+
+export const sum = (list, amount = (part) => part.amount) => list.reduce((all, one) => all + amount(one), 0);
+export const today = () => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+
+/** What somebody typed, with a point or a comma; NaN for all else, "1.000" euros too. */
+function amountOf(text, currency) {
+  const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
+  const [, whole, part = ""] = /^(\d{1,9})(?:[.,](\d*))?$/.exec(text.trim()) ?? [];
+  return whole && part.length <= decimals ? Number(whole + part.padEnd(decimals, "0")) : NaN;
+}
+
+export const priceOf = (line) => (slip.mode === "sell" ? line.price : slip.mode === "return" ? soldLine(line.sku)?.price : null);
+
+/** The share of what was paid, rounded so that all returns of a sale add up to just that. */
+function refund(worth) {
+  const { lines, payment } = slip.sale;
+  const whole = sum(lines, (line) => line.price.amount * line.quantity);
+  const before = sum(lines, (line) => line.price.amount * line.returned);
+  const share = (part) => Math.round((part / (whole || 1)) * (whole - sum(payment?.discounts ?? [])));
+  return share(before + worth) - share(before);
+}
+
+/** Null where no money changes hands. `back` is the change, and NaN when the cash that was typed can't be right. */
+export function bill() {
+  const priced = slip.lines.filter(priceOf);
+  if (priced.length === 0) return null;
+  const { currency } = priceOf(priced[0]);
+  const isMixed = priced.some((line) => priceOf(line).currency !== currency);
+  const worth = sum(priced, (line) => priceOf(line).amount * line.quantity);
+  if (slip.mode === "return") return isMixed ? null : { currency, off: 0, due: refund(worth), back: 0 };
+  const { percent = 0, amount = 0 } = slip.discount ?? {};
+  const off = Math.min(worth, amount + Math.round((worth * percent) / 100));
+  const due = worth - off;
+  const back = slip.method === "CASH" && slip.cash.trim() ? amountOf(slip.cash, currency) - due : 0;
+  return { currency, isMixed, off, due, back: back >= 0 && back <= Math.max(100_000, due * 1000) ? back : NaN };
+}
+
+export function payment() {
+  if (!bill()) return undefined;
+  const { currency, off, due, back } = bill();
+  return {
+    day: today(), currency, tenders: [{ label: slip.method, amount: due + back }], change: back,
+    discounts: off ? [{ label: slip.discount.label, amount: off }] : [],
+  };
+}
+
+const amountField = (isRight, more) => h("input", {
+  name: "amount", ...more, oninput: ({ target }) => target.setCustomValidity(isRight(target.value) ? "" : t("tillBadAmount")),
+});
+
+export async function askDiscount() {
+  const { currency, due, off } = bill();
+  function read(text) {
+    const percent = Number(/^(\d+(?:\.\d+)?) ?%$/.exec(text.trim().replace(",", "."))?.[1]);
+    const amount = amountOf(text || "0", currency);
+    return percent <= 100 ? { percent } : amount <= due + off ? { amount } : null;
+  }
+  const said = await question(t("tillDiscount"), "tillApply", field("tillDiscountHow", amountField(read)),
+    field("tillReason", h("select", { name: "label" }, Object.keys(DISCOUNTS).map((value) => h("option", { value }, labelled(value))))));
+  if (said) change(() => { slip.discount = { ...read(said.amount), label: said.label }; });
+}
+
+/** What has no price isn't given away with what has one. */
+export async function askPrice(line) {
+  const { currency } = bill();
+  const said = await question(t("tillPriceOf", line), "tillApply",
+    field("tillUnitPrice", amountField((text) => amountOf(text, currency) >= 0, { required: true, inputmode: "decimal" })));
+  if (said) change(() => { line.price = { amount: amountOf(said.amount, currency), currency }; });
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillnews.js",
+text: ##"""
+// Tells the till of orders that nobody there has looked at, without taking the focus from a sale.
+import { announce, h, say } from "./dom.js";
+import { onLanguage, t } from "./text.js";
+
+const KEY = "estoque.till.seen";
+let seen = new Set();
+try { seen = new Set(JSON.parse(localStorage.getItem(KEY))); } catch { /* all are new then */ }
+let unseen = [];
+
+const button = h("button", { type: "button", class: "news", hidden: true, onclick: () => document.querySelector('.mode[data-mode="pickups"]').click() });
+document.querySelector(".standing-inner").append(button);
+
+function draw() {
+  button.hidden = unseen.length === 0;
+  say(button, button.hidden ? "" : t("newOrders", { count: unseen.length, order: unseen[0].title }));
+}
+onLanguage(draw);
+
+/** Takes the orders that wait now. */
+export function tellOrders(cards) {
+  const before = new Set(unseen.map((card) => card.id));
+  unseen = cards.filter((card) => !seen.has(card.id));
+  draw();
+  if (unseen.some((card) => !before.has(card.id))) announce(button.textContent);
+}
+
+/** Their list is on the screen. */
+export function seeOrders(cards) {
+  if (unseen.length === 0) return;
+  seen = new Set(cards.map((card) => card.id));
+  try { localStorage.setItem(KEY, JSON.stringify([...seen])); } catch { /* it lasts as long as the page then */ }
+  tellOrders(cards);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillpaper.js",
+text: ##"""
+// Receipts, on the screen and on a roll of 58 or 80 mm.
+import { h } from "./dom.js";
+import { currentLanguage, money, t } from "./text.js";
+import { field } from "./tillask.js";
+import { barcode, codeOf } from "./tillbars.js";
+import { labelled, sum } from "./tillmoney.js";
+import { titleOf } from "./tillshelf.js";
+import { shopName } from "./tillstatus.js";
+
+const KEY = "estoque.till.paper";
+const paper = document.getElementById("paper");
+const page = new CSSStyleSheet();
+document.adoptedStyleSheets = [page];
+try { paper.dataset.width = localStorage.getItem(KEY) ?? "80"; } catch { /* the usual one then */ }
+
+export function paperField() {
+  function onchange({ target }) {
+    paper.dataset.width = target.value;
+    try { localStorage.setItem(KEY, target.value); } catch { /* it lasts as long as the page then */ }
+  }
+  return field("tillPaper", h("select", { onchange },
+    ["58", "80"].map((value) => h("option", { value, selected: value === paper.dataset.width }, `${value} mm`))));
+}
+
+export function printOut(...parts) {
+  paper.replaceChildren(h("div", {}, h("h2", {}, shopName()), parts));
+  // A roll has no length, but a page must have one.
+  page.replaceSync(`@page { size: ${paper.dataset.width}mm ${Math.max(paper.offsetHeight, paper.offsetWidth) + 8}px; margin: 0; }`);
+  print();
+}
+
+export const row = (name, value, kind = "") => h("p", { class: `row ${kind}` }, h("span", {}, name), " ", h("span", {}, value));
+
+export function paidRows({ sale, payment: { currency, tenders, change, discounts } }) {
+  const shown = (amount) => money({ amount, currency });
+  return [
+    discounts.map((part) => row(`${t("tillDiscount")}: ${labelled(part.label)}`, shown(-part.amount))),
+    row(t(sale ? "tillTotal" : "tillRefund"), shown(sum(tenders) - change), "large"),
+    tenders.map((part) => row(labelled(part.label), shown(part.amount))),
+    change > 0 ? row(t("tillChange"), shown(change), "large") : null,
+  ];
+}
+
+export function printReceipt(receipt) {
+  printOut(
+    h("p", { class: "centred" }, new Date(receipt.time).toLocaleString(currentLanguage(), { dateStyle: "medium", timeStyle: "short" })), h("hr"),
+    receipt.lines.map((line) => row(t("tillTimes", { count: line.quantity, title: titleOf(line.sku) }), money(line.price, line.quantity))),
+    h("hr"), paidRows(receipt),
+    receipt.sale ? barcode(codeOf(receipt.payment.receipt)) : null, h("p", { class: "centred" }, receipt.payment.receipt));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillscanner.js",
+text: ##"""
+// A barcode scanner is a keyboard: it types a code and Enter, wherever the focus is, faster than any hand.
+
+/** Longer than a scanner waits between two keys, in milliseconds. */
+const PACE = 50;
+/** No hand types so many keys in a row at that pace. */
+const LEAST = 4;
+
+/** Calls back with each code; fields that had the focus are as they were before. */
+export function startScanner(scanned) {
+  let code = "";
+  let last = -Infinity;
+  const before = new Map();
+  document.addEventListener("keydown", (event) => {
+    const isQuick = event.timeStamp - last < PACE;
+    last = event.timeStamp;
+    if (!isQuick) code = "";
+    // Keepers of passwords type as fast as scanners.
+    if (event.repeat || event.ctrlKey || event.altKey || event.metaKey || event.target.type === "password") {
+      code = "";
+    } else if (event.key === "Enter" || event.key === "Tab") {
+      const read = code;
+      code = "";
+      if (read.length < LEAST) return;
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      for (const [field, value] of before) {
+        field.value = value;
+        for (const kind of ["input", "change"]) field.dispatchEvent(new Event(kind, { bubbles: true }));
+      }
+      scanned(read);
+    } else if (event.key?.length === 1) {
+      if (!code) before.clear();
+      const { target } = event;
+      if (target.matches("input, select") && !before.has(target)) before.set(target, target.value);
+      code += event.key;
+      if (target.matches("input") || code.length === 1) return;
+      // A blank would press the button that has the focus, and a slash go to the search.
+      event.preventDefault();
+      event.stopImmediatePropagation();
+    }
+  }, true);
+}
+
+/** Heard by who looks at the goods and not at the page. */
+export function beep() {
+  const sound = new AudioContext();
+  const tone = sound.createOscillator();
+  tone.frequency.value = 220;
+  tone.connect(sound.destination);
+  tone.onended = () => sound.close();
+  tone.start();
+  tone.stop(sound.currentTime + 0.25);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillsend.js",
+text: ##"""
+// Sending a slip: one request under one name, until it is known what became of it.
+import { post, uuid } from "./api.js";
+import { announce } from "./dom.js";
+import { t } from "./text.js";
+import { done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
+import { areMeant } from "./tillask.js";
+import { NUMBER } from "./tillbars.js";
+import { askCount, bookCount, counted } from "./tillcount.js";
+import { askPrice, bill, payment } from "./tillmoney.js";
+import { beep } from "./tillscanner.js";
+import { lookAll } from "./tillshelf.js";
+import { empty, filled, isLocked, MODES, now, slip, tell } from "./tillstate.js";
+import { isTransferOpen } from "./tilltransfer.js";
+import { bookTransfer, canBookTransfer, sendSteps } from "./tilltransfersend.js";
+
+/** The refusals of a sale that `inHand` overrides. */
+const OVERRIDABLE = ["INSUFFICIENT_STOCK", "ITEM_ARCHIVED", "LOCATION_CLOSED"];
+
+let sending = Promise.resolve();
+/** Waits until what is being sent has come to its end. */
+export const settled = () => sending;
+
+/** Whether the open count stands in the slip's place. */
+export const isReviewing = () => slip.mode === "count" && slip.lines.length === 0 && counted.length > 0;
+export const canSend = () => isReviewing() || (isTransferOpen() && canBookTransfer())
+  || Boolean(MODES[slip.mode].path && filled().length && (slip.mode !== "return" || slip.receipt.trim()));
+
+function body() {
+  const lines = filled().map(({ sku, quantity }) => ({ sku, quantity }));
+  switch (slip.mode) {
+    case "sell": return { lines: filled().map(({ sku, quantity, price }) => ({ sku, quantity, price })), payment: payment() };
+    case "return": return { lines, sale: slip.sale?.sale ?? slip.receipt.trim(), payment: payment() };
+    case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
+    case "receive": return { lines, really: true };
+    default: return { lines, reason: slip.reason };
+  }
+}
+
+async function deliver(more) {
+  const wasUnknown = slip.request !== null;
+  const { path, said } = MODES[slip.mode];
+  slip.request ??= uuid();
+  slip.body ??= { ...body(), ...more };
+  now.isSending = true;
+  tell(null);
+  let told = null;
+  try {
+    const { data } = await post(path, slip.body, 10000, { "idempotency-key": slip.request });
+    empty();
+    if (slip.mode === "count") await askCount();
+    else told = () => done(said, data);
+    announce(t(said ?? "tillDoHandIn"));
+    // The next customer buys.
+    if (slip.mode === "return") slip.mode = "sell";
+  } catch (failure) {
+    beep();
+    if (staysUnknown(failure, wasUnknown)) told = unknownView;
+    else {
+      Object.assign(slip, { request: null, body: null });
+      // The refusal is explained with the item's stock, which must be as recent as the refusal.
+      if (failure.reason === "INSUFFICIENT_STOCK") await lookAll(failure.problem.lines.map((line) => line.sku)).catch(() => {});
+      told = () => failed(failure, null, slip.mode === "sell" && OVERRIDABLE.includes(failure.reason) && offer("tillInHand", () => start({ inHand: true })));
+    }
+  }
+  now.isSending = false;
+  tell(told);
+}
+
+function start(more) { if (!now.isSending) sending = isTransferOpen() ? sendSteps(true) : deliver(more); }
+
+export const unknownView = () => failed({ isUncertain: true }, () => start());
+
+async function checkAndDeliver() {
+  const { isMixed, back } = bill() ?? {};
+  const unpriced = slip.mode === "sell" && bill() && slip.lines.find((line) => !line.price);
+  if (isReviewing()) await bookCount();
+  else if (isMixed) refuse("tillMixed");
+  else if (unpriced) await askPrice(unpriced);
+  else if (Number.isNaN(back)) refuse("tillBadCash");
+  else if (slip.mode === "return" && !slip.sale && NUMBER.test(slip.receipt.trim())) refuse("tillNoReceipt");
+  else if (await areMeant(slip.lines)) await deliver();
+}
+
+/** `refusal` is the shortage of a shipment that staff want to override. */
+export function send(refusal) { if (!isLocked() && canSend()) sending = isTransferOpen() ? bookTransfer(refusal) : checkAndDeliver(); }
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillshelf.js",
+text: ##"""
+// The items of the store: found by words or by their number, with how many are in stock.
+import { get, segment } from "./api.js";
+import { h } from "./dom.js";
+import { money, t } from "./text.js";
+import { isOffline, saleText } from "./tillstock.js";
+
+const list = document.getElementById("items");
+const note = document.getElementById("items-note");
+const query = document.getElementById("query");
+const LIMIT = 24;
+const LOW = 3;
+
+/** Items that were seen, by SKU. */
+export const known = new Map();
+/** What is shown, and for which words. */
+let shown = [];
+let asked = 0;
+
+/** An item as it is now; nil when there is none. */
+export async function look(sku) {
+  try {
+    const { data } = await get(`/v1/items/${segment(sku)}`);
+    known.set(data.sku, data);
+    return data;
+  } catch (failure) {
+    // What can't be a number of an item (400) isn't one's.
+    if (failure.status === 404 || failure.status === 400) return null;
+    throw failure;
+  }
+}
+
+/** Looks up many items, a few at a time, so that no request times out in the browser's queue. */
+export async function lookAll(skus) {
+  for (let first = 0; first < skus.length; first += 4) await Promise.all(skus.slice(first, first + 4).map(look));
+}
+
+const level = (count) => (count <= 0 ? "none" : count <= LOW ? "low" : "enough");
+
+/** The one number: what is here, fit for sale, and not put by for anybody. */
+export const inStock = (item) => item.onHand - item.unavailable - item.reserved;
+export const titleOf = (sku) => known.get(sku)?.title || sku;
+
+function card(item, choose) {
+  return h("li", {}, h("button", { type: "button", class: "item", "data-sku": item.sku, onclick: () => choose(item) },
+    h("span", { class: "item-title" }, item.title || item.sku),
+    h("span", { class: "item-price" }, money(item.price)),
+    h("span", { class: "item-sku" }, item.sku),
+    h("span", { class: "item-stock", "data-level": level(inStock(item)) }, saleText(item))));
+}
+
+/** The shelf; `choose` gets an item that was picked, and `enter` a text that was typed. */
+export function startShelf(choose, enter) {
+  let wasOffline = false;
+  function draw() {
+    wasOffline = isOffline();
+    const focused = document.activeElement?.dataset?.sku;
+    list.replaceChildren(...shown.map((item) => card(item, choose)));
+    if (focused) list.querySelector(`[data-sku="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
+    note.textContent = shown.length === 0 ? t(query.value.trim() ? "tillNoItems" : "tillEmptyShelf")
+      : shown.length === LIMIT ? t("tillMore", { count: LIMIT }) : "";
+  }
+
+  async function ask() {
+    const turn = asked += 1;
+    const text = query.value.trim();
+    try {
+      const { data } = await get(`/v1/items?limit=${LIMIT}&q=${segment(text)}`);
+      if (turn !== asked) return;
+      // By the answer, not by the field, or the list would flash with each scan.
+      list.parentNode.toggleAttribute("data-searching", text !== "");
+      const isSame = shown.length > 0 && JSON.stringify(shown) === JSON.stringify(data.items);
+      shown = data.items;
+      for (const item of shown) known.set(item.sku, item);
+      if (!isSame || wasOffline !== isOffline()) draw();
+    } catch { /* the strip above says that the agent doesn't answer */ }
+  }
+
+  /** Where several are called so, they are listed. */
+  async function find(text) {
+    const { items } = (await get(`/v1/items?limit=2&q=${segment(text)}`)).data;
+    for (const item of items) known.set(item.sku, item);
+    if (items.length > 1) {
+      query.value ||= text;
+      ask();
+    }
+    return items;
+  }
+
+  let typing = null;
+  query.addEventListener("input", () => { clearTimeout(typing); typing = setTimeout(ask, 150); });
+  document.getElementById("find").addEventListener("submit", (event) => {
+    event.preventDefault();
+    const text = query.value.trim();
+    // At once: the next code may be on its way.
+    query.value = "";
+    query.dispatchEvent(new Event("input"));
+    if (text) enter(text);
+  });
+  document.addEventListener("keydown", (event) => {
+    const isTyping = /^(INPUT|TEXTAREA|SELECT)$/.test(document.activeElement?.tagName ?? "");
+    if (event.key === "/" && !isTyping && !event.metaKey && !event.ctrlKey && !event.altKey) {
+      event.preventDefault();
+      query.focus();
+      query.select();
+    }
+  });
+  ask();
+  return { ask, draw, find };
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillslip.js",
+text: ##"""
+// What people do to the slip: lines come and go, and it becomes a sale, a return, a count.
+import { get, segment } from "./api.js";
+import { announce } from "./dom.js";
+import { t } from "./text.js";
+import { refuse } from "./tillanswer.js";
+import { quantityMax } from "./tillask.js";
+import { askCount, LINES_MAX } from "./tillcount.js";
+import { methods } from "./tillmoney.js";
+import { send, settled } from "./tillsend.js";
+import { look } from "./tillshelf.js";
+import { change, MODES, slip, soldLine } from "./tillstate.js";
+import { addToTransfer, isTransferOpen } from "./tilltransfer.js";
+import { forgetWaiting } from "./tillwaiting.js";
+
+const lineOf = (sku) => slip.lines.find((line) => line.sku === sku);
+/** Price and book are those of the first scan: what the customer saw, and what counting began with. */
+const newLine = (item) => ({ sku: item.sku, title: item.title || item.sku, price: item.price, book: item.onHand, quantity: 0, damaged: 0 });
+
+export const least = () => (slip.mode === "count" || slip.sale ? 0 : 1);
+
+/** Of a sale no more comes back than is left. */
+export function most(sku) {
+  const sold = soldLine(sku);
+  return sold ? sold.quantity - sold.returned : slip.sale ? 0 : quantityMax();
+}
+
+function fits({ sku, title }, quantity) {
+  if (Number.isInteger(quantity) && quantity <= most(sku)) return true;
+  refuse(slip.sale ? "tillNotOnReceipt" : "tillNoQuantity", { title, count: most(sku) });
+  return false;
+}
+
+export function set(line, quantity, field) {
+  if (quantity !== line[field] && fits(line, quantity)) change(() => { line[field] = Math.max(least(), quantity); });
+}
+
+export const remove = (line) => change(() => { slip.lines = slip.lines.filter((one) => one !== line); });
+
+/** Puts units of an item on it. */
+export async function choose(item, units = 1) {
+  if (isTransferOpen()) return addToTransfer(item, units);
+  const { condition } = slip;
+  const field = slip.mode === "count" && condition === "damaged" ? "damaged" : "quantity";
+  const isFull = () => !lineOf(item.sku) && slip.lines.length >= LINES_MAX;
+  if (isFull() && slip.mode === "count") {
+    send();
+    await settled();
+    slip.condition = condition;
+  }
+  const line = lineOf(item.sku) ?? newLine(item);
+  if (isFull()) refuse("tillSlipFull", { count: LINES_MAX });
+  else if (fits(line, line[field] + units)) {
+    change(() => {
+      if (!MODES[slip.mode].path) slip.mode = "sell";
+      if (!lineOf(item.sku)) slip.lines.push(line);
+      line[field] += units;
+      slip.last = line.sku;
+      announce(t("tillAdded", line));
+    });
+  }
+}
+
+/** What stands for the receipt, before a sale is found by it. */
+export function nameReceipt(receipt) {
+  Object.assign(slip, { receipt, sale: null, lines: slip.lines.filter((line) => line.quantity > 0) });
+}
+
+/** Items stay: what was scanned by mistake as a sale is counted without scanning it again. */
+export function pick(mode) {
+  forgetWaiting();
+  change(() => {
+    if (mode !== slip.mode) {
+      nameReceipt("");
+      slip.condition = "good";
+    }
+    slip.mode = mode;
+    if (mode === "count") askCount();
+  });
+}
+
+/** Brings a sale back with its lines, of which those come back that are scanned; false when it isn't kept here. */
+export async function openSale(name) {
+  let sale;
+  try {
+    sale = (await get(`/v1/sales/${segment(name)}`)).data;
+  } catch (failure) {
+    if (failure.status === 404) return false;
+    throw failure;
+  }
+  const items = await Promise.all(sale.lines.map(async (line) => await look(line.sku) ?? line));
+  const paidBy = sale.payment?.tenders[0]?.label;
+  change(() => {
+    Object.assign(slip, { mode: "return", sale, receipt: sale.payment?.receipt ?? name, method: methods.includes(paidBy) ? paidBy : "CASH" });
+    slip.lines = items.map((item) => ({ ...newLine(item), quantity: Math.min(most(item.sku), lineOf(item.sku)?.quantity ?? 0) }));
+  });
+  return true;
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillstate.js",
+text: ##"""
+// The slip: what is being sold, taken back, counted or received, and what was said about it last.
+const KEY = "estoque.till";
+
+export const MODES = {
+  sell: { path: "/v1/sales", name: "tillSell", hint: "tillSellHint", go: "tillDoSell", said: "tillSold" },
+  return: { path: "/v1/returns", name: "tillReturn", hint: "tillReturnHint", go: "tillDoReturn", said: "tillReturned" },
+  count: { path: "/v1/counts", name: "tillCount", hint: "tillCountHint", go: "tillDoHandIn" },
+  receive: { path: "/v1/receipts", name: "tillReceive", hint: "tillReceiveHint", go: "tillDoReceive", said: "tillReceived" },
+  damage: { path: "/v1/damage", name: "tillDamage", hint: "tillDamageHint", go: "tillDoDamage", said: "tillDamaged" },
+  pickups: { name: "tillPickups", waiting: true },
+  deliveries: { name: "tillDeliveries", waiting: true },
+  day: { name: "tillDay" },
+};
+
+/**
+ * `request` and `body` are what was sent, until its outcome is known: so long the slip is neither changed nor
+ * forgotten, not even when the page is loaded anew. `sale` is what `receipt` names; `last` the SKU that came last.
+ */
+const fresh = () => ({
+  lines: [], last: null, receipt: "", sale: null, reason: "broken", method: "CASH", cash: "", discount: null, request: null, body: null,
+  condition: "good",
+});
+/** `transfer` is the draft of tilltransfer.js, which outlasts the sales that are made in between. */
+export const slip = { mode: "sell", transfer: null, ...fresh() };
+/** `told` makes what was said last, in the language of the moment. */
+export const now = { isSending: false, told: null };
+
+try {
+  const kept = JSON.parse(sessionStorage.getItem(KEY));
+  if (MODES[kept.mode] && Array.isArray(kept.lines)) Object.assign(slip, kept);
+  // A slip that an earlier release stored has no damaged units.
+  for (const line of slip.lines) line.damaged ??= 0;
+} catch { /* a new one then */ }
+
+let draw = () => {};
+export function onChange(listener) { draw = listener; }
+
+/** Keeps and shows the slip as it is, with these words under it. */
+export function tell(told) {
+  now.told = told;
+  try { sessionStorage.setItem(KEY, JSON.stringify(slip)); } catch { /* it lasts as long as the page then */ }
+  draw();
+}
+
+export const isLocked = () => now.isSending || slip.request !== null || slip.transfer?.steps.length > 0;
+
+export function change(body) {
+  if (isLocked()) return;
+  body();
+  tell(null);
+}
+
+export function empty() { Object.assign(slip, fresh()); }
+
+/** The line of the sale that something comes back from. */
+export const soldLine = (sku) => slip.sale?.lines.find((line) => line.sku === sku);
+/** The lines that are sent: that none is there is news only in a count. */
+export const filled = () => slip.lines.filter((line) => line.quantity > 0 || slip.mode === "count");
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillstatus.js",
+text: ##"""
+// How it stands with the store's agent: by its stream, or by asking while there is none.
+import { get, moment, since as elapsed } from "./api.js";
+import { announce, say } from "./dom.js";
+import { age, named, t, time } from "./text.js";
+
+const standing = document.getElementById("standing");
+const text = document.getElementById("standing-text");
+const outbox = document.getElementById("standing-outbox");
+const store = document.getElementById("store-name");
+const POLL = 2000;
+/** The agent speaks every ten seconds at least; a connection that is lost on its way says nothing. */
+const SILENCE = 15_000;
+
+/** What the agent said last; `refusal` is why it says nothing, if it has said that. */
+export const agent = { status: null, isGone: false, refusal: null };
+export const shopName = () => agent.status?.name || agent.status?.location;
+/** What is said of refusals that a person can do something about. */
+const REFUSALS = { UNAUTHENTICATED: "tillUnknownPerson", ROLE: "tillWrongPerson" };
+/** The agent's clock less the reader's, so that ages are the agent's. */
+let skew = 0;
+const listeners = new Set();
+/** Calls back whenever something has changed at the store. */
+export const onStatus = (listener) => listeners.add(listener);
+
+const since = (stamp) => Math.max(0, Date.now() + skew - Date.parse(stamp));
+
+function words(status) {
+  switch (status.state) {
+    case "CONNECTED": return ["connected", t("tillConnected")];
+    case "CUT_OFF": {
+      const values = { since: time(new Date(Date.parse(status.cutOffSince) - skew)), age: age(since(status.cutOffSince)) };
+      return ["cut-off", t(status.policy === "BLOCK" ? "tillCutOffBlock" : "tillCutOffOverdraw", values)];
+    }
+    case "NOT_READY": return ["stopped", t("tillNotReady")];
+    case "OUTBOX_FULL": return ["stopped", t("tillFull")];
+    case "DISK_FULL": return ["stopped", t("tillDiskFull")];
+    default: return ["stopped", t("tillFrozen", { reason: named(status.reason ?? "STORE_FROZEN") })];
+  }
+}
+
+/** Says it anew; ages run on by themselves. */
+export function drawStatus() {
+  const { status, isGone, refusal } = agent;
+  if (!status || isGone) {
+    standing.dataset.state = isGone ? "stopped" : "unknown";
+    say(text, t(isGone ? REFUSALS[refusal] ?? "tillGone" : "tillAsking"));
+    say(outbox, "");
+    return;
+  }
+  const [state, sentence] = words(status);
+  if (standing.dataset.state !== state && standing.dataset.state !== "unknown") announce(sentence);
+  standing.dataset.state = state;
+  say(text, sentence);
+  say(store, shopName());
+  // Each sale waits for a moment; the longer words would make a narrow page jump.
+  const isLate = status.oldestUnacknowledged && (state !== "connected" || since(status.oldestUnacknowledged) > 10_000);
+  const oldest = isLate ? `, ${t("tillOutboxAge", { age: age(since(status.oldestUnacknowledged)) })}` : "";
+  say(outbox, status.outboxDepth === 0 ? t("tillOutboxEmpty") : t("tillOutbox", { count: status.outboxDepth }) + oldest);
+}
+
+function take(status) {
+  skew = Date.parse(status.time) - Date.now();
+  const before = agent.status;
+  agent.status = status;
+  agent.isGone = false;
+  drawStatus();
+  const hasMoved = !before || ["sequence", "position", "acknowledged", "state"].some((name) => before[name] !== status[name])
+    || before.sinceStart.grants !== status.sinceStart.grants;
+  if (hasMoved) for (const listener of listeners) listener();
+}
+
+async function ask() {
+  try {
+    take((await get("/v1/status")).data);
+  } catch (failure) {
+    agent.isGone = true;
+    agent.refusal = failure.reason;
+    drawStatus();
+  }
+}
+
+/** Begins to follow; a page that nobody sees holds no connection. */
+export function startStatus() {
+  let stream = null;
+  let poll = null;
+  let heardAt = null;
+  const stopPolling = () => { clearInterval(poll); poll = null; };
+  const startPolling = () => { poll ??= setInterval(() => { ask(); if (stream?.readyState === EventSource.CLOSED) connect(); }, POLL); };
+  function connect() {
+    stream?.close();
+    heardAt = moment();
+    stream = new EventSource("/v1/changes");
+    stream.addEventListener("status", (event) => { heardAt = moment(); stopPolling(); take(JSON.parse(event.data)); });
+    stream.addEventListener("error", startPolling);
+  }
+  function seen() {
+    if (document.hidden) {
+      stream?.close();
+      stopPolling();
+    } else {
+      connect();
+      ask();
+    }
+  }
+  document.addEventListener("visibilitychange", seen);
+  seen();
+  setInterval(() => {
+    if (!document.hidden && heardAt && elapsed(heardAt) > SILENCE) {
+      startPolling();
+      connect();
+    }
+    drawStatus();
+  }, 1000);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillstock.js",
+text: ##"""
+// Describes an item's stock so that the numbers on the screen add up:
+// on the shelf = in stock + damaged + reserved, and while offline, in stock = set aside + open to online orders.
+import { h, say } from "./dom.js";
+import { t } from "./text.js";
+import { inStock, known } from "./tillshelf.js";
+import { agent } from "./tillstatus.js";
+
+/** @typedef {{onHand: number, unavailable: number, reserved: number, allotted: number, state: string}} Stock */
+
+/** @returns {boolean} */
+export const isOffline = () => agent.status?.state === "CUT_OFF";
+
+/**
+ * Returns the units that the till can sell without an override.
+ * @param {Stock} item
+ * @returns {number}
+ */
+export const sellable = (item) => (isOffline() ? Math.min(item.allotted, inStock(item)) : inStock(item));
+
+/**
+ * Lists the units that are on the shelf but not in stock, such as "1 damaged".
+ * @param {Stock} item
+ * @returns {string[]}
+ */
+const withheld = (item) => [["tillUnitsDamaged", item.unavailable], ["tillUnitsReserved", item.reserved]]
+  .filter(([, count]) => count > 0).map(([key, count]) => t(key, { count }));
+
+/**
+ * Returns a text such as "26 in stock (27 on the shelf − 1 damaged)".
+ * @param {Stock} item
+ * @returns {string}
+ */
+export function stockText(item) {
+  const text = t("tillLeft", { count: inStock(item) });
+  const parts = withheld(item);
+  return parts.length ? `${text} (${[t("tillOnShelf", { count: item.onHand }), ...parts].join(" − ")})` : text;
+}
+
+/**
+ * Returns the stock text for a seller, with the reason why less than the stock can be sold.
+ * @param {Stock} item
+ * @returns {string}
+ */
+export function saleText(item) {
+  if (item.state === "ARCHIVED") return `${stockText(item)}: ${t("tillNoLongerSold")}`;
+  const rest = inStock(item) - sellable(item);
+  return rest > 0 ? `${stockText(item)}: ${t("tillOfflineSplit", { count: sellable(item), rest })}` : stockText(item);
+}
+
+/**
+ * Explains the difference between the stock and the `available` of an INSUFFICIENT_STOCK refusal.
+ * @param {{sku: string, available: number}} line
+ * @param {boolean} wasOffline
+ * @returns {string} Empty if there is nothing to explain.
+ */
+export function shortageText(line, wasOffline) {
+  const item = known.get(line.sku);
+  if (!item) return "";
+  const count = inStock(item) - line.available;
+  if (count > 0) return t(wasOffline ? "tillRestOffline" : "tillRestUnconfirmed", { count, stock: inStock(item) });
+  return count === 0 && withheld(item).length ? `${stockText(item)}.` : "";
+}
+
+/**
+ * Makes a placeholder that splits a result's "on the shelf now" into its parts. A reply carries only `onHand`,
+ * so `drawShelfNotes` fills the placeholder once the item has been looked up again.
+ * @param {{sku: string, onHand: number}} line
+ * @returns {HTMLElement}
+ */
+export const shelfNote = (line) => h("span", { class: "shelf-note", "data-sku": line.sku, "data-on-hand": line.onHand });
+
+/** Each note costs a lookup after every change at the store, so a long result explains only its first lines. */
+const NOTES_MAX = 20;
+
+/** @returns {HTMLElement[]} */
+export const shelfNotes = () => [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".shelf-note"))].slice(0, NOTES_MAX);
+
+/** @returns {void} */
+export function drawShelfNotes() {
+  for (const note of shelfNotes()) {
+    const item = known.get(note.dataset.sku);
+    // After a later movement, the item's parts no longer add up to the number in the result.
+    const parts = item?.onHand === Number(note.dataset.onHand) ? withheld(item) : [];
+    say(note, parts.length ? ` (${[t("tillLeft", { count: inStock(item) }), ...parts].join(" + ")})` : "");
+  }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilltransfer.js",
+text: ##"""
+// The transfer that staff are packing or unpacking. It is stored beside the slip's lines, so a sale can be made in between.
+import { announce } from "./dom.js";
+import { t } from "./text.js";
+import { refuse } from "./tillanswer.js";
+import { quantityMax } from "./tillask.js";
+import { inStock, known, lookAll, titleOf } from "./tillshelf.js";
+import { change, slip } from "./tillstate.js";
+import { stockText } from "./tillstock.js";
+import { splitArrival } from "./tilltransferplan.js";
+
+/** @typedef {import("./tilltransferplan.js").TransferLine} TransferLine */
+/** @typedef {{sku: string, expected: number, limit: number}} OpenLine */
+
+/**
+ * @typedef {object} Draft The value of `slip.transfer`.
+ * @property {"ship" | "arrive"} act
+ * @property {string} id
+ * @property {string} title The other location.
+ * @property {TransferLine[]} lines
+ * @property {string} last The SKU that was scanned last.
+ * @property {boolean} isWhole Whether an "All of it" button filled in the numbers.
+ * @property {import("./tilltransferplan.js").Step[]} steps The confirmed requests that have not been answered yet.
+ * @property {{sku: string, onHand: number}[]} booked The lines of the replies so far.
+ */
+
+/** @returns {Draft} */
+export const currentDraft = () => slip.transfer;
+
+/** @returns {boolean} */
+export const isTransferOpen = () => slip.mode === "deliveries" && slip.transfer !== null;
+
+/** @returns {boolean} */
+const isShipment = () => currentDraft().act === "ship";
+
+/**
+ * @param {OpenLine} open
+ * @returns {TransferLine}
+ */
+const newLine = (open) => ({ ...open, title: titleOf(open.sku), quantity: 0, damaged: 0 });
+
+/**
+ * Opens a card of the deliveries list, with all numbers at zero unless `isWhole` is set.
+ * @param {{act: "ship" | "arrive", id: string, title: string, open: OpenLine[]}} card
+ * @param {boolean} isWhole
+ * @returns {Promise<void>}
+ */
+export async function openTransfer({ act, id, title, open }, isWhole) {
+  await lookAll(open.map((line) => line.sku).filter((sku) => act === "ship" || !known.has(sku)));
+  const lines = open.map((line) => ({ ...newLine(line), quantity: isWhole ? line.expected : 0 }));
+  change(() => {
+    slip.transfer = { act, id, title, lines, last: lines[0].sku, isWhole, steps: [], booked: [] };
+    slip.condition = "good";
+  });
+}
+
+/** @returns {void} */
+export const closeTransfer = () => change(() => { slip.transfer = null; });
+
+/**
+ * Replaces the draft's expected numbers with the current ones, and keeps what staff entered.
+ * @param {OpenLine[]} open
+ * @returns {boolean} Whether any number changed.
+ */
+export function updateExpected(open) {
+  const { lines } = currentDraft();
+  const before = JSON.stringify(lines);
+  const current = new Map(open.map((line) => [line.sku, line]));
+  for (const line of lines) Object.assign(line, current.get(line.sku) ?? { expected: 0, limit: 0 });
+  return JSON.stringify(lines) !== before;
+}
+
+/**
+ * @param {TransferLine} line
+ * @returns {number}
+ */
+const most = (line) => (isShipment() ? line.limit : Math.max(line.limit, quantityMax()));
+
+/**
+ * Sets the good or the damaged units of a line, or shows why that number is not possible.
+ * @param {TransferLine} line
+ * @param {number} units
+ * @param {"quantity" | "damaged"} field
+ * @returns {boolean} Whether the line has that number now.
+ */
+function set(line, units, field) {
+  if (units === line[field]) return true;
+  if (!Number.isInteger(units) || units > most(line)) {
+    const key = !isShipment() || !Number.isInteger(units) ? "tillNoQuantity" : line.limit ? "tillShipLimit" : "tillNotToShip";
+    refuse(key, { title: line.title, count: most(line) });
+    return false;
+  }
+  change(() => {
+    line[field] = Math.max(0, units);
+    if (!currentDraft().lines.includes(line)) currentDraft().lines.push(line);
+    currentDraft().last = line.sku;
+  });
+  return true;
+}
+
+/**
+ * Adds scanned units. An item that is not on the transfer can arrive as surplus, but can't be shipped.
+ * @param {{sku: string}} item
+ * @param {number} units
+ * @returns {void}
+ */
+export function addToTransfer({ sku }, units) {
+  const line = currentDraft().lines.find((one) => one.sku === sku) ?? newLine({ sku, expected: 0, limit: 0 });
+  const field = !isShipment() && slip.condition === "damaged" ? "damaged" : "quantity";
+  if (set(line, line[field] + units, field)) announce(t("tillAdded", line));
+}
+
+/**
+ * @param {TransferLine} line
+ * @returns {[string, boolean]} The text under the line's title, and whether it is a warning.
+ */
+function note(line) {
+  if (isShipment()) {
+    const item = known.get(line.sku);
+    const texts = [t("tillToShip", { count: line.expected }), item && stockText(item)];
+    return [texts.filter(Boolean).join(" · "), Boolean(item) && line.quantity > Math.max(0, inStock(item))];
+  }
+  const { missing, early: { total: early }, surplus: { total: surplus } } = splitArrival(line);
+  const texts = [
+    line.limit ? t("tillExpected", { count: line.expected }) : t("tillNotOnTransfer"),
+    missing > 0 && t("tillMissing", { count: missing }),
+    early > 0 && t("tillEarly", { count: early }),
+    surplus > 0 && t("tillSurplus", { count: surplus }),
+  ];
+  return [texts.filter(Boolean).join(" · "), surplus > 0 || early > 0];
+}
+
+/** How `drawLines` shows and edits the lines of a transfer. */
+export const transferEditor = {
+  note, set, most,
+  least: () => 0,
+  sum: () => "",
+  last: () => currentDraft().last,
+  hasDamaged: () => !isShipment(),
+  /** @param {TransferLine} line */
+  remove: (line) => change(() => {
+    // A line of the transfer stays visible, because its units are missing now.
+    if (line.limit > 0) Object.assign(line, { quantity: 0, damaged: 0 });
+    else currentDraft().lines = currentDraft().lines.filter((one) => one !== line);
+  }),
+};
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilltransferask.js",
+text: ##"""
+// The questions that staff answer before a shipment or an arrival is booked.
+import { h } from "./dom.js";
+import { t } from "./text.js";
+import { areMeant, question } from "./tillask.js";
+import { inStock, known } from "./tillshelf.js";
+import { shortageText, stockText } from "./tillstock.js";
+import { planArrival, planShipment, splitArrival } from "./tilltransferplan.js";
+
+/** @typedef {import("./tilltransfer.js").Draft} Draft */
+/** @typedef {import("./tilltransferplan.js").Step} Step */
+/** @typedef {{lines?: {sku: string, available: number}[], cutOffSince?: string}} Shortage An INSUFFICIENT_STOCK problem. */
+
+/**
+ * Lists the lines, with the warnings first so that a long list doesn't hide them.
+ * @param {{isWarning: boolean, content: unknown[]}[]} rows
+ * @returns {HTMLElement}
+ */
+const summary = (rows) => h("ul", { class: "summary" }, [true, false].map((isWarning) => (
+  rows.filter((row) => row.isWarning === isWarning).map((row) => h("li", { "data-over": isWarning }, row.content)))));
+
+/**
+ * Asks whether to ship. If the stock doesn't cover a line, the question shows the stock and asks if the units are in hand.
+ * @param {Draft} draft
+ * @param {Shortage} refusal The agent's last refusal, if any.
+ * @returns {Promise<Step[] | null>} Null if the answer is no.
+ */
+export async function askShipment({ id, title, lines }, refusal) {
+  const short = new Set();
+  const rows = lines.filter((line) => line.quantity > 0).map((line) => {
+    const item = known.get(line.sku);
+    const refused = refusal.lines?.find((one) => one.sku === line.sku);
+    const free = Math.max(0, refused?.available ?? (item ? inStock(item) : 0));
+    if (line.quantity > free) short.add(line.sku);
+    return {
+      isWarning: short.has(line.sku),
+      content: [h("b", {}, t("tillTimes", { count: line.quantity, title: line.title })),
+        item && h("p", {}, stockText(item)),
+        short.has(line.sku) && h("p", {}, t("tillShipBeyond", { count: line.quantity - free })),
+        refused && item && inStock(item) > free && h("p", {}, shortageText(refused, Boolean(refusal.cutOffSince)))],
+    };
+  });
+  const rest = lines.reduce((sum, line) => sum + Math.max(0, line.expected - line.quantity), 0);
+  const answer = await question(t(short.size ? "tillAskShipShort" : "tillAskShip", { title }), short.size ? "tillShipInHand" : "tillShip",
+    summary(rows), rest > 0 && h("p", { class: "summary-end" }, t("tillShipLater", { count: rest })));
+  return answer && planShipment(id, lines, short);
+}
+
+/**
+ * Asks whether to book an arrival, and how many of the missing units are lost.
+ * @param {Draft} draft
+ * @returns {Promise<Step[] | null>} Null if the answer is no.
+ */
+export async function askArrival({ id, title, lines }) {
+  const shown = lines.filter((line) => line.expected + line.quantity + line.damaged > 0);
+  const rows = shown.map((line, index) => {
+    const { missing, early: { total: early }, surplus: { total: surplus } } = splitArrival(line);
+    return {
+      isWarning: missing + early + surplus > 0,
+      content: [h("b", {}, line.title), h("p", {}, t("tillArrivalLine", line)),
+        early > 0 && h("p", {}, t("tillEarly", { count: early })),
+        surplus > 0 && h("p", {}, t("tillSurplusBooked", { count: surplus })),
+        missing > 0 && h("label", { class: "field lost" }, t("tillHowManyLost", { count: missing }), h("input", {
+          name: `lost${index}`, type: "number", inputmode: "numeric", min: 0, max: missing, value: 0, required: true,
+          onfocus: (/** @type {{target: HTMLInputElement}} */ { target }) => target.select(),
+        }))],
+    };
+  });
+  const isShort = shown.some((line) => splitArrival(line).missing > 0);
+  const answer = await question(t("tillAskArrive", { title }), "tillBookArrival",
+    summary(rows), isShort && h("p", { class: "summary-end" }, t("tillStillToCome")));
+  if (!answer || !await areMeant(shown.map((line) => ({ title: line.title, quantity: splitArrival(line).surplus.total })))) return null;
+  return planArrival(id, lines, new Map(shown.map((line, index) => [line.sku, Number(answer[`lost${index}`] ?? 0)])));
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilltransferplan.js",
+text: ##"""
+// Turns the numbers that staff entered for a transfer into requests to the agent.
+import { segment, uuid } from "./api.js";
+import { LINES_MAX } from "./tillcount.js";
+
+/**
+ * @typedef {object} TransferLine
+ * @property {string} sku
+ * @property {string} title
+ * @property {number} expected The units that are still to be shipped, or that are in transit.
+ * @property {number} limit The most units that the transfer accepts. For an arrival this exceeds `expected`
+ *   if the sender has not booked the whole shipment yet, or if an offline store has not learned of it.
+ * @property {number} quantity The good units that staff entered.
+ * @property {number} damaged The damaged units that staff entered.
+ */
+
+/**
+ * @typedef {object} Step One request, which is repeated unchanged until its outcome is known.
+ * @property {string} path
+ * @property {object} body
+ * @property {string} key The idempotency key.
+ * @property {{sku: string, quantity: number, damaged: number}[]} covers The entered units that the request books.
+ */
+
+/** @typedef {{quantity: number, damaged: number, total: number}} Units Good units, damaged units, and their sum. */
+/** @typedef {Units & {sku: string, lost: number}} Part */
+
+/**
+ * Splits an arrival into the units that were in transit, those that the transfer has but not as shipped yet,
+ * the surplus, and the missing units. Damaged units are assigned first, so that the transfer's record shows the damage.
+ * @param {TransferLine} line
+ * @returns {{inTransit: Units, early: Units, surplus: Units, missing: number}}
+ */
+export function splitArrival({ expected, limit, quantity, damaged }) {
+  const left = { quantity, damaged };
+  /** @type {(capacity: number) => Units} */
+  const take = (capacity) => {
+    const taken = { quantity: 0, damaged: Math.min(left.damaged, capacity) };
+    taken.quantity = Math.min(left.quantity, capacity - taken.damaged);
+    left.damaged -= taken.damaged;
+    left.quantity -= taken.quantity;
+    return { ...taken, total: taken.quantity + taken.damaged };
+  };
+  const inTransit = take(expected);
+  return { inTransit, early: take(limit - expected), surplus: take(Infinity), missing: expected - inTransit.total };
+}
+
+/**
+ * Makes one step for each batch of lines that fits into a request.
+ * @template {{sku: string}} Line
+ * @param {string} path
+ * @param {Line[]} lines
+ * @param {(batch: Line[]) => object} body
+ * @param {(line: Line) => {quantity: number, damaged: number}} covered
+ * @returns {Step[]}
+ */
+function batched(path, lines, body, covered) {
+  const steps = [];
+  for (let first = 0; first < lines.length; first += LINES_MAX) {
+    const batch = lines.slice(first, first + LINES_MAX);
+    steps.push({ path, key: uuid(), body: body(batch), covers: batch.map((line) => ({ sku: line.sku, ...covered(line) })) });
+  }
+  return steps;
+}
+
+/**
+ * @param {string} id
+ * @param {TransferLine[]} lines
+ * @param {Set<string>} inHand The SKUs that staff confirmed to have, although the stock doesn't cover them.
+ * @returns {Step[]}
+ */
+export function planShipment(id, lines, inHand) {
+  // `inHand` applies to a whole request. The other lines go first and without it, so the agent still checks them.
+  return [false, true].flatMap((isInHand) => batched(`/v1/transfers/${segment(id)}/ship`,
+    lines.filter((line) => line.quantity > 0 && inHand.has(line.sku) === isInHand),
+    (batch) => ({ lines: batch.map(({ sku, quantity }) => ({ sku, quantity })), ...(isInHand && { inHand: true }) }),
+    ({ quantity }) => ({ quantity, damaged: 0 })));
+}
+
+/**
+ * @param {string} id
+ * @param {TransferLine[]} lines
+ * @param {Map<string, number>} lostUnits The missing units that will never arrive, by SKU.
+ * @returns {Step[]}
+ */
+export function planArrival(id, lines, lostUnits) {
+  /** @type {(kind: "inTransit" | "early" | "surplus") => Part[]} */
+  const partsOf = (kind) => lines.map((line) => ({ sku: line.sku, lost: 0, ...splitArrival(line)[kind] }));
+  /** @type {(part: Part) => {quantity: number, damaged: number}} */
+  const covered = ({ quantity, damaged }) => ({ quantity, damaged });
+  /** @type {(parts: Part[]) => Step[]} */
+  const arrive = (parts) => batched(`/v1/transfers/${segment(id)}/arrive`, parts.filter((part) => part.total + part.lost > 0),
+    (batch) => ({ lines: batch.map(({ sku, quantity, damaged, lost }) => ({ sku, ok: quantity, rejected: damaged, lost })) }), covered);
+  const surplus = partsOf("surplus").filter((part) => part.total > 0);
+  return [
+    ...arrive(partsOf("inTransit").map((part) => ({ ...part, lost: lostUnits.get(part.sku) ?? 0 }))),
+    // The ledger turns a whole request into a conflict if it exceeds what was shipped, so these units go separately.
+    ...arrive(partsOf("early")),
+    ...batched("/v1/receipts", surplus,
+      (batch) => ({ lines: batch.map((part) => ({ sku: part.sku, quantity: part.total })), document: id, really: true }), covered),
+    // A receipt has no damaged units, so they are marked after it.
+    ...batched("/v1/damage", surplus.filter((part) => part.damaged > 0),
+      (batch) => ({ lines: batch.map((part) => ({ sku: part.sku, quantity: part.damaged })), document: id, reason: "broken" }),
+      () => ({ quantity: 0, damaged: 0 })),
+  ];
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tilltransfersend.js",
+text: ##"""
+// Books the open transfer. The confirmed requests are stored with their idempotency keys before the first one is sent,
+// and the till stays locked until each has a known outcome, also after a reload.
+import { post } from "./api.js";
+import { announce, h } from "./dom.js";
+import { t } from "./text.js";
+import { complain, done, failed, offer, refuse, staysUnknown } from "./tillanswer.js";
+import { beep } from "./tillscanner.js";
+import { send, unknownView } from "./tillsend.js";
+import { lookAll } from "./tillshelf.js";
+import { now, slip, tell } from "./tillstate.js";
+import { closeTransfer, currentDraft, updateExpected } from "./tilltransfer.js";
+import { askArrival, askShipment } from "./tilltransferask.js";
+import { askWaiting, fetchOpenLines } from "./tillwaiting.js";
+
+/** @typedef {import("./tilltransferask.js").Shortage} Shortage */
+
+/**
+ * Returns whether the large button is enabled. An arrival can be booked without units, because all of them may be lost.
+ * @returns {boolean}
+ */
+export const canBookTransfer = () => currentDraft().act === "arrive" || currentDraft().lines.some((line) => line.quantity > 0);
+
+/**
+ * Reads the transfer and the stock again. If another till has booked the same units meanwhile,
+ * they would otherwise be received a second time as surplus.
+ * @returns {Promise<boolean>} Whether the transfer is still as staff saw it.
+ */
+async function isCurrent() {
+  const { act, id, lines } = currentDraft();
+  now.isSending = true;
+  tell(null);
+  try {
+    if (act === "ship") await lookAll(lines.filter((line) => line.quantity > 0).map((line) => line.sku));
+    return !updateExpected(await fetchOpenLines(id, act));
+  } finally {
+    now.isSending = false;
+    tell(null);
+  }
+}
+
+/**
+ * Asks for confirmation, then books what staff entered.
+ * @param {Shortage} [refusal] The INSUFFICIENT_STOCK problem that staff want to override.
+ * @returns {Promise<void>}
+ */
+export async function bookTransfer(refusal = {}) {
+  const draft = currentDraft();
+  const { isWhole } = draft;
+  draft.isWhole = false;
+  try {
+    if (!await isCurrent()) return refuse("tillTransferChanged");
+  } catch (failure) {
+    return complain(failure);
+  }
+  const steps = await (draft.act === "ship" ? askShipment(draft, refusal) : askArrival(draft));
+  if (steps?.length) {
+    Object.assign(draft, { steps, booked: [] });
+    await sendSteps(false);
+  } else if (steps) refuse("tillNothingEntered");
+  // Later scans must not be added to numbers that nobody counted.
+  else if (isWhole) closeTransfer();
+}
+
+/**
+ * Removes the first step, and its units from the draft, so that they aren't booked again if a later step is refused.
+ * @param {{sku: string, onHand: number}[]} replyLines
+ * @returns {void}
+ */
+function completeStep(replyLines) {
+  const draft = currentDraft();
+  for (const { sku, quantity, damaged } of draft.steps.shift().covers) {
+    const line = draft.lines.find((one) => one.sku === sku);
+    line.quantity -= quantity;
+    line.damaged -= damaged;
+  }
+  draft.booked = [...new Map([...draft.booked, ...replyLines].map((line) => [line.sku, line])).values()];
+}
+
+/**
+ * Drops the remaining steps after a refusal, and leaves their units in the draft for staff to correct.
+ * @param {import("./api.js").Failure} failure
+ * @returns {Promise<() => HTMLElement>} The view of the refusal.
+ */
+async function abandonSteps(failure) {
+  const draft = currentDraft();
+  const isPartlyBooked = draft.booked.length > 0;
+  draft.steps = [];
+  // If this read fails, the next attempt to book repeats it.
+  if (isPartlyBooked) await fetchOpenLines(draft.id, draft.act).then(updateExpected, () => {});
+  const isShort = draft.act === "ship" && failure.reason === "INSUFFICIENT_STOCK";
+  const shortage = /** @type {Shortage} */ (failure.problem);
+  if (isShort) await lookAll(shortage.lines.map((line) => line.sku)).catch(() => {});
+  return () => failed(failure, null, [
+    isPartlyBooked && h("p", {}, t("tillPartlyBooked")),
+    isShort && offer("tillShipInHand", () => send(shortage)),
+  ]);
+}
+
+/**
+ * Sends the stored steps in order.
+ * @param {boolean} isRetry Whether the first step may have reached the agent before.
+ * @returns {Promise<void>}
+ */
+export async function sendSteps(isRetry) {
+  const draft = currentDraft();
+  const retried = isRetry ? draft.steps[0] : null;
+  const heading = draft.act === "ship" ? "tillShipped" : "tillArrived";
+  let view;
+  now.isSending = true;
+  try {
+    while (draft.steps.length > 0) {
+      // This stores the progress, so a reload continues at the request that is in flight.
+      tell(null);
+      const { path, body, key } = draft.steps[0];
+      completeStep((await post(path, body, 10000, { "idempotency-key": key })).data.lines);
+    }
+    // The stored draft still has its last step until the list is current, and repeating that step is harmless.
+    await askWaiting();
+    slip.transfer = null;
+    view = () => done(heading, { lines: draft.booked });
+    announce(t(heading));
+  } catch (failure) {
+    beep();
+    // A temporary refusal in the middle keeps the remaining steps too, so that the booking can be completed.
+    const isStarted = draft.steps[0] === retried || draft.booked.length > 0;
+    view = staysUnknown(failure, isStarted) ? unknownView : await abandonSteps(failure);
+  }
+  now.isSending = false;
+  tell(view);
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillview.js",
+text: ##"""
+// Shows the slip. Its fields and buttons stand in the page for good, so that the keyboard stays where it is.
+import { h, say } from "./dom.js";
+import { currentLanguage, money, number, t, total } from "./text.js";
+import { home } from "./tillask.js";
+import { counted, countView } from "./tillcount.js";
+import { dayView } from "./tillday.js";
+import { drawLines } from "./tilllines.js";
+import { bill } from "./tillmoney.js";
+import { paidRows, printReceipt } from "./tillpaper.js";
+import { canSend, isReviewing } from "./tillsend.js";
+import { isLocked, MODES, now, slip } from "./tillstate.js";
+import { drawShelfNotes } from "./tillstock.js";
+import { isTransferOpen, transferEditor } from "./tilltransfer.js";
+import { drawWaiting, waitingAnswer, waitingCount } from "./tillwaiting.js";
+
+export const part = (id) => document.getElementById(id);
+
+const shown = new Map();
+/** Makes a part anew when it is of something else than before. */
+function fill(id, subject, make) {
+  const before = shown.get(id);
+  if (before && before.subject === subject && before.language === currentLanguage()) return;
+  shown.set(id, { subject, language: currentLanguage() });
+  const focused = part(id).contains(document.activeElement) ? document.activeElement.dataset.key ?? "" : null;
+  part(id).replaceChildren(...[make?.()].filter(Boolean));
+  if (subject === now.told || subject === counted) part(id).firstChild?.scrollIntoView({ block: "nearest" });
+  if (focused === null) return;
+  const again = part(id).querySelector(`[data-key="${CSS.escape(focused)}"]:enabled`);
+  if (again) again.focus(); else home();
+}
+
+function drawModes() {
+  for (const button of part("modes").children) {
+    const { mode } = button.dataset;
+    const count = MODES[mode].waiting ? waitingCount(mode) : 0;
+    button.setAttribute("aria-checked", String(mode === slip.mode));
+    button.tabIndex = mode === slip.mode ? 0 : -1;
+    if (MODES[mode].waiting) say(button.lastChild, count ? number(count) : "");
+  }
+}
+
+const paidView = () => h("div", { class: "paid" }, paidRows(slip.sale),
+  h("button", { type: "button", class: "button quiet", onclick: () => { home(); printReceipt(slip.sale); } }, t("tillPrint")));
+
+function drawBody() {
+  const { mode, lines, sale } = slip;
+  const { waiting, hint } = MODES[mode];
+  if (isTransferOpen()) fill("view", null);
+  else if (waiting) fill("view", {}, () => drawWaiting(mode));
+  else if (mode === "day") fill("view", mode, dayView);
+  else if (isReviewing()) fill("view", counted, countView);
+  else if (sale?.payment) fill("view", sale, paidView);
+  else if (lines.length === 0 && !now.told) fill("view", hint, () => h("p", { class: "slip-hint" }, t(hint)));
+  else if (mode === "return" && !sale && slip.receipt) fill("view", mode, () => h("p", { class: "slip-hint" }, t("tillOtherReceipt")));
+  else fill("view", null);
+  if (waiting && !now.told) fill("answer", {}, () => waitingAnswer(mode));
+  else fill("answer", now.told, now.told);
+}
+
+/** Says what to scan. It stays above the lines, because a count is wrong if people count different things. */
+function drawGuide() {
+  const transfer = isTransferOpen() ? slip.transfer : null;
+  const [title, text] = !transfer ? ["tillWhatToCount", "tillCountGuide"]
+    : transfer.act === "ship" ? ["tillShipTitle", "tillShipGuide"] : ["tillArriveTitle", "tillArriveGuide"];
+  part("guide").hidden = !transfer && (slip.mode !== "count" || isReviewing());
+  say(part("guide-title"), t(title, transfer ?? {}));
+  say(part("guide-text"), t(text));
+}
+
+function drawEnd() {
+  const { currency, due, off, back, isMixed } = bill() ?? {};
+  const amount = (minor) => money({ amount: minor, currency });
+  const isSale = slip.mode === "sell";
+  const act = isTransferOpen() ? slip.transfer.act : null;
+  part("pay").hidden = part("total").hidden = !isSale && !slip.sale;
+  part("condition").parentNode.dataset.condition = slip.condition;
+  part("cash").parentNode.hidden = part("discount").hidden = !isSale;
+  part("cash").disabled = slip.method !== "CASH";
+  part("discount").disabled = !currency;
+  say(part("total-name"), t(isSale ? "tillTotal" : "tillRefund"));
+  say(part("total-note"), [off > 0 && `${t("tillDiscount")} ${amount(off)}`, back > 0 && `${t("tillChange")} ${amount(back)}`].filter(Boolean).join("\n"));
+  say(part("due"), isMixed ? total(slip.lines.map((line) => [line.price, line.quantity])) : currency ? amount(due) : "–");
+  say(part("do"), t(now.isSending ? "tillDoing" : isReviewing() ? "tillDoCount" : { ship: "tillShip", arrive: "tillBookArrival" }[act] ?? MODES[slip.mode].go));
+  say(part("undo"), t(act ? "tillCancel" : "tillClear"));
+  part("do").disabled = !canSend();
+}
+
+export function draw() {
+  const hasLines = Boolean(MODES[slip.mode].path);
+  part("fields").disabled = part("end").disabled = isLocked();
+  part("receipt").parentNode.hidden = slip.mode !== "return";
+  part("reason").parentNode.hidden = slip.mode !== "damage";
+  part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act === "arrive");
+  part("end").hidden = !hasLines && !isTransferOpen();
+  for (const id of ["receipt", "reason", "method", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
+  drawModes();
+  drawGuide();
+  if (!part("end").hidden) drawEnd();
+  if (isTransferOpen()) drawLines(slip.transfer.lines, transferEditor);
+  else drawLines(hasLines ? slip.lines : []);
+  drawBody();
+  drawShelfNotes();
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillwaiting.js",
+text: ##"""
+// What waits at the store: orders to hand over, and goods that come from or go to other stores.
+import { get, post, segment, uuid } from "./api.js";
+import { announce, h } from "./dom.js";
+import { number, t } from "./text.js";
+import { done, failed, staysUnknown } from "./tillanswer.js";
+import { home } from "./tillask.js";
+import { LINES_MAX } from "./tillcount.js";
+import { inTurn } from "./tillkeys.js";
+import { seeOrders, tellOrders } from "./tillnews.js";
+import { send } from "./tillsend.js";
+import { known, look } from "./tillshelf.js";
+import { agent } from "./tillstatus.js";
+import { isTransferOpen, openTransfer } from "./tilltransfer.js";
+
+const KEY = "estoque.till.waiting";
+const PAGE = 100;
+
+/** Why a card stands in a list, and what is done with it. */
+const ACTS = {
+  handOver: { path: (id) => `/v1/pickups/${segment(id)}/fulfill`, go: "tillDoHandOver", said: "tillHandedOver" },
+  ship: { go: "tillDoShip", scan: "tillScanShipment" },
+  arrive: { go: "tillDoArrive", scan: "tillScanArrival" },
+};
+
+let cards = { pickups: [], deliveries: [] };
+/** Names of requests of which nobody knows what became of them, by act and card. */
+let requests = {};
+let sending = null;
+/** What was said last, of which list. */
+let told = null;
+let redraw = () => {};
+
+const pending = (act, id) => `${act} ${id}`;
+
+function keep() {
+  try { sessionStorage.setItem(KEY, JSON.stringify(requests)); } catch { /* it lasts as long as the page then */ }
+}
+
+async function all(path, member) {
+  const found = [];
+  for (let after = ""; after !== null;) {
+    const { data } = await get(`${path}?limit=${PAGE}${after ? `&after=${segment(after)}` : ""}`);
+    found.push(...data[member]);
+    after = data.nextAfter;
+  }
+  return found;
+}
+
+const filled = (lines) => lines.filter((line) => line.quantity > 0);
+
+function pickUp(found, place) {
+  const lines = filled(found.lines.filter((line) => line.location === place).map((line) => (
+    { sku: line.sku, quantity: line.requested - line.fulfilled - line.released })));
+  return { act: "handOver", id: found.reservation, title: found.order ?? found.owner.reference, about: "tillOrder", lines, recipient: found.recipient };
+}
+
+/** Returns the lines of a transfer that can still be shipped or received. */
+const openLines = (found, act) => found.lines.map((line) => {
+  const unshipped = line.requested - line.shipped;
+  const expected = act === "ship" ? unshipped : line.inTransit;
+  return { sku: line.sku, expected: Math.max(0, expected), limit: act === "ship" ? unshipped : line.inTransit + unshipped };
+}).filter((line) => line.limit > 0);
+
+function delivery(found, place) {
+  const [act, title, about] = found.to === place ? ["arrive", found.from, "tillFrom"] : ["ship", found.to, "tillTo"];
+  const open = openLines(found, act);
+  return { act, id: found.transfer, title, about, open, lines: filled(open.map(({ sku, expected }) => ({ sku, quantity: expected }))) };
+}
+
+/** Reads a transfer's open lines from the agent. A closed or cancelled transfer has none. */
+export async function fetchOpenLines(id, act) {
+  const found = (await all("/v1/transfers", "transfers")).find((one) => one.transfer === id);
+  return found ? openLines(found, act) : [];
+}
+
+/** Asks for both lists. */
+export async function askWaiting() {
+  const place = agent.status?.location;
+  if (!place) return;
+  try {
+    const [orders, transfers] = await Promise.all([all("/v1/pickups", "pickups"), all("/v1/transfers", "transfers")]);
+    const hasLines = (card) => card.lines.length > 0;
+    cards = {
+      // What nobody has confirmed is no order yet.
+      pickups: orders.filter((found) => found.state === "CONFIRMED").map((found) => pickUp(found, place)).filter(hasLines),
+      deliveries: transfers.map((found) => delivery(found, place)).filter(hasLines),
+    };
+    // A card that comes back is about other goods.
+    const listed = new Set(Object.values(cards).flat().map((card) => pending(card.act, card.id)));
+    for (const name of Object.keys(requests)) if (!listed.has(name)) delete requests[name];
+    keep();
+    tellOrders(cards.pickups);
+    const unseen = Object.values(cards).flat().flatMap((card) => card.lines).map((line) => line.sku).filter((sku) => !known.has(sku));
+    await Promise.all([...new Set(unseen)].slice(0, 100).map((sku) => look(sku).catch(() => null)));
+    redraw();
+  } catch { /* the strip above says that the agent doesn't answer */ }
+}
+
+/** How many wait in a list. */
+export const waitingCount = (list) => cards[list].length;
+
+/** `earlier` is the request of which nobody knows what became of it, if there is one. */
+async function act(list, card, earlier = requests[pending(card.act, card.id)]) {
+  if (sending) return;
+  const { path, said } = ACTS[card.act];
+  const name = pending(card.act, card.id);
+  // The same body under the same name, for as long as nobody knows.
+  let request = earlier ?? { key: uuid(), lines: card.lines };
+  const booked = [];
+  sending = name;
+  told = null;
+  redraw();
+  try {
+    // A long card goes in parts: the key names the first of the lines that are left.
+    for (; request.lines.length; request = { key: uuid(), lines: request.lines.slice(LINES_MAX) }) {
+      requests[name] = request;
+      keep();
+      const lines = request.lines.slice(0, LINES_MAX).map(({ sku, quantity }) => ({ sku, quantity }));
+      booked.push(...(await post(path(card.id), { lines }, 10000, { "idempotency-key": request.key })).data.lines);
+    }
+    delete requests[name];
+    told = { list, view: () => done(said, { lines: booked }) };
+    announce(t(said));
+  } catch (failure) {
+    const isOpen = staysUnknown(failure, request === earlier);
+    if (!isOpen) delete requests[name];
+    told = { list, view: () => failed(isOpen ? { isUncertain: true } : failure, () => act(list, card, request)) };
+  }
+  sending = null;
+  keep();
+  await askWaiting();
+  redraw();
+}
+
+/** A transfer is booked only after a question, whether staff scan its units or accept all of them. */
+function transferButtons(card, heading) {
+  const button = (label, kind, isWhole) => h("button", {
+    type: "button", class: kind, "data-key": `${label} ${card.id}`, "aria-label": `${t(label)}: ${heading}`,
+    onclick: () => { home(); inTurn(async () => { await openTransfer(card, isWhole); if (isWhole && isTransferOpen()) send(); }); },
+  }, t(label));
+  return h("div", { class: "buttons" }, button(ACTS[card.act].scan, "button primary", false), button(ACTS[card.act].go, "button", true));
+}
+
+function cardView(list, card) {
+  const { recipient } = card;
+  const { go } = ACTS[recipient?.address ? "ship" : card.act];
+  const isSending = sending === pending(card.act, card.id);
+  const heading = `${t(card.about)} ${card.title}`;
+  return h("li", { class: "waiting", "data-id": card.id, "data-act": card.act },
+    h("h3", {}, t(card.about), " ", h("span", { class: "receipt" }, card.title)),
+    recipient && [
+      h("p", {}, h("strong", {}, recipient.name), ` · ${recipient.contact}`),
+      h("p", {}, t(recipient.address ? "sendTo" : "comesBy", recipient)),
+    ],
+    h("ul", {}, card.lines.map((line) => h("li", {}, h("b", {}, number(line.quantity)), ` × ${known.get(line.sku)?.title || line.sku}`))),
+    list === "deliveries" ? transferButtons(card, heading) : h("button", {
+      type: "button", class: "button primary", "data-key": `act ${card.id}`, disabled: sending !== null,
+      "aria-label": `${t(go)}: ${heading}`, onclick: () => act(list, card),
+    }, t(isSending ? "tillDoing" : go)));
+}
+
+/** A list as it is now, for the place where a slip is else. */
+export function drawWaiting(list) {
+  if (list === "pickups") seeOrders(cards.pickups);
+  return cards[list].length === 0
+    ? h("p", { class: "slip-hint" }, t(list === "pickups" ? "tillNoPickups" : "tillNoDeliveries"))
+    : h("ul", { class: "waitings" }, cards[list].map((card) => cardView(list, card)));
+}
+
+/** What came of the last act in a list; nil: nothing yet. */
+export const waitingAnswer = (list) => (told?.list === list && !sending ? told.view() : null);
+
+/** Forgets what was said. */
+export function forgetWaiting() { told = null; }
+
+/** Begins; `draw` is called when there is something new. */
+export function startWaiting(draw) {
+  redraw = draw;
+  try { requests = JSON.parse(sessionStorage.getItem(KEY)) ?? {}; } catch { requests = {}; }
+}
+
+"""##
+        ),
+        EmbeddedFile(
+name: "tillwords.js",
+text: ##"""
+// The till's words, beside those of the other pages.
+import { words } from "./words.js";
+
+export const tillWords = {
+  en: {
+    tillTitle: "Till",
+    tillStanding: "Connection",
+    tillShelf: "Products",
+    tillFind: "Scan or search a product",
+    tillSlip: "Sales and stock",
+    tillAsking: "Connecting …",
+    signInHint: "This till wants to know who sells. Your admin gives you a token.",
+    tillUnknownPerson: "Sign in to sell here.",
+    tillWrongPerson: "Your token isn’t for this till. Sign out, and come in with another.",
+    tillGone: "The shop’s computer doesn’t answer. Nothing can be sold here until it does.",
+    tillConnected: "Online",
+    tillCutOffBlock: "Offline since {since} ({age}). Selling goes on with what is set aside for this shop.",
+    tillCutOffOverdraw: "Offline since {since} ({age}). Selling goes on; beyond what is set aside for this shop it is marked.",
+    tillNotReady: "The products aren’t here yet. This till has to be online once.",
+    tillFull: "Too much is waiting to sync. Nothing more can be done until this till is online.",
+    tillDiskFull: "The store's disk is full. Nothing can be written down until there is room on it.",
+    tillFrozen: "This till has been stopped: {reason}. Call an operator.",
+    OLD_COPY: "its database is an old copy",
+    FORKED: "two databases speak for this store",
+    STORE_TAKEN: "another computer has taken over the shop",
+    STORE_FROZEN: "head office has blocked the shop",
+    LEDGER_LOST: "head office lost more than is kept here",
+    tillOutboxEmpty: "All synced",
+    tillOutbox: { one: "{count} waiting to sync", other: "{count} waiting to sync" },
+    tillOutboxAge: "the oldest for {age}",
+
+    tillNoItems: "No product is called that.",
+    tillNoCode: "No product has the code {code}.",
+    tillEmptyShelf: "This shop has no products yet.",
+    tillMore: "These are the first {count}. Type more of the name to see others.",
+    tillAdded: "{title} added.",
+
+    tillSell: "Sell",
+    tillReturn: "Return",
+    tillCount: "Count",
+    tillReceive: "Receive",
+    tillDamage: "Damaged",
+    tillPickups: "Pick-ups",
+    tillDeliveries: "Deliveries",
+    tillSellHint: "Scan the first product, or search for it.",
+    tillReturnHint: "Scan the receipt or type its number, then scan what comes back.",
+    tillCountHint: "Scan each unit in your part of the shop. Others can count their parts at the same time.",
+    tillReceiveHint: "Scan what has arrived.",
+    tillDamageHint: "Choose what can’t be sold any more. It stays in stock, and is promised to nobody.",
+    tillNoPickups: "No order waits to be handed over.",
+    tillNoDeliveries: "Nothing is on its way to this store, or has to leave it.",
+    tillOrder: "Order",
+    tillFrom: "From",
+    tillTo: "To",
+    tillReceipt: "Number on the receipt",
+    tillReason: "Why",
+    tillBroken: "Broken",
+    tillSpoiled: "Spoiled or out of date",
+    tillFaulty: "Faulty",
+    tillQuantity: "How many of {title}",
+    tillLess: "One less of {title}",
+    tillMoreOf: "One more of {title}",
+    tillRemove: "Take {title} off",
+    tillLeft: "{count} in stock",
+    tillTotal: "Total",
+    tillDoSell: "Sell",
+    tillDoReturn: "Take back",
+    tillDoCount: "Adjust stock",
+    tillDoReceive: "Put on the shelf",
+    tillDoDamage: "Take out of sale",
+    tillDoHandOver: "Hand over",
+    tillDoShip: "All of it has left",
+    tillDoArrive: "All of it has arrived",
+    tillDoing: "One moment …",
+    tillClear: "Clear",
+
+    tillSold: "Sold",
+    tillReturned: "Taken back",
+    tillCounted: "Stock adjusted",
+    tillReceived: "On the shelf",
+    tillDamaged: "Out of sale",
+    tillHandedOver: "Handed over",
+    tillShipped: "On its way",
+    tillArrived: "Arrived",
+    tillReceiptIs: "Receipt",
+    tillNowOnShelf: { one: "{title}: {count} on the shelf now", other: "{title}: {count} on the shelf now" },
+    tillOverdrawn: "{title}: {count} marked as sold beyond stock",
+    tillRefused: "That can’t be done",
+    tillShort: "There aren’t that many to sell",
+    tillShortCutOff: { one: "{title}: {count} left to sell while offline, {asked} asked for", other: "{title}: {count} left to sell while offline, {asked} asked for" },
+    tillShortLine: { one: "{title}: {count} left to sell, {asked} asked for", other: "{title}: {count} left to sell, {asked} asked for" },
+    tillExceeds: { one: "{title}: {count} left of what was sold, {asked} asked for", other: "{title}: {count} left of what was sold, {asked} asked for" },
+    tillUnknown: "Nobody knows yet whether it was done",
+    tillUnknownHint: "Ask again: it is the same request, and is done once at most.",
+    tillAskAgain: "Ask again",
+
+    tillCancel: "Cancel",
+    tillApply: "Apply",
+    tillTimes: "{count} × {title}",
+    tillReally: "Really that many?",
+    tillYesReally: "Yes, really",
+    tillNoQuantity: "A quantity is a whole number up to {count}. {title} stays as it was.",
+    tillSlipFull: "{count} products are the most at once. Finish these first.",
+    tillInHand: "It’s here: sell anyway",
+    tillAttach: "Attach to a product",
+    tillAttachCode: "Which product has the code {code}?",
+    tillAttachOffline: "Codes can be attached only online. For now, find the product by its name.",
+    tillCodeTaken: "The code {code} is already in use.",
+    tillSearch: "Name or article number",
+    tillUnits: "Units per scan",
+    tillPaidBy: "Paid by",
+    tillCash: "Cash",
+    tillCard: "Card",
+    tillPix: "Pix",
+    tillVoucher: "Voucher",
+    tillOther: "Other",
+    tillCashGiven: "Cash given",
+    tillChange: "Change",
+    tillBadCash: "The cash given doesn’t fit the total. Correct it, or leave it empty.",
+    tillBadAmount: "Type an amount that fits, without separators of thousands.",
+    tillMixed: "A sale has one currency. Sell the other products separately.",
+    tillNoPrice: "No price",
+    tillPriceOf: "What does {title} cost?",
+    tillUnitPrice: "Price of one",
+    tillDiscount: "Discount",
+    tillDiscountHow: "Such as 10% or 2.50; empty for none",
+    tillPromotion: "Promotion",
+    tillFlawed: "Damaged goods",
+    tillStaff: "Staff",
+    tillGoodwill: "Goodwill",
+    tillRefund: "Refund",
+    tillSoldLine: "sold: {quantity}, returned: {returned}",
+    tillNotOnReceipt: "{title}: at most {count} can come back with this receipt.",
+    tillNoReceipt: "This shop has no sale with that receipt.",
+    tillOtherReceipt: "With a receipt that isn’t known here, goods come back but no refund is worked out.",
+    tillFinishFirst: "That is a receipt. Finish or clear these products first.",
+    tillDoHandIn: "Show differences",
+    tillCountSoFar: "Products counted by everybody: {count}. With a difference: {differing}.",
+    tillCountLine: "counted {counted}, expected {book}, afterwards {after}",
+    tillCountMoved: "Somebody has changed the count meanwhile. Look at the differences again.",
+    tillAllCounted: "Has everybody finished counting these products?",
+    tillDiscardCount: "Throw away what everybody has counted?",
+    tillRefresh: "Refresh",
+    tillDay: "Takings",
+    tillDate: "Day",
+    tillSales: "Sales",
+    tillReturns: "Returns",
+    tillMarked: "Units sold beyond stock",
+    tillPaper: "Paper",
+    tillPrint: "Print",
+    tillPrintCodes: "Print codes for paying",
+
+    tillOnShelf: "{count} on the shelf",
+    tillUnitsDamaged: "{count} damaged",
+    tillUnitsReserved: "{count} reserved",
+    tillNoLongerSold: "no longer sold",
+    tillOfflineSplit: "{count} to sell while offline + {rest} kept for online orders",
+    tillRestOffline: "The rest of the {stock} in stock ({count}) may have been ordered online since the connection was lost.",
+    tillRestUnconfirmed: "Head office hasn’t released the rest of the {stock} in stock ({count}). Try again in a moment.",
+    tillExceedsOpen: "{title}: {count} still open, {asked} entered",
+    tillArchivedSale: "{title} is no longer sold: head office has archived it.",
+    tillArchivedReceipt: "{title} can’t be received: head office has archived it. Take it off the list, or ask head office to restore it.",
+    tillClosedSale: "Head office has closed this shop for sales.",
+    tillClosedReceipt: "This shop can’t receive goods until head office makes it active again.",
+
+    tillGood: "Good",
+    tillDamagedUnits: "Damaged",
+    tillAllUnits: "All units",
+    tillCondition: "Scans count as",
+    tillGoodQuantity: "Good units of {title}",
+    tillDamagedQuantity: "Damaged units of {title}",
+    tillLessDamaged: "One damaged unit less of {title}",
+    tillMoreDamaged: "One damaged unit more of {title}",
+    tillWhatToCount: "Count every unit in the shop",
+    tillCountGuide: "Good: all that can be sold, including units reserved for orders. Damaged: all that can’t, even if already marked. Damaged units that nobody counts leave the stock.",
+
+    tillScanShipment: "Scan what leaves",
+    tillScanArrival: "Scan what arrived",
+    tillShipTitle: "Shipment to {title}",
+    tillArriveTitle: "Delivery from {title}",
+    tillShipGuide: "Scan each unit that you pack, or type the numbers. The rest can be shipped later.",
+    tillArriveGuide: "Scan each unit that arrived, or type the numbers. Include damaged and extra units.",
+    tillShip: "Ship",
+    tillBookArrival: "Book arrival",
+    tillToShip: "{count} to ship",
+    tillExpected: "{count} expected",
+    tillMissing: "{count} missing",
+    tillSurplus: "{count} extra",
+    tillEarly: "{count} not yet marked as shipped",
+    tillNotOnTransfer: "Not on this transfer",
+    tillShipLimit: "{title}: this transfer has only {count} left to ship.",
+    tillNotToShip: "{title} is not to be shipped with this transfer.",
+    tillAskShip: "Ship this to {title}?",
+    tillAskShipShort: "Ship more to {title} than is available?",
+    tillShipBeyond: "That is {count} more than is available.",
+    tillShipInHand: "It’s all here: ship anyway",
+    tillShipLater: "Units left to ship later: {count}.",
+    tillShortShipment: "There aren’t that many to ship",
+    tillShortToShip: "{title}: {count} available, {asked} to ship",
+    tillAskArrive: "Did this arrive from {title}?",
+    tillArrivalLine: "{quantity} good, {damaged} damaged, {expected} expected",
+    tillSurplusBooked: "{count} extra, added to this shop’s stock.",
+    tillHowManyLost: "{count} missing. How many are lost for good?",
+    tillStillToCome: "Missing units that aren’t lost are still to come.",
+    tillNothingEntered: "Nothing was booked: no unit has arrived or is lost.",
+    tillTransferChanged: "This transfer has changed, perhaps at another till. Check the numbers, so that nothing is booked twice.",
+    tillTransferGone: "This transfer has been completed or cancelled.",
+    tillPartlyBooked: "The other units are booked. The numbers above show only what is left.",
+  },
+  "pt-BR": {
+    tillTitle: "Caixa",
+    tillStanding: "Conexão",
+    tillShelf: "Produtos",
+    tillFind: "Leia o código ou procure um produto",
+    tillSlip: "Vendas e estoque",
+    tillAsking: "Conectando …",
+    signInHint: "Este caixa quer saber quem vende. Quem administra lhe dá um token.",
+    tillUnknownPerson: "Entre para vender aqui.",
+    tillWrongPerson: "Seu token não é para este caixa. Saia e entre com outro.",
+    tillGone: "O computador da loja não responde. Nada pode ser vendido aqui até que responda.",
+    tillConnected: "On-line",
+    tillCutOffBlock: "Off-line desde {since} ({age}). A venda continua com o que está reservado para esta loja.",
+    tillCutOffOverdraw: "Off-line desde {since} ({age}). A venda continua; além do reservado para esta loja, fica marcada.",
+    tillNotReady: "Os produtos ainda não chegaram. Este caixa precisa ficar on-line uma vez.",
+    tillFull: "Há coisa demais por sincronizar. Nada mais pode ser feito até o caixa ficar on-line.",
+    tillDiskFull: "O disco da loja está cheio. Nada pode ser anotado até haver espaço nele.",
+    tillFrozen: "Este caixa foi parado: {reason}. Chame um operador.",
+    OLD_COPY: "o banco de dados é uma cópia antiga",
+    FORKED: "dois bancos de dados falam por esta loja",
+    STORE_TAKEN: "outro computador assumiu a loja",
+    STORE_FROZEN: "a central bloqueou a loja",
+    LEDGER_LOST: "a central perdeu mais do que se guarda aqui",
+    tillOutboxEmpty: "Tudo sincronizado",
+    tillOutbox: { one: "{count} por sincronizar", other: "{count} por sincronizar" },
+    tillOutboxAge: "o mais antigo há {age}",
+
+    tillNoItems: "Nenhum produto se chama assim.",
+    tillNoCode: "Nenhum produto tem o código {code}.",
+    tillEmptyShelf: "Esta loja ainda não tem produtos.",
+    tillMore: "Estes são os primeiros {count}. Digite mais do nome para ver outros.",
+    tillAdded: "{title} incluído.",
+
+    tillSell: "Vender",
+    tillReturn: "Devolver",
+    tillCount: "Contar",
+    tillReceive: "Receber",
+    tillDamage: "Avaria",
+    tillPickups: "Retiradas",
+    tillDeliveries: "Entregas",
+    tillSellHint: "Leia o código do primeiro produto ou procure por ele.",
+    tillReturnHint: "Leia o recibo ou digite o número, depois leia o que volta.",
+    tillCountHint: "Leia cada unidade da sua parte da loja. Outros podem contar as suas ao mesmo tempo.",
+    tillReceiveHint: "Leia o que chegou.",
+    tillDamageHint: "Escolha o que não pode mais ser vendido. Continua no estoque, e não é prometido a ninguém.",
+    tillNoPickups: "Nenhum pedido espera para ser entregue.",
+    tillNoDeliveries: "Nada está a caminho desta loja, nem precisa sair dela.",
+    tillOrder: "Pedido",
+    tillFrom: "De",
+    tillTo: "Para",
+    tillReceipt: "Número do recibo",
+    tillReason: "Motivo",
+    tillBroken: "Quebrado",
+    tillSpoiled: "Estragado ou vencido",
+    tillFaulty: "Com defeito",
+    tillQuantity: "Quantos de {title}",
+    tillLess: "Um a menos de {title}",
+    tillMoreOf: "Um a mais de {title}",
+    tillRemove: "Tirar {title}",
+    tillLeft: "{count} em estoque",
+    tillTotal: "Total",
+    tillDoSell: "Vender",
+    tillDoReturn: "Aceitar de volta",
+    tillDoCount: "Ajustar estoque",
+    tillDoReceive: "Pôr na prateleira",
+    tillDoDamage: "Tirar da venda",
+    tillDoHandOver: "Entregar ao cliente",
+    tillDoShip: "Saiu tudo",
+    tillDoArrive: "Chegou tudo",
+    tillDoing: "Um momento …",
+    tillClear: "Limpar",
+
+    tillSold: "Vendido",
+    tillReturned: "Devolvido",
+    tillCounted: "Estoque ajustado",
+    tillReceived: "Na prateleira",
+    tillDamaged: "Fora da venda",
+    tillHandedOver: "Entregue",
+    tillShipped: "A caminho",
+    tillArrived: "Chegou",
+    tillReceiptIs: "Recibo",
+    tillNowOnShelf: { one: "{title}: agora {count} na prateleira", other: "{title}: agora {count} na prateleira" },
+    tillOverdrawn: "{title}: {count} com marca de venda além do estoque",
+    tillRefused: "Isso não pode ser feito",
+    tillShort: "Não há tantos para vender",
+    tillShortCutOff: { one: "{title}: resta {count} para vender off-line, pedido de {asked}", other: "{title}: restam {count} para vender off-line, pedido de {asked}" },
+    tillShortLine: { one: "{title}: resta {count} para vender, pedido de {asked}", other: "{title}: restam {count} para vender, pedido de {asked}" },
+    tillExceeds: { one: "{title}: resta {count} do que foi vendido, pedido de {asked}", other: "{title}: restam {count} do que foi vendido, pedido de {asked}" },
+    tillUnknown: "Ninguém sabe ainda se foi feito",
+    tillUnknownHint: "Pergunte de novo: é o mesmo pedido, e é feito no máximo uma vez.",
+    tillAskAgain: "Perguntar de novo",
+
+    tillCancel: "Cancelar",
+    tillApply: "Aplicar",
+    tillTimes: "{count} × {title}",
+    tillReally: "Tudo isso mesmo?",
+    tillYesReally: "Sim, isso mesmo",
+    tillNoQuantity: "A quantidade é um número inteiro até {count}. {title} fica como estava.",
+    tillSlipFull: "No máximo {count} produtos por vez. Conclua estes primeiro.",
+    tillInHand: "Está aqui: vender",
+    tillAttach: "Vincular a um produto",
+    tillAttachCode: "Qual produto tem o código {code}?",
+    tillAttachOffline: "Só é possível vincular códigos on-line. Por ora, procure o produto pelo nome.",
+    tillCodeTaken: "O código {code} já está em uso.",
+    tillSearch: "Nome ou referência",
+    tillUnits: "Unidades por leitura",
+    tillPaidBy: "Pagamento",
+    tillCash: "Dinheiro",
+    tillCard: "Cartão",
+    tillPix: "Pix",
+    tillVoucher: "Vale",
+    tillOther: "Outro",
+    tillCashGiven: "Recebido",
+    tillChange: "Troco",
+    tillBadCash: "O valor recebido não confere com o total. Corrija ou deixe vazio.",
+    tillBadAmount: "Digite um valor possível, sem separador de milhar.",
+    tillMixed: "Uma venda tem uma só moeda. Venda os outros produtos à parte.",
+    tillNoPrice: "Sem preço",
+    tillPriceOf: "Quanto custa {title}?",
+    tillUnitPrice: "Preço unitário",
+    tillDiscount: "Desconto",
+    tillDiscountHow: "Como 10% ou 2,50; vazio para nenhum",
+    tillPromotion: "Promoção",
+    tillFlawed: "Produto avariado",
+    tillStaff: "Funcionário",
+    tillGoodwill: "Cortesia",
+    tillRefund: "Reembolso",
+    tillSoldLine: "vendido: {quantity}, devolvido: {returned}",
+    tillNotOnReceipt: "{title}: este recibo permite devolver no máximo {count}.",
+    tillNoReceipt: "Esta loja não tem venda com esse recibo.",
+    tillOtherReceipt: "Com um recibo desconhecido aqui, os produtos voltam, mas o reembolso não é calculado.",
+    tillFinishFirst: "Isso é um recibo. Conclua ou limpe estes produtos primeiro.",
+    tillDoHandIn: "Ver diferenças",
+    tillCountSoFar: "Produtos contados por todos: {count}. Com diferença: {differing}.",
+    tillCountLine: "contado {counted}, no sistema {book}, depois {after}",
+    tillCountMoved: "Alguém alterou a contagem. Confira as diferenças de novo.",
+    tillAllCounted: "Todos já terminaram de contar estes produtos?",
+    tillDiscardCount: "Descartar o que todos contaram?",
+    tillRefresh: "Atualizar",
+    tillDay: "Fechamento",
+    tillDate: "Dia",
+    tillSales: "Vendas",
+    tillReturns: "Devoluções",
+    tillMarked: "Unidades vendidas além do estoque",
+    tillPaper: "Papel",
+    tillPrint: "Imprimir",
+    tillPrintCodes: "Imprimir códigos de pagamento",
+
+    tillOnShelf: "{count} na prateleira",
+    tillUnitsDamaged: "{count} com avaria",
+    tillUnitsReserved: "{count} em reserva",
+    tillNoLongerSold: "fora de linha",
+    tillOfflineSplit: "{count} para vender off-line + {rest} para pedidos on-line",
+    tillRestOffline: "O restante do estoque ({count} de {stock}) pode ter sido pedido on-line desde que a conexão caiu.",
+    tillRestUnconfirmed: "A central não liberou o restante do estoque ({count} de {stock}). Tente de novo em instantes.",
+    tillExceedsOpen: "{title}: {count} em aberto, quantidade informada {asked}",
+    tillArchivedSale: "{title} não é mais vendido: a central arquivou o produto.",
+    tillArchivedReceipt: "{title} não pode ser recebido: a central arquivou o produto. Tire-o da lista ou peça à central que o reative.",
+    tillClosedSale: "A central fechou esta loja para vendas.",
+    tillClosedReceipt: "Esta loja não pode receber mercadorias até que a central a reative.",
+
+    tillGood: "Em bom estado",
+    tillDamagedUnits: "Com avaria",
+    tillAllUnits: "Todas as unidades",
+    tillCondition: "Ler como",
+    tillGoodQuantity: "Unidades em bom estado de {title}",
+    tillDamagedQuantity: "Unidades com avaria de {title}",
+    tillLessDamaged: "Uma unidade com avaria a menos de {title}",
+    tillMoreDamaged: "Uma unidade com avaria a mais de {title}",
+    tillWhatToCount: "Conte todas as unidades da loja",
+    tillCountGuide: "Em bom estado: tudo o que pode ser vendido, inclusive o reservado para pedidos. Com avaria: tudo o que não pode, mesmo se já marcado. Avarias que ninguém contar saem do estoque.",
+
+    tillScanShipment: "Conferir o que sai",
+    tillScanArrival: "Conferir o que chegou",
+    tillShipTitle: "Envio para {title}",
+    tillArriveTitle: "Entrega de {title}",
+    tillShipGuide: "Leia cada unidade que embalar ou digite as quantidades. O restante pode ser enviado depois.",
+    tillArriveGuide: "Leia cada unidade que chegou ou digite as quantidades. Inclua as avariadas e as excedentes.",
+    tillShip: "Enviar",
+    tillBookArrival: "Registrar chegada",
+    tillToShip: "{count} a enviar",
+    tillExpected: "{count} a receber",
+    tillMissing: "{count} em falta",
+    tillSurplus: "{count} a mais",
+    tillEarly: "{count} ainda sem registro de envio",
+    tillNotOnTransfer: "Não consta desta transferência",
+    tillShipLimit: "{title}: esta transferência tem só {count} a enviar.",
+    tillNotToShip: "{title} não deve ser enviado nesta transferência.",
+    tillAskShip: "Enviar isto para {title}?",
+    tillAskShipShort: "Enviar para {title} mais do que há disponível?",
+    tillShipBeyond: "Isso passa em {count} do disponível.",
+    tillShipInHand: "Está tudo aqui: enviar",
+    tillShipLater: "Unidades para enviar depois: {count}.",
+    tillShortShipment: "Não há tantos para enviar",
+    tillShortToShip: "{title}: {count} à disposição, {asked} a enviar",
+    tillAskArrive: "Foi isto que chegou de {title}?",
+    tillArrivalLine: "{quantity} em bom estado, {damaged} com avaria, {expected} a receber",
+    tillSurplusBooked: "{count} a mais, com entrada no estoque desta loja.",
+    tillHowManyLost: "{count} em falta. Quantas unidades se perderam de vez?",
+    tillStillToCome: "As unidades em falta que não se perderam continuam a caminho.",
+    tillNothingEntered: "Nada foi registrado: nenhuma unidade chegou nem se perdeu.",
+    tillTransferChanged: "Esta transferência mudou, talvez em outro caixa. Confira as quantidades para não registrar nada duas vezes.",
+    tillTransferGone: "Esta transferência foi concluída ou cancelada.",
+    tillPartlyBooked: "As outras unidades foram registradas. As quantidades acima mostram só o que falta registrar.",
+  },
+};
+
+for (const language of Object.keys(tillWords)) Object.assign(words[language], tillWords[language]);
+
+"""##
+        ),
+        EmbeddedFile(
+name: "vitals.js",
+text: ##"""
+// The hour that the node keeps of itself, as charts.
+import { get } from "./api.js";
+import { chart } from "./chart.js";
+import { number, t } from "./text.js";
+
+const HOUR = 3_600_000;
+const small = (value) => number(value, { maximumFractionDigits: value < 10 ? 1 : 0 });
+const milliseconds = (value) => `${small(value)}\u00a0ms`;
+const microseconds = (value) => milliseconds(value / 1000);
+export const bytes = (value) => (value < 1e9 ? `${small(value / 1e6)}\u00a0MB` : `${small(value / 1e9)}\u00a0GB`);
+
+const charts = [
+  { name: "writes", keys: ["writesPerSecond"], format: (value) => t("perSecond", { value: small(value) }), least: 10 },
+  { name: "latency", keys: ["writeP50Us", "writeP99Us"], format: microseconds, least: 1000 },
+  { name: "reads", keys: ["httpP99Us"], format: microseconds, least: 1000 },
+  { name: "age", keys: ["ageMs"], format: milliseconds, least: 100 },
+  { name: "memory", keys: ["memoryBytes"], format: bytes, least: 1e8 },
+  { name: "disk", keys: ["diskFreeBytes"], format: bytes, least: 1e8 },
+].map(chart);
+const span = document.getElementById("span");
+let points = [];
+
+/** Takes the newest points of a cluster's state, and all anew where they don't join those that are known. */
+export async function takeVitals({ recent, uptimeMs }) {
+  const started = Date.now() - uptimeMs;
+  const timed = (point) => ({ ...point, time: started + point.uptimeMs });
+  const joint = recent.findIndex((point) => point.uptimeMs === points.at(-1)?.uptimeMs);
+  points = joint < 0
+    ? (await get("/v1/cluster/history")).data.points.map(timed)
+    : [...points.filter((point) => uptimeMs - point.uptimeMs < HOUR), ...recent.slice(joint + 1).map(timed)];
+}
+
+export function drawVitals() {
+  for (const one of charts) one.draw(points, span.value * 60_000);
+}
+
+document.getElementById("charts").append(...charts.map((one) => one.node));
+span.addEventListener("change", drawVitals);
+
+"""##
+        ),
+        EmbeddedFile(
+name: "words.js",
+text: ##"""
+// Every word of the pages, in both languages. A test holds the two lists to the same keys and the same holes.
+export const words = {
+  en: {
+    skip: "Skip to the content",
+    search: "Search",
+    language: "Language",
+    cart: "Cart",
+    freshness: "How fresh the stock is",
+    operations: "Operations",
+    footer: "What is in your cart is held for you.",
+    signIn: "Sign in",
+    signInHint: "This node wants to know who asks. Your admin gives you a token.",
+    token: "Token",
+    tokenUnknown: "Nobody is known by this token.",
+    signInFailed: "The node didn’t answer. Try again.",
+    notNow: "Not now",
+    signOut: "Sign out",
+    storefront: "Storefront",
+
+    asking: "Checking stock …",
+    asOf: "Stock as of {age} ago",
+    cutOff: "We can’t confirm stock right now. Last known {age} ago.",
+    cutOffUnknown: "We can’t confirm stock right now, and don’t know how old this is.",
+    recovered: "Stock is confirmed again.",
+
+    catalogue: "On the shelf, right now",
+    catalogueFor: "“{query}”",
+    results: { one: "{count} product", other: "{count} products" },
+    resultsMore: "The first {count} products",
+    more: "Show more",
+    clearSearch: "Clear the search",
+    nothingFound: "Nothing on the shelves is called that",
+    nothingFoundHint: "Try fewer words, an article number or a barcode.",
+    nothingFits: "No product fits these filters",
+    categories: "Categories",
+    allCategories: "All",
+    filterAndSort: "Filter and sort",
+    filterAny: "Any",
+    sortBy: "Sort by",
+    sortUsual: "Default",
+    sortNewest: "Newest",
+    sortTitle: "Name",
+    sortCheapest: "Lowest price",
+    sortDearest: "Highest price",
+    noItems: "The shelves are empty",
+    noItemsHint: "There are no products yet. If this is your shop, import them, and they appear here:",
+    failed: "The catalogue didn’t come",
+    failedHint: "We can’t reach the shop right now. We keep trying.",
+    tryAgain: "Try again",
+    loading: "Loading …",
+
+    inStock: { one: "{count} in stock", other: "{count} in stock" },
+    inStockMany: "{count} or more in stock",
+    lowStock: { one: "Last one", other: "Last {count}" },
+    outOfStock: "Out of stock",
+    outOfStockHere: "Out of stock here",
+    onItsWayTo: "More is on its way to {place}.",
+    expected: "Expected back on {day}.",
+    notExpected: "We don’t know yet when there will be more.",
+    takeFrom: "In stock at {place}",
+    backorder: "To order",
+    notSold: "No longer sold",
+    stockUnknown: "Stock unknown",
+    noPrice: "Price on request",
+
+    back: "All products",
+    notFoundTitle: "There is no such product",
+    notFoundHint: "It may have been renamed, or it never was.",
+    details: "Details",
+    skuLabel: "Article number",
+    where: "Shop",
+    anywhere: "Any shop",
+    anywhereHint: "We choose the shop",
+    store: "Store",
+    warehouse: "Warehouse",
+    quantity: "How many",
+    less: "One less",
+    moreOne: "One more",
+    hold: "Hold for 10 minutes",
+    holding: "Holding it for you …",
+    holdNote: "Held for you alone while you decide. Nothing is charged.",
+    held: { one: "{count} is held for you.", other: "{count} are held for you." },
+    toCart: "To the cart",
+    changedTo: "{title}: {stock}",
+    atTime: "at {time}",
+    onDayAtTime: "on {day} at {time}",
+    atLastReport: "at the last update",
+    orMore: "{count} or more",
+    offlineNone: "{units} in store {when}; can’t be reserved right now",
+    notReporting: { one: "{units} in store {when}; {count} can be reserved right now", other: "{units} in store {when}; {count} can be reserved right now" },
+    notReportingMany: "{units} in store {when}; {count} or more can be reserved right now",
+    offlineEmpty: "None in store {when}",
+    cannotReserve: "Can’t be reserved right now",
+    offlineHint: "The store is offline, so we can’t check its shelf. This page updates when the store is back.",
+    storeOffline: "{place} is offline.",
+    storeOfflineSince: "{place} is offline. Its last update was {when}.",
+    storeOfflineOrder: "Your items stay reserved, but the store may not see your order until it is back online. For a pick-up, check with the store before you go.",
+    placeOrderAnyway: "Place order anyway",
+
+    cartTitle: "Your cart",
+    cartEmpty: "Nothing is held for you",
+    cartEmptyHint: "Hold something, and it is yours for ten minutes, whatever others do.",
+    browse: "Look around",
+    cartLoading: "Loading your cart …",
+    cartUnknown: "We can’t reach the shop",
+    cartUnknownHint: "What is held for you stays held until its time is up. We keep asking.",
+    timeLeft: "Held for you for another",
+    timeLeftLabel: "Time left",
+    timeLow: "One minute left",
+    extend: "Keep 10 minutes longer",
+    extended: "Held for another {time}.",
+    checkOut: "Check out",
+    release: "Give everything back",
+    released: "Everything was given back.",
+    remove: "Remove",
+    removeItem: "Remove {title}",
+    fromPlace: "from {place}",
+    total: "Total",
+    each: "{price} each",
+    expiredTitle: "Your hold has ended",
+    expiredHint: "The time was up, and the shops have these back. If they are still there, you can hold them again.",
+    expiredAnnounce: "Your hold has ended.",
+    again: "Try to hold them again",
+    confirmedTitle: "Order confirmed",
+    order: "Order",
+    yourDetails: "Your details",
+    yourName: "Name",
+    yourContact: "E-mail or phone",
+    contactWrong: "Enter an e-mail address or a phone number.",
+    handover: "How you get it",
+    pickUp: "Pick up at a shop",
+    deliver: "Delivery",
+    pickUpAt: "Where to pick it up",
+    deliverTo: "Address, with town and postcode",
+    checkoutNote: "The shop keeps these details with your order. Nothing is charged at this step.",
+    placeOrder: "Place order",
+    toBePickedUp: "It is kept for you at {place}. Give this number at the till.",
+    toBeSent: "It will be sent to you from {place}.",
+    partlyTitle: "Order partly completed",
+    sentTitle: "Order sent",
+    pickedUpTitle: "Order picked up",
+    thanks: "Thank you for shopping with us.",
+    cancelledTitle: "Order cancelled",
+    cancelledHint: "If you didn’t expect this, ask the shop, with this number.",
+    cancelledLines: "Cancelled",
+    keepPage: "Keep the link to this page: it shows how your order stands.",
+    pay: "Go to payment",
+    keepShopping: "Keep shopping",
+    totalToday: "Total at today’s prices",
+    noOrder: "We can’t find this order",
+    yourOrders: "Your orders",
+    sendTo: "Deliver to {address}",
+    comesBy: "Picks it up here",
+    newOrders: { one: "New order {order}", other: "{count} new orders" },
+    startOver: "Start a new cart",
+
+    problemTitle: "That didn’t work",
+    INSUFFICIENT_STOCK: "Out of stock.",
+    someoneFaster: "Someone was faster.",
+    notThatMany: "There aren’t that many.",
+    insufficientNone: "{title}: none are left.",
+    insufficientSome: { one: "{title}: only {count} is left, you asked for {asked}.", other: "{title}: only {count} are left, you asked for {asked}." },
+    storeUnreachable: "We can’t reach the store right now.",
+    unreachableUnits: { one: "{title}: {count} is in a store that can’t be reached.", other: "{title}: {count} are in a store that can’t be reached." },
+    unreachableRest: { one: "Only {count} can be reserved; you asked for {asked}.", other: "Only {count} can be reserved; you asked for {asked}." },
+    takeReachable: "Hold {count} instead",
+    takeLeft: { one: "Hold the {count} that is left", other: "Hold the {count} that are left" },
+    ITEM_NOT_FOUND: "This product isn’t sold any more.",
+    ITEM_ARCHIVED: "This product isn’t sold any more.",
+    LOCATION_NOT_FOUND: "There is no such shop.",
+    LOCATION_CLOSED: "This shop has closed.",
+    RESERVATION_EXPIRED: "The hold had ended, and someone else has the stock.",
+    RESERVATION_CLOSED: "This cart was checked out or given back already.",
+    RESERVATION_NOT_FOUND: "This hold isn’t known any more.",
+    MAX_TTL_REACHED: "It can’t be held any longer. Check out, or give it back.",
+    HOLD_QUOTA_EXCEEDED: "There are too many holds in this cart. Let one go first.",
+    TOO_MANY_HOLDS: "Too much is in carts at this moment. Check out or give back what you hold, take fewer, or try again in some minutes.",
+    NO_LEADER: "We can’t take that right now. Nothing has changed; try again in a moment.",
+    OVERLOADED: "Too many are asking at this moment. Nothing was held; try again.",
+    OUTCOME_UNKNOWN: "We didn’t hear back in time, so we don’t know whether it was done. Trying again is safe.",
+    UNREACHABLE: "We couldn’t reach the shop, so we don’t know whether it was done. Trying again is safe.",
+    UNAUTHENTICATED: "Sign in first; then it can be done.",
+    ROLE: "Your token is for other things. Sign out, and in with one that may do this.",
+    notYet: "We can’t take orders at this moment. Your cart stays held; try again in a few minutes.",
+    OTHER: "That didn’t work: {detail}",
+  },
+
+  "pt-BR": {
+    skip: "Ir para o conteúdo",
+    search: "Buscar",
+    language: "Idioma",
+    cart: "Carrinho",
+    freshness: "Quão recente é o estoque",
+    operations: "Operações",
+    footer: "O que está no seu carrinho fica reservado para você.",
+    signIn: "Entrar",
+    signInHint: "Este nó quer saber quem pergunta. Quem administra lhe dá um token.",
+    token: "Token",
+    tokenUnknown: "Ninguém é conhecido por este token.",
+    signInFailed: "O nó não respondeu. Tente de novo.",
+    notNow: "Agora não",
+    signOut: "Sair",
+    storefront: "Loja",
+
+    asking: "Consultando o estoque …",
+    asOf: "Estoque de {age} atrás",
+    cutOff: "Não conseguimos confirmar o estoque agora. Último dado: {age} atrás.",
+    cutOffUnknown: "Não conseguimos confirmar o estoque agora, nem sabemos a idade destes dados.",
+    recovered: "O estoque está confirmado de novo.",
+
+    catalogue: "Na prateleira, agora",
+    catalogueFor: "“{query}”",
+    results: { one: "{count} produto", other: "{count} produtos" },
+    resultsMore: "Os primeiros {count} produtos",
+    more: "Mostrar mais",
+    clearSearch: "Limpar a busca",
+    nothingFound: "Nada nas prateleiras tem esse nome",
+    nothingFoundHint: "Tente menos palavras, o código do produto ou o código de barras.",
+    nothingFits: "Nenhum produto atende a esses filtros",
+    categories: "Categorias",
+    allCategories: "Tudo",
+    filterAndSort: "Filtrar e ordenar",
+    filterAny: "Todos",
+    sortBy: "Ordenar por",
+    sortUsual: "Padrão",
+    sortNewest: "Novidades",
+    sortTitle: "Nome",
+    sortCheapest: "Menor preço",
+    sortDearest: "Maior preço",
+    noItems: "As prateleiras estão vazias",
+    noItemsHint: "Ainda não há produtos. Se a loja é sua, importe-os, e eles aparecem aqui:",
+    failed: "O catálogo não veio",
+    failedHint: "Não conseguimos falar com a loja agora. Continuamos tentando.",
+    tryAgain: "Tentar de novo",
+    loading: "Carregando …",
+
+    inStock: { one: "{count} em estoque", other: "{count} em estoque" },
+    inStockMany: "{count} ou mais em estoque",
+    lowStock: { one: "Última unidade", other: "Últimas {count}" },
+    outOfStock: "Esgotado",
+    outOfStockHere: "Esgotado nesta loja",
+    onItsWayTo: "Reposição a caminho de {place}.",
+    expected: "Previsão de chegada: {day}.",
+    notExpected: "Ainda não há previsão de reposição.",
+    takeFrom: "Disponível em {place}",
+    backorder: "Sob encomenda",
+    notSold: "Fora de linha",
+    stockUnknown: "Estoque desconhecido",
+    noPrice: "Preço sob consulta",
+
+    back: "Todos os produtos",
+    notFoundTitle: "Esse produto não existe",
+    notFoundHint: "Pode ter mudado de nome, ou nunca existiu.",
+    details: "Detalhes",
+    skuLabel: "Código do produto",
+    where: "Loja",
+    anywhere: "Qualquer loja",
+    anywhereHint: "Nós escolhemos a loja",
+    store: "Loja",
+    warehouse: "Depósito",
+    quantity: "Quantidade",
+    less: "Um a menos",
+    moreOne: "Um a mais",
+    hold: "Reservar por 10 minutos",
+    holding: "Reservando …",
+    holdNote: "Reservado só para você enquanto decide. Nada é cobrado.",
+    held: { one: "{count} está reservado para você.", other: "{count} estão reservados para você." },
+    toCart: "Ir ao carrinho",
+    changedTo: "{title}: {stock}",
+    atTime: "às {time}",
+    onDayAtTime: "em {day} às {time}",
+    atLastReport: "na última atualização",
+    orMore: "{count} ou mais",
+    offlineNone: "{units} na loja {when}; não é possível reservar agora",
+    notReporting: { one: "{units} na loja {when}; {count} pode ser reservado agora", other: "{units} na loja {when}; {count} podem ser reservados agora" },
+    notReportingMany: "{units} na loja {when}; {count} ou mais podem ser reservados agora",
+    offlineEmpty: "Nenhum na loja {when}",
+    cannotReserve: "Não é possível reservar agora",
+    offlineHint: "A loja está sem conexão, e não podemos conferir a prateleira. Esta página se atualiza quando a loja voltar.",
+    storeOffline: "{place} está sem conexão.",
+    storeOfflineSince: "{place} está sem conexão. A última atualização foi {when}.",
+    storeOfflineOrder: "Seus itens continuam reservados, mas a loja talvez só veja o pedido quando a conexão voltar. Para retirar, confirme com a loja antes de ir.",
+    placeOrderAnyway: "Fazer pedido mesmo assim",
+
+    cartTitle: "Seu carrinho",
+    cartEmpty: "Nada está reservado para você",
+    cartEmptyHint: "Reserve algo, e é seu por dez minutos, façam os outros o que fizerem.",
+    browse: "Ver os produtos",
+    cartLoading: "Carregando seu carrinho …",
+    cartUnknown: "Não conseguimos falar com a loja",
+    cartUnknownHint: "O que está reservado para você continua reservado até o prazo acabar. Seguimos perguntando.",
+    timeLeft: "Reservado para você por mais",
+    timeLeftLabel: "Tempo restante",
+    timeLow: "Falta um minuto",
+    extend: "Manter mais 10 minutos",
+    extended: "Reservado por mais {time}.",
+    checkOut: "Finalizar",
+    release: "Devolver tudo",
+    released: "Tudo foi devolvido.",
+    remove: "Remover",
+    removeItem: "Remover {title}",
+    fromPlace: "de {place}",
+    total: "Total",
+    each: "{price} cada",
+    expiredTitle: "Sua reserva acabou",
+    expiredHint: "O prazo passou, e as lojas têm tudo de volta. Se ainda estiver lá, você pode reservar de novo.",
+    expiredAnnounce: "Sua reserva acabou.",
+    again: "Tentar reservar de novo",
+    confirmedTitle: "Pedido confirmado",
+    order: "Pedido",
+    yourDetails: "Seus dados",
+    yourName: "Nome",
+    yourContact: "E-mail ou telefone",
+    contactWrong: "Informe um e-mail ou um número de telefone.",
+    handover: "Como você recebe",
+    pickUp: "Retirar na loja",
+    deliver: "Entrega",
+    pickUpAt: "Local de retirada",
+    deliverTo: "Endereço, com cidade e CEP",
+    checkoutNote: "A loja guarda estes dados com o seu pedido. Nada é cobrado nesta etapa.",
+    placeOrder: "Fazer pedido",
+    toBePickedUp: "Está reservado para você em {place}. Informe este número no caixa.",
+    toBeSent: "Será enviado para você de {place}.",
+    partlyTitle: "Pedido parcialmente atendido",
+    sentTitle: "Pedido enviado",
+    pickedUpTitle: "Pedido retirado",
+    thanks: "Agradecemos a sua compra.",
+    cancelledTitle: "Pedido cancelado",
+    cancelledHint: "Se você não esperava por isso, fale com a loja e informe este número.",
+    cancelledLines: "Cancelados",
+    keepPage: "Guarde o link desta página para acompanhar o pedido.",
+    pay: "Ir para o pagamento",
+    keepShopping: "Continuar comprando",
+    totalToday: "Total aos preços de hoje",
+    noOrder: "Não encontramos este pedido",
+    yourOrders: "Seus pedidos",
+    sendTo: "Entregar em {address}",
+    comesBy: "Retira na loja",
+    newOrders: { one: "Novo pedido {order}", other: "{count} novos pedidos" },
+    startOver: "Começar outro carrinho",
+
+    problemTitle: "Não deu certo",
+    INSUFFICIENT_STOCK: "Esgotado.",
+    someoneFaster: "Alguém foi mais rápido.",
+    notThatMany: "Não há tantos.",
+    insufficientNone: "{title}: não há mais nenhum.",
+    insufficientSome: { one: "{title}: só resta {count}, você pediu {asked}.", other: "{title}: só restam {count}, você pediu {asked}." },
+    storeUnreachable: "Não conseguimos falar com a loja agora.",
+    unreachableUnits: { one: "{title}: {count} está em uma loja sem conexão.", other: "{title}: {count} estão em uma loja sem conexão." },
+    unreachableRest: { one: "Só {count} pode ser reservado; você pediu {asked}.", other: "Só {count} podem ser reservados; você pediu {asked}." },
+    takeReachable: "Reservar só {count}",
+    takeLeft: { one: "Reservar o {count} que resta", other: "Reservar os {count} que restam" },
+    ITEM_NOT_FOUND: "Este produto não é mais vendido.",
+    ITEM_ARCHIVED: "Este produto não é mais vendido.",
+    LOCATION_NOT_FOUND: "Essa loja não existe.",
+    LOCATION_CLOSED: "Esta loja fechou.",
+    RESERVATION_EXPIRED: "A reserva tinha acabado, e outra pessoa ficou com o estoque.",
+    RESERVATION_CLOSED: "Este carrinho já foi finalizado ou devolvido.",
+    RESERVATION_NOT_FOUND: "Esta reserva não é mais conhecida.",
+    MAX_TTL_REACHED: "Não dá para reservar por mais tempo. Finalize, ou devolva.",
+    HOLD_QUOTA_EXCEEDED: "Há reservas demais neste carrinho. Libere uma antes.",
+    TOO_MANY_HOLDS: "Há coisas demais nos carrinhos neste momento. Finalize ou devolva o que você reservou, peça menos, ou tente de novo daqui a alguns minutos.",
+    NO_LEADER: "Não conseguimos fazer isso agora. Nada mudou; tente daqui a pouco.",
+    OVERLOADED: "Há gente demais perguntando agora. Nada foi reservado; tente de novo.",
+    OUTCOME_UNKNOWN: "A resposta não chegou a tempo, e não sabemos se foi feito. Tentar de novo é seguro.",
+    UNREACHABLE: "A loja não respondeu, e não sabemos se foi feito. Tentar de novo é seguro.",
+    UNAUTHENTICATED: "Entre primeiro; depois dá para fazer.",
+    ROLE: "Seu token serve para outras coisas. Saia e entre com um que permita isto.",
+    notYet: "Não podemos receber pedidos neste momento. Seu carrinho continua reservado; tente em alguns minutos.",
+    OTHER: "Não deu certo: {detail}",
+  },
+};
+
+"""##
+        ),
+    ]
+}

@@ -1,0 +1,64 @@
+import HTTPSupport
+package import NIOCore
+
+/// The files that browsers load, ready to be sent; made once, of what is in the program.
+package struct PageFiles: Sendable {
+    /// One of them.
+    package struct File: Sendable {
+        package let contentType: String
+        let tag: EntityTag
+        package let body: ByteBuffer
+        /// The body compressed, for nearly every browser.
+        let compressed: ByteBuffer?
+
+        init(_ name: String, _ body: ByteBuffer) {
+            contentType = PageFiles.contentType(of: name)
+            tag = EntityTag(of: body)
+            self.body = body
+            compressed = Gzip.compress(body)
+        }
+    }
+
+    /// All files, by name.
+    package let files: [String: File]
+
+    package static let shared = PageFiles(EmbeddedFile.all)
+
+    init(_ embedded: [EmbeddedFile]) {
+        var files: [String: File] = [:]
+        for one in embedded {
+            let name = "\(one.name)"
+            files[name] = File(name, ByteBuffer(staticString: one.text))
+        }
+        self.files = files
+    }
+
+    private static let store = Array("store.html".utf8)
+    private static let operations = Array("ops.html".utf8)
+
+    /// The file that answers a page's path; nil when it is none.
+    ///
+    /// The storefront's pages are one file: which of them is shown, its script reads from the address.
+    package static func page(at path: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
+        if path.elementsEqual("/".utf8) || path.elementsEqual("/cart".utf8) { return store[...] }
+        if path.elementsEqual("/ops".utf8) { return operations[...] }
+        guard let start = ["/item/", "/order/"].first(where: { path.starts(with: $0.utf8) }) else {
+            return nil
+        }
+        let name = path.dropFirst(start.utf8.count)
+        return name.isEmpty || name.contains(UInt8(ascii: "/")) ? nil : store[...]
+    }
+
+    private static func contentType(of name: String) -> String {
+        switch name.split(separator: ".").last {
+        case "html": "text/html; charset=utf-8"
+        case "css": "text/css; charset=utf-8"
+        case "js": "text/javascript; charset=utf-8"
+        case "svg": "image/svg+xml"
+        case "png": "image/png"
+        case "jpg": "image/jpeg"
+        case "webp": "image/webp"
+        default: "application/octet-stream"
+        }
+    }
+}

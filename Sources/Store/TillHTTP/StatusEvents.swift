@@ -1,0 +1,47 @@
+import AgentCore
+import HTTPSupport
+import Ledger
+import NIOCore
+import Synchronization
+
+/// The status of an agent as server-sent events: at once, whenever it has changed, and now and then.
+struct StatusEvents: Sendable {
+    let desk: any TillService
+    let limits: TillLimits
+    let caller: TillCaller
+    /// Held as long as somebody follows.
+    let place: FollowerPlace
+
+    /// Sends events until the task is cancelled, the agent has ended, or the caller has lost its access.
+    func run(send: HTTPResponse.Send) async throws {
+        let policy = desk.settings.policy
+        var lastSent: ByteBuffer?
+        var quiet = Duration.zero
+        while true {
+            try await caller.check()
+            let status = try await desk.status()
+            // That time has passed is no change by itself.
+            var state = ByteBuffer()
+            state.writeTillStatus(status, policy: policy, now: LogTime(microseconds: 0))
+            if state != lastSent || quiet >= limits.heartbeatEvery {
+                lastSent = state
+                quiet = .zero
+                var event = ByteBuffer(staticString: "event: status\ndata: ")
+                event.writeTillStatus(status, policy: policy, now: TillResponder.now())
+                event.writeStaticString("\n\n")
+                try await send(event)
+            }
+            try await Task.sleep(for: limits.followEvery)
+            quiet += limits.followEvery
+        }
+    }
+}
+
+/// A place among those who follow; given back when nobody holds it any more, whatever became of the answer.
+final class FollowerPlace: Sendable {
+    private let responder: TillResponder
+
+    init(_ responder: TillResponder) { self.responder = responder }
+
+    deinit { responder.followers.subtract(1, ordering: .relaxed) }
+}

@@ -1,0 +1,194 @@
+import AgentCore
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+
+/// What a store's server tells, as JSON.
+extension ByteBuffer {
+    /// What was done; with its sale, what has come back of each line.
+    mutating func writeTillReceipt(_ receipt: TillReceipt, of sale: Sale? = nil) {
+        writeStaticString("{\"epoch\":")
+        writeDecimal(UInt64(receipt.epoch))
+        writeStaticString(",\"sequence\":")
+        writeDecimal(receipt.sequence)
+        writeText(",\"sale\":", receipt.sale?.text)
+        writeText(",\"time\":", receipt.time.rfc3339)
+        writeList(",\"lines\":", receipt.lines) { body, line in
+            body.writeText("{\"sku\":", line.sku.text)
+            body.writeNumber("quantity", line.quantity)
+            body.writeStaticString(",\"price\":")
+            body.writePrice(line.price)
+            body.writeNumber("overdrawn", line.overdrawn)
+            body.writeNumber("onHand", line.onHand)
+            if let sold = sale?.lines.first(where: { $0.sku == line.sku }) {
+                body.writeNumber("returned", sold.returned)
+            }
+            body.writeStaticString("}")
+        }
+        writePayment(ifAny: receipt.payment)
+        writeStaticString("}\n")
+    }
+
+    mutating func writeTakings(_ takings: Takings) {
+        func write(_ body: inout ByteBuffer, _ sum: Takings.Sum) {
+            body.writeText("{\"label\":", sum.label.text)
+            body.writeText(",\"currency\":", sum.currency)
+            body.writeNumber("amount", sum.amount)
+            body.writeStaticString("}")
+        }
+        writeList("{\"taken\":", takings.taken) { write(&$0, $1) }
+        writeList(",\"refunded\":", takings.refunded) { write(&$0, $1) }
+        writeList(",\"discounts\":", takings.discounts) { write(&$0, $1) }
+        writeNumber("sales", takings.sales)
+        writeNumber("returns", takings.returns)
+        writeNumber("overdrawnUnits", takings.overdrawnUnits)
+        writeStaticString("}\n")
+    }
+
+    mutating func writeCounted(_ open: OpenCountLine, _ stock: AgentStock?) {
+        let line = open.total
+        writeText("{\"sku\":", line.sku.text)
+        writeText(",\"title\":", stock?.item.title)
+        writeNumber("counted", line.counted)
+        writeNumber("book", line.book)
+        writeNumber("onHand", stock?.onHand ?? 0)
+        if let damage = open.damage {
+            writeNumber("damaged", damage.counted)
+            writeNumber("bookDamaged", damage.book)
+        } else {
+            writeStaticString(",\"damaged\":null,\"bookDamaged\":null")
+        }
+        writeNumber("unavailable", stock?.unavailable ?? 0)
+        writeStaticString("}")
+    }
+
+    /// What there is of an item: on the shelf, promised, and what may be sold without asking.
+    mutating func writeTillStock(_ stock: AgentStock, units: Quantity = 1) {
+        writeText("{\"sku\":", stock.item.sku.text)
+        writeText(",\"title\":", stock.item.title)
+        writeStaticString(",\"state\":")
+        writeStaticString(stock.item.state == .active ? "\"ACTIVE\"" : "\"ARCHIVED\"")
+        writeStaticString(",\"price\":")
+        writePrice(stock.price)
+        for field in stock.item.presentFields where field.isLater { write(field, of: stock.item) }
+        writeNumber("onHand", stock.onHand)
+        writeNumber("unavailable", stock.unavailable)
+        writeNumber("reserved", stock.reserved)
+        writeNumber("incoming", stock.incoming)
+        writeNumber("allotted", stock.usableAllotment)
+        // It was asked for by the code of a case.
+        if units > 1 { writeNumber("units", units) }
+        writeStaticString("}")
+    }
+
+    /// How it stands with the agent, by its own clock.
+    mutating func writeTillStatus(
+        _ status: AgentStatus,
+        policy: AgentSettings.CutOffPolicy,
+        now: LogTime,
+        units: Quantity? = nil
+    ) {
+        let head = status.head
+        writeText("{\"location\":", head.location.text)
+        if let shop = status.shop {
+            writeText(",\"name\":", shop.name)
+            writeNumber("quantityBound", Int64(shop.quantityBound))
+        }
+        writeText(",\"state\":", status.word)
+        writeText(",\"reason\":", status.trouble?.reason)
+        writeText(",\"detail\":", status.detail)
+        writeText(",\"policy\":", policy == .block ? "BLOCK" : "OVERDRAW")
+        writeText(",\"instance\":", head.instance.text)
+        writeNumber("epoch", Int64(head.epoch))
+        writeText(",\"time\":", now.rfc3339)
+        writeText(",\"cutOffSince\":", status.cutOffSince?.rfc3339)
+        writeText(",\"cutOffBy\":", status.cutOffBy)
+        writeNumber("outboxDepth", Int64(clamping: head.outboxDepth))
+        writeNumber("outboxBytes", Int64(clamping: status.outboxBytes))
+        writeText(",\"oldestUnacknowledged\":", status.oldestUnacknowledged?.rfc3339)
+        writeNumber("sequence", Int64(clamping: head.sequence))
+        writeNumber("acknowledged", Int64(clamping: head.acknowledged))
+        writeNumber("position", Int64(clamping: head.mirror?.position.rawValue ?? 0))
+        writeStaticString(",\"copying\":")
+        writeJSONBool(status.isSyncing)
+        writeNumber("waiting", Int64(status.waiting))
+        writeNumber("priceEdits", Int64(status.edits))
+        writeCounts(status.counts)
+        if let units { writeNumber("unitsAllotted", units) }
+        writeStaticString("}")
+    }
+
+    /// What the agent has done since it was started.
+    private mutating func writeCounts(_ counts: AgentCounts) {
+        writeStaticString(",\"sinceStart\":{\"sales\":")
+        writeDecimal(counts.sales)
+        writeNumber("facts", Int64(clamping: counts.facts))
+        writeNumber("refused", Int64(clamping: counts.refused))
+        writeNumber("overdrawnUnits", Int64(clamping: counts.overdrawnUnits))
+        writeNumber("conflicts", Int64(clamping: counts.conflicts))
+        writeNumber("quarantined", Int64(clamping: counts.quarantined))
+        writeNumber("redials", Int64(clamping: counts.redials))
+        writeNumber("copies", Int64(clamping: counts.resyncs))
+        writeNumber("priceEditsRefused", Int64(clamping: counts.editsRefused))
+        writeNumber("grants", Int64(clamping: counts.grants))
+        writeStaticString("}")
+    }
+}
+
+extension AgentUnavailability {
+    /// Why, in one word of capitals; nil: the state says it all.
+    var reason: String? {
+        guard case .frozen(let reason) = self else { return nil }
+        return switch reason {
+        case .oldCopy: "OLD_COPY"
+        case .forked: "FORKED"
+        case .taken: "STORE_TAKEN"
+        case .storeFrozen: "STORE_FROZEN"
+        case .ledgerLost: "LEDGER_LOST"
+        }
+    }
+
+    /// What a till is told.
+    var problem: HTTPProblem {
+        switch self {
+        case .notReady:
+            return HTTPProblem(
+                .notReady,
+                detail: "the store's copy isn't here yet: the cluster has to be reached once"
+            )
+        case .frozen(let frozen):
+            var problem = HTTPProblem(.storeFrozen, detail: frozen.text)
+            problem.members = [
+                HTTPProblem.Member(name: "state", value: .text(reason ?? "STORE_FROZEN"))
+            ]
+            return problem
+        case .outboxFull: return HTTPProblem(.outboxFull)
+        case .diskFull(let place):
+            return HTTPProblem(
+                .diskFull,
+                detail: "the disk under \(place) is full: nothing was done, and nothing can be "
+                    + "written down until there is room"
+            )
+        case .tooManyWaiting:
+            return HTTPProblem(.overloaded, detail: "too many tills wait for the cluster")
+        case .tooManyEdits:
+            return HTTPProblem(.overloaded, detail: "too many new prices wait for the cluster")
+        }
+    }
+}
+
+extension AgentHead.Frozen {
+    /// For people.
+    fileprivate var text: String {
+        switch self {
+        case .oldCopy:
+            "the ledger has facts of this store that aren't in this database: it is an old copy"
+        case .forked: "the ledger has other facts in the place of this database's: there are two"
+        case .taken: "another agent has taken over the store"
+        case .storeFrozen: "the ledger has frozen the store: two databases speak for it"
+        case .ledgerLost: "the ledger lost more than this database keeps"
+        }
+    }
+}

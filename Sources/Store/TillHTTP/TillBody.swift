@@ -1,0 +1,82 @@
+import AgentCore
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+
+/// What a body asks of a store's agent.
+enum TillBody {
+    /// The request that a body makes; every field that breaks a limit is named.
+    static func request(
+        _ write: ShopWrite,
+        _ value: BodyValue,
+        id: RequestID,
+        at location: LocationID
+    ) throws(HTTPProblem) -> TillRequest {
+        let body = try ShopBody(write, value, at: location)
+        var request = TillRequest(id: id, command: try body.command(write))
+        if write == .sale { request.prices = try body.prices() }
+        if write == .count {
+            request.countsAgainstBook = try body.countsAgainstBook()
+            request.damaged = try body.damaged()
+        }
+        request.payment = try payment(body.members)
+        request.isInHand = try body.members.flag("inHand")
+        if let word = try body.members.text(ifAny: "step") {
+            request.countStep = ["PART": .part, "BOOK": .book, "DISCARD": .discard][word]
+            guard request.countStep != nil, !request.countsAgainstBook else {
+                throw .invalid("step", "must be PART, BOOK or DISCARD, with a book in each line")
+            }
+        }
+        try Request(id: id, actor: Actor(unchecked: location.text), command: request.command)
+            .check()
+        return request
+    }
+
+    /// `2026-12-25` as receipts have it: `261225`.
+    static func day(_ text: String, _ field: String) throws(HTTPProblem) -> String {
+        let parts = text.split(separator: "-", omittingEmptySubsequences: false)
+        guard parts.map(\.utf8.count) == [4, 2, 2], !text.contains("+"),
+            zip(parts, [1970...9999, 1...12, 1...31]).allSatisfy({ $1.contains(Int($0) ?? 0) })
+        else { throw .invalid(field, "must be a date, as YYYY-MM-DD") }
+        return String(parts.joined().dropFirst(2))
+    }
+
+    private static func payment(_ body: BodyMembers) throws(HTTPProblem) -> Payment? {
+        guard
+            let members = try body.object(
+                ifAny: "payment",
+                knows: ["day", "currency", "tenders", "change", "discounts"]
+            )
+        else { return nil }
+        func parts(_ name: String) throws(HTTPProblem) -> [Payment.Part] {
+            try (members.objects(ifAny: name, knows: ["label", "amount"]) ?? []).map {
+                part throws(HTTPProblem) in
+                Payment.Part(label: try part.identifier("label"), amount: try part.whole("amount"))
+            }
+        }
+        return Payment(
+            receipt: Reference(unchecked: try day(members.text("day"), "payment.day")),
+            currency: try members.text("currency"),
+            tenders: try parts("tenders"),
+            change: try members.whole(ifAny: "change") ?? 0,
+            discounts: try parts("discounts")
+        )
+    }
+}
+
+extension ShopBody {
+    /// What units are sold for, where the till says so.
+    func prices() throws(HTTPProblem) -> [ItemPrice] {
+        var prices: [ItemPrice] = []
+        for line in try lines(saleMembers) {
+            guard let price = try line.price() else { continue }
+            let sku: SKU = try line.identifier("sku")
+            guard !prices.contains(where: { $0.sku == sku && $0.price != price }) else {
+                throw line.wrong("price", "must be the same for all lines of an item")
+            }
+            prices.append(ItemPrice(sku: sku, price: price))
+        }
+        return prices
+    }
+}

@@ -1,0 +1,43 @@
+import AgentCore
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+import Node
+
+extension TillResponder {
+    /// Adds a code to an item of the catalogue, where alone it is known whether another has it.
+    func attachCode(_ value: BodyValue, id: RequestID) async throws -> Reply {
+        let members = try BodyMembers(value, knows: ["sku", "code", "units"])
+        let (code, units) = (try members.text("code"), try members.whole(ifAny: "units") ?? 1)
+        var edit = UpsertItem(
+            sku: try members.identifier("sku"),
+            title: "",
+            fields: units == 1 ? .barcodes : .cases
+        )
+        edit.addsCodes = true
+        if units == 1 { edit.barcodes = [code] } else { edit.cases = ["\(code)=\(units)"] }
+        let request = Request(
+            id: id,
+            actor: Actor(unchecked: desk.location.text),
+            command: edit.command
+        )
+        try request.check()
+        guard try await !desk.status().isCutOff else {
+            throw HTTPProblem(
+                .notReady,
+                detail: "the store is cut off: attach the code when it is back"
+            )
+        }
+        guard case .answered(let answer) = await forward(request, .seconds(5)) else {
+            throw HTTPProblem(
+                .outcomeUnknown,
+                detail: "the cluster didn't answer, or doesn't let this agent in; ask again"
+            )
+        }
+        if case .refused(let refusal) = answer.outcome { throw HTTPProblem(refusal) }
+        let body = ByteBuffer(string: "{\"position\":\(answer.position.rawValue)}\n")
+        return Reply(status: 200, contentType: Self.json, body: body)
+    }
+}

@@ -1,0 +1,157 @@
+import AgentCore
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+import NIOHTTP1
+import Node
+import Synchronization
+
+/// What is looked at.
+extension TillResponder {
+    func read(_ route: TillRoute, _ query: ArraySlice<UInt8>) async throws -> Reply {
+        let asked = try ListQuery(query, route, limits)
+        var body = ByteBuffer()
+        switch route {
+        case .items:
+            let found = try await desk.items(matching: asked.text, limit: asked.limit)
+            body.writeList("{\"items\":", found) { $0.writeTillStock($1) }
+            body.writeStaticString("}\n")
+        case .item(let sku):
+            var found = try await desk.stock(sku)
+            if found == nil {
+                found = try await desk.items(matching: sku.text, limit: 1).first {
+                    $0.item.has(ItemCode(sku.text))
+                }
+            }
+            guard let stock = found else {
+                throw HTTPProblem(.itemNotFound, detail: "the store's copy has no item \(sku)")
+            }
+            body.writeTillStock(stock, units: stock.item.units(of: ItemCode(sku.text)))
+            body.writeStaticString("\n")
+        case .sale(let name):
+            guard let receipt = try await desk.receipt(named: name), let id = receipt.sale else {
+                throw HTTPProblem(.saleNotFound, detail: "this store keeps no sale \(name)")
+            }
+            body.writeTillReceipt(receipt, of: try await desk.sale(id))
+        case .day(let text):
+            body.writeTakings(try await desk.takings(of: TillBody.day(text, "day")))
+        case .openCount:
+            let lines = try await desk.openCount(after: asked.after, limit: asked.limit)
+            var stocks: [SKU: AgentStock] = [:]
+            for line in lines { stocks[line.total.sku] = try await desk.stock(line.total.sku) }
+            body.writeList("{\"lines\":", lines) { $0.writeCounted($1, stocks[$1.total.sku]) }
+            body.writeText(",\"nextAfter\":", asked.next(lines.last?.total.sku.text, lines.count))
+            body.writeStaticString("}\n")
+        case .pickUps:
+            let found = try await desk.pickUps(after: asked.after, limit: asked.limit)
+            body.writeList("{\"pickups\":", found) { $0.writeReservation($1, namesRecipient: true) }
+            body.writeText(",\"nextAfter\":", asked.next(found.last?.id.text, found.count))
+            body.writeStaticString("}\n")
+        case .transfers:
+            let found = try await desk.transfers(after: asked.after, limit: asked.limit)
+            body.writeList("{\"transfers\":", found) { $0.writeTransfer($1) }
+            body.writeText(",\"nextAfter\":", asked.next(found.last?.id.text, found.count))
+            body.writeStaticString("}\n")
+        case .status:
+            body.writeTillStatus(
+                try await desk.status(),
+                policy: desk.settings.policy,
+                now: Self.now(),
+                units: try await desk.openUnits()
+            )
+            body.writeStaticString("\n")
+        case .metrics:
+            return Reply(
+                status: 200,
+                contentType: PrometheusText.contentType,
+                body: TillMetrics.text(
+                    try await desk.status(),
+                    units: try await desk.openUnits(),
+                    now: Self.now(),
+                    beside: doorkeeper?.samples ?? []
+                )
+            )
+        case .live: body.writeStaticString("{\"live\":true}\n")
+        case .write, .codes, .session, .file, .changes, .other: throw HTTPProblem.notFound
+        }
+        return Reply(status: 200, contentType: Self.json, body: body)
+    }
+
+    /// Server-sent events: the status at once, and again whenever it has changed.
+    func follow(as caller: TillCaller) throws(HTTPProblem) -> HTTPResponse {
+        let following = followers.add(1, ordering: .relaxed).newValue
+        guard following <= limits.followersMax else {
+            followers.subtract(1, ordering: .relaxed)
+            throw HTTPProblem(.overloaded, detail: "too many follow the status")
+        }
+        let place = FollowerPlace(self)
+        let events = StatusEvents(desk: desk, limits: limits, caller: caller, place: place)
+        return HTTPResponse(
+            status: 200,
+            headers: [
+                "content-type": "text/event-stream", "cache-control": "no-store",
+                "x-content-type-options": "nosniff",
+            ],
+            body: .stream { try await events.run(send: $0) }
+        )
+    }
+}
+
+/// The parameters of a list.
+struct ListQuery {
+    /// Words of a title, or the beginning of an SKU.
+    private(set) var text = ""
+    /// The name after which a list goes on.
+    private(set) var after: String?
+    private(set) var limit: Int
+
+    /// Reads a query; what the route doesn't know is refused by name.
+    init(
+        _ query: ArraySlice<UInt8>,
+        _ route: TillRoute,
+        _ limits: TillLimits
+    ) throws(HTTPProblem) {
+        limit = limits.pageSizeDefault
+        var seen: Set<String> = []
+        for pair in QueryParameters(query) {
+            guard let name = pair.name, let value = pair.value else {
+                throw .invalidQuery("the query isn't well encoded")
+            }
+            guard Self.names(route).contains(name) else {
+                throw .invalid(name, "is not known here")
+            }
+            guard seen.insert(name).inserted else { throw .invalid(name, "must come once") }
+            switch name {
+            case "q":
+                guard value.utf8.count <= Self.textBytesMax else {
+                    throw .invalid(name, "must be at most \(Self.textBytesMax) bytes")
+                }
+                text = value
+            case "after":
+                guard route == .openCount ? SKU(value) != nil : Ledger.RequestID(value) != nil
+                else { throw .invalid(name, "must be a name") }
+                after = value
+            default:
+                guard let size = Int(value), (1...limits.pageSizeMax).contains(size) else {
+                    throw .invalid(name, "must be 1 to \(limits.pageSizeMax)")
+                }
+                limit = size
+            }
+        }
+    }
+
+    /// After which name the next page begins; nil: this one wasn't full.
+    func next(_ last: String?, _ count: Int) -> String? { count < limit ? nil : last }
+
+    private static let textBytesMax = 200
+
+    private static func names(_ route: TillRoute) -> Set<String> {
+        switch route {
+        case .items: ["q", "limit"]
+        case .pickUps, .transfers, .openCount: ["after", "limit"]
+        default: []
+        }
+    }
+}

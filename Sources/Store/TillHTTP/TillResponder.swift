@@ -1,0 +1,145 @@
+import AgentCore
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import LedgerAPI
+import NIOCore
+import NIOHTTP1
+import Node
+import Synchronization
+import WebAssets
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// Answers the tills of a store, and whoever looks at them.
+final class TillResponder: HTTPResponder {
+    let desk: any TillService
+    let limits: TillLimits
+    /// It listens on this machine alone, and so is known by its names alone.
+    private let isLocal: Bool
+    /// Nil where everybody may do everything.
+    let doorkeeper: Doorkeeper?
+    let forward: TillServer.Forward
+    private let session: SessionResponder
+    private let pages = PageResponder()
+    private let writes = Atomic<Int>(0)
+    let followers = Atomic<Int>(0)
+
+    init(
+        desk: any TillService,
+        limits: TillLimits,
+        isLocal: Bool,
+        isSecure: Bool,
+        doorkeeper: Doorkeeper?,
+        forward: @escaping TillServer.Forward
+    ) {
+        self.forward = forward
+        self.desk = desk
+        self.limits = limits
+        self.isLocal = isLocal
+        self.doorkeeper = doorkeeper
+        session = SessionResponder(doorkeeper: doorkeeper, cookie: .till, isSecure: isSecure)
+    }
+
+    func respond(to request: HTTPRequest) async throws -> HTTPResponse {
+        do {
+            return try await answer(request)
+        } catch let problem as HTTPProblem {
+            return problem.reply.response(isShared: false)
+        } catch is AgentStopped {
+            let problem = HTTPProblem(.notReady, detail: "the agent is stopping")
+            return problem.reply.response(isShared: false)
+        }
+    }
+
+    private func answer(_ request: HTTPRequest) async throws -> HTTPResponse {
+        try LocalHost.check(request[header: "host"], isLocal: isLocal)
+        let (route, query) = Self.target(request)
+        if route == .other { throw HTTPProblem.notFound }
+        let caller = TillCaller(request, to: route, doorkeeper)
+        try await caller.check()
+        guard route.allow.contains(request.method.rawValue) else {
+            var problem = HTTPProblem(.methodNotAllowed, detail: "allowed are \(route.allow)")
+            problem.allow = route.allow
+            throw problem
+        }
+        switch route {
+        case .write, .codes:
+            guard query.isEmpty else {
+                throw HTTPProblem.invalidQuery("no parameters are known here")
+            }
+            return try await write(to: route, request).response(isShared: false)
+        case .file(let name): return pages.respond(to: request, file: name)
+        case .session:
+            return await session.respond(to: request).response(isShared: false)
+        case .changes: return try follow(as: caller)
+        default:
+            return try await read(route, query).response(isShared: false)
+        }
+    }
+
+    private static func target(_ request: HTTPRequest) -> (TillRoute, ArraySlice<UInt8>) {
+        let bytes = Array(request.head.uri.utf8)
+        guard let mark = bytes.firstIndex(of: UInt8(ascii: "?")) else {
+            return (TillRoute(bytes[...]), [])
+        }
+        return (TillRoute(bytes[..<mark]), bytes[(mark + 1)...])
+    }
+
+    // MARK: Writes
+
+    private func write(to route: TillRoute, _ request: HTTPRequest) async throws -> Reply {
+        try request.checkSendsJSON()
+        let id = try request.idempotencyKey()
+        let held = writes.add(1, ordering: .relaxed).newValue
+        defer { writes.subtract(1, ordering: .relaxed) }
+        guard held <= limits.writesMax else {
+            throw HTTPProblem(.overloaded, detail: "too many requests are under way")
+        }
+        let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
+        guard case .write(let write) = route else { return try await attachCode(value, id: id) }
+        let asked = try TillBody.request(write, value, id: id, at: desk.location)
+        switch try await answer(asked) {
+        case .done(let receipt):
+            var body = ByteBuffer()
+            body.writeTillReceipt(receipt)
+            return Reply(status: 200, contentType: Self.json, body: body)
+        case .refused(let refusal): throw try await problem(refusal)
+        case .unavailable(let trouble): throw trouble.problem
+        }
+    }
+
+    /// An agent that stops meanwhile may have done it: the same request asks again.
+    private func answer(_ request: TillRequest) async throws(HTTPProblem) -> TillAnswer {
+        do {
+            return try await desk.submit(request)
+        } catch {
+            throw HTTPProblem(.outcomeUnknown, detail: "the agent stopped; ask again with the same key")
+        }
+    }
+
+    /// Says with a shortage whether the cluster could have been asked for more.
+    private func problem(_ refusal: Refusal) async throws(AgentStopped) -> HTTPProblem {
+        var problem = HTTPProblem(refusal)
+        guard case .insufficientStock = refusal else { return problem }
+        let since = try await desk.status().cutOffSince
+        problem.members.append(
+            HTTPProblem.Member(
+                name: "cutOffSince",
+                value: since.map { .text($0.rfc3339) } ?? .unknown
+            )
+        )
+        return problem
+    }
+
+    static let json = "application/json"
+
+    /// By this machine's clock.
+    static func now() -> LogTime {
+        LogTime(microseconds: UInt64(max(0, Date().timeIntervalSince1970) * 1_000_000))
+    }
+}

@@ -1,0 +1,274 @@
+import Ledger
+import Logging
+import NIOCore
+import Synchronization
+import TestSupport
+import Testing
+
+@testable import NodeHTTP
+@testable import Node
+
+/// Visitors take holds over HTTP, as many as they may.
+@Suite struct VisitorTests {
+    /// A hold on so many units of `a`; the same number is the same request.
+    private static func take(
+        _ number: Int,
+        _ server: TestServer,
+        units: Int = 1,
+        replaces: Int? = nil,
+        headers: [String] = []
+    ) async throws -> TestResponse {
+        let old = replaces.map { ",\"replaces\":\"\(id($0))\"" } ?? ""
+        return try await server.get(
+            "/v1/holds",
+            method: "POST",
+            headers: HoldTests.json + headers,
+            body: "{\"requestId\":\"\(id(number))\",\"cart\":\"\(HoldTests.secret)\"\(old),"
+                + "\"lines\":[{\"sku\":\"a\",\"quantity\":\(units)}]}"
+        )
+    }
+
+    private static func id(_ number: Int) -> String {
+        "00000000-0000-4000-8000-\(String(100_000_000_000 + number))"
+    }
+
+    /// A node whose ledger takes every hold.
+    private static func willing() -> FakeNode {
+        let node = FakeNode()
+        node.with {
+            $0.submitResult = .answered(HoldTests.answer(.reservation(HoldTests.held())))
+        }
+        return node
+    }
+
+    private static func limits(_ visitors: VisitorLimits) -> HTTPLimits {
+        changed { $0.visitors = visitors }
+    }
+
+    private static func told(_ server: TestServer, _ sample: String) async throws -> Bool {
+        try await server.get("/metrics").body.contains("\n\(sample)\n")
+    }
+
+    @Test func `an address has so many holds, and is told what to do`() async throws {
+        let node = Self.willing()
+        let limits = Self.limits(VisitorLimits(holdsPerClientMax: 2))
+        try await withServer(node, limits: limits) { server in
+            for number in [1, 2, 2, 1] {
+                #expect(try await Self.take(number, server).status == 201)
+            }
+            let refused = try await Self.take(3, server)
+            #expect(refused.status == 429)
+            #expect(refused.headers["retry-after"] == "60")
+            #expect(refused.body.contains("\"reason\":\"TOO_MANY_HOLDS\""))
+            #expect(
+                refused.body.contains("this address has 2 holds open; confirm or give back one")
+            )
+            #expect(node.with { $0.submitted.count } == 4)
+            #expect(try await Self.take(3, server, replaces: 2).status == 201)
+            #expect(try await Self.take(4, server).status == 429)
+            #expect(try await Self.told(server, "estoque_visitor_holds 2"))
+            let sample = "estoque_visitor_holds_refused_total{limit=\"client\"} 2"
+            #expect(try await Self.told(server, sample))
+        }
+    }
+
+    @Test func `many at once get no more than one after the other`() async throws {
+        let node = Self.willing()
+        let limits = Self.limits(VisitorLimits(holdsPerClientMax: 5))
+        try await withServer(node, limits: limits) { server in
+            let taken = try await withThrowingTaskGroup(of: Bool.self) { group in
+                for number in 0..<40 {
+                    group.addTask { try await Self.take(number, server).status == 201 }
+                }
+                return try await group.reduce(0) { $1 ? $0 + 1 : $0 }
+            }
+            #expect(taken == 5)
+        }
+        #expect(node.with { $0.submitted.count } == 5)
+    }
+
+    @Test func `visitors get a share of an item, and the others what there is`() async throws {
+        let node = Self.willing()
+        node.put("a", levels: [level("l", onHand: 10), level("m", onHand: 90, online: false)])
+        let limits = Self.limits(VisitorLimits(sharePercentMax: 50))
+        for servesView in [true, false] {
+            node.with { $0.servesView = servesView }
+            try await withServer(node, limits: limits) { server in
+                #expect(try await Self.take(1, server, units: 4).status == 201)
+                let refused = try await Self.take(2, server, units: 2)
+                #expect(refused.status == 429)
+                #expect(refused.body.contains("so much of a is in carts that 1 more may be held"))
+                #expect(refused.body.contains("\"sku\":\"a\""))
+                #expect(try await Self.take(2, server).status == 201)
+                #expect(try await Self.take(3, server).status == 429)
+                let sample = "estoque_visitor_holds_refused_total{limit=\"item\"} 2"
+                #expect(try await Self.told(server, sample))
+            }
+        }
+    }
+
+    @Test func `a node that can't tell what there is takes no hold`() async throws {
+        let node = Self.willing()
+        node.with {
+            $0.servesView = false
+            $0.behaviour = .fails(.notReady)
+        }
+        let limits = Self.limits(VisitorLimits(sharePercentMax: 50))
+        try await withServer(node, limits: limits) { server in
+            let refused = try await Self.take(1, server)
+            #expect(refused.status == 503)
+            #expect(refused.body.contains("NOT_READY"))
+        }
+        #expect(node.with { $0.submitted.isEmpty })
+    }
+
+    @Test func `a node takes so many, from whatever addresses`() async throws {
+        let limits = Self.limits(VisitorLimits(holdsPerClientMax: 2, holdsMax: 3))
+        let proxies = try TrustedProxies("127.0.0.1")
+        try await withServer(
+            Self.willing(),
+            limits: limits,
+            proxies: proxies
+        ) { server in
+            func take(_ number: Int, _ client: String) async throws -> TestResponse {
+                try await Self.take(number, server, headers: ["X-Forwarded-For: \(client)"])
+            }
+            #expect(try await take(1, "203.0.113.1").status == 201)
+            #expect(try await take(2, "203.0.113.1").status == 201)
+            // What a client puts before its address is its own affair.
+            let disguised = try await take(3, "203.0.113.2, 203.0.113.1")
+            #expect(disguised.body.contains("this address has 2 holds open"))
+            #expect(try await take(3, "203.0.113.2").status == 201)
+            let refused = try await take(4, "203.0.113.2")
+            #expect(refused.status == 429)
+            #expect(refused.body.contains("3 holds are open at this node"))
+        }
+    }
+
+    @Test(arguments: [
+        "X-Forwarded-For: 203.0.113.9", "Estoque-Client: 203.0.113.9", "Estoque-Caller: till",
+    ])
+    func `nobody says of themselves who they are`(header: String) async throws {
+        let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
+        try await withServer(Self.willing(), limits: limits) { server in
+            let first = try await Self.take(1, server)
+            let second = try await Self.take(2, server, headers: [header])
+            #expect(first.status == 201 && second.status == 429)
+        }
+    }
+
+    @Test func `who is known by name has no such limits`() async throws {
+        let book = AccessBook()
+        let grants = [AccessGrant.of("till", .channel), .of(.anonymous, .channel)]
+        book.take(.access(grants), of: 0)
+        let isNamed = Mutex(true)
+        let doorkeeper = Doorkeeper(book, logger: Logger(label: "test")) {
+            nil
+        } certificateName: { _ in
+            isNamed.withLock { $0 } ? "till" : nil
+        }
+        let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
+        try await withServer(
+            Self.willing(),
+            limits: limits,
+            doorkeeper: doorkeeper
+        ) { server in
+            func answers(_ numbers: ClosedRange<Int>) async throws -> [Int] {
+                var codes: [Int] = []
+                for number in numbers { codes.append(try await Self.take(number, server).status) }
+                return codes
+            }
+            let named = try await answers(1...3)
+            #expect(named == [201, 201, 201])
+            isNamed.withLock { $0 = false }
+            #expect(try await answers(4...5) == [201, 429])
+            isNamed.withLock { $0 = true }
+            #expect(try await answers(5...5) == [201])
+        }
+    }
+
+    @Test(arguments: ["release", "confirm"])
+    func `a hold that is given back or confirmed makes room`(action: String) async throws {
+        let node = Self.willing()
+        let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
+        try await withServer(node, limits: limits) { server in
+            func post(_ path: String, _ members: String) async throws -> Int {
+                try await server.get(
+                    path,
+                    method: "POST",
+                    headers: HoldTests.json,
+                    body: HoldTests.body(members)
+                ).status
+            }
+            let named = ",\"reservation\":\"\(HoldTests.reservation)\"" + HoldTests.lines
+            let held = try await post("/v1/holds", named)
+            #expect(held == 201)
+            node.with { $0.books.reservation = HoldTests.held() }
+            #expect(try await post("/v1/holds/\(HoldTests.reservation):extend", "") == 200)
+            #expect(try await Self.take(1, server).status == 429)
+            var ended = HoldTests.held()
+            ended.state = action == "release" ? .released : .confirmed
+            node.with { [ended] in
+                $0.submitResult = .answered(HoldTests.answer(.reservation(ended)))
+            }
+            #expect(try await post("/v1/holds/\(HoldTests.reservation):\(action)", "") == 200)
+            node.with {
+                $0.submitResult = .answered(HoldTests.answer(.reservation(HoldTests.held())))
+            }
+            #expect(try await Self.take(1, server).status == 201)
+        }
+    }
+
+    @Test func `a hold that ended through another node makes room when it is needed`() async throws
+    {
+        let node = Self.willing()
+        let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
+        try await withServer(node, limits: limits) { server in
+            let first = try await Self.take(1, server)
+            #expect(first.status == 201)
+            var ended = HoldTests.held()
+            ended.id = ReservationID(unchecked: Self.id(1))
+            ended.state = .released
+            node.with { [ended] in $0.books.reservation = ended }
+            #expect(try await Self.take(2, server).status == 201)
+            #expect(try await Self.take(3, server).status == 429)
+        }
+    }
+
+    @Test(arguments: [
+        SubmitResult.noLeader, .overloaded,
+        .answered(HoldTests.answer(.refused(.itemNotFound("a")))),
+    ])
+    func `what the ledger doesn't take has no room, and what it may have taken has`(
+        result: SubmitResult
+    ) async throws {
+        let node = FakeNode()
+        let limits = Self.limits(VisitorLimits(holdsPerClientMax: 1))
+        try await withServer(node, limits: limits) { server in
+            node.with { $0.submitResult = result }
+            for number in 0..<3 {
+                let refused = try await Self.take(number, server)
+                #expect(refused.status != 201 && refused.status != 429)
+            }
+            node.with { $0.submitResult = .unknown }
+            #expect(try await Self.take(4, server).status == 504)
+            #expect(try await Self.take(5, server).status == 429)
+            // Its own request may be repeated until somebody knows.
+            #expect(try await Self.take(4, server).status == 504)
+        }
+    }
+
+    @Test func `without limits nothing is counted`() async throws {
+        try await withServer(Self.willing()) { server in
+            for number in 0..<30 { #expect(try await Self.take(number, server).status == 201) }
+            let metrics = try await server.get("/metrics").body
+            #expect(!metrics.contains("estoque_visitor"))
+        }
+    }
+}
+
+extension AccessGrant {
+    fileprivate static func of(_ name: Ledger.Actor, _ role: AccessRole) -> AccessGrant {
+        AccessGrant(name: name, role: role, locations: [], tokens: [])
+    }
+}

@@ -1,0 +1,293 @@
+import Ledger
+import Node
+
+@testable import NodeHTTP
+
+/// One of each thing that shops write, with all that its body may have.
+struct WriteSample: Sendable {
+    let route: Route
+    let path: String
+    let body: String
+    let command: Command
+    /// What the ledger answers.
+    let outcome: Outcome
+
+    private static let stock = Outcome.levels([
+        LevelView(sku: "tea", location: "s1", level: level("s1", onHand: 7).level)
+    ])
+    private static let lines = [StockLine(sku: "tea", location: "s1", quantity: 2)]
+    private static let written = "\"location\":\"s1\",\"lines\":[{\"sku\":\"tea\",\"quantity\":2}]"
+    private static let why = ",\"reason\":\"torn\",\"document\":\"d\""
+
+    static func all() -> [WriteSample] { ofShops() + ofAdmins }
+
+    static let ofAdmins = [
+        WriteSample(
+            route: .itemUpsert,
+            path: "/v1/items:upsert",
+            body: """
+                {"sku":"tea","title":"Tea","attributes":{"b":"2","a":"1"},"state":"ARCHIVED",\
+                "price":{"amount":399,"currency":"EUR"}}
+                """,
+            command: .upsertItem(
+                UpsertItem(
+                    sku: "tea",
+                    title: "Tea",
+                    attributes: [
+                        Attribute(name: "a", value: "1"), Attribute(name: "b", value: "2"),
+                    ],
+                    price: 399,
+                    currency: "EUR",
+                    state: .archived
+                )
+            ),
+            outcome: .version(3)
+        ),
+        WriteSample(
+            route: .locationUpsert,
+            path: "/v1/locations:upsert",
+            body: """
+                {"location":"s1","name":"Lisbon","kind":"WAREHOUSE","priority":7,\
+                "sellsOnline":false,"state":"DRAINING"}
+                """,
+            command: .upsertLocation(
+                UpsertLocation(
+                    id: "s1",
+                    name: "Lisbon",
+                    kind: .warehouse,
+                    priority: 7,
+                    sellsOnline: false,
+                    state: .draining
+                )
+            ),
+            outcome: .version(3)
+        ),
+        WriteSample(
+            route: .itemUpsert,
+            path: "/v1/items:upsert",
+            body:
+                #"{"sku":"tea","barcodes":["96385074"],"image":"https://a.example/b","cases":["196385074=6"],"only":["barcodes","image","cases"]}"#,
+            command: details.command,
+            outcome: .version(4)
+        ),
+        WriteSample(
+            route: .locationUpsert,
+            path: "/v1/locations:upsert",
+            body: #"{"location":"s1","quantityBound":500,"only":["quantityBound"]}"#,
+            command: bounded.command,
+            outcome: .version(4)
+        ),
+        WriteSample(
+            route: .locationUpsert,
+            path: "/v1/locations:upsert",
+            body: #"{"location":"s1","priority":7,"only":["priority"]}"#,
+            command: UpsertLocation(id: "s1", name: "", priority: 7, fields: .priority).command,
+            outcome: .version(4)
+        ),
+    ]
+
+    static var bounded: UpsertLocation {
+        var edit = UpsertLocation(id: "s1", name: "", fields: .quantityBound)
+        edit.quantityBound = 500
+        return edit
+    }
+
+    static var details: UpsertItem {
+        var edit = UpsertItem(sku: "tea", title: "", fields: [.barcodes, .image, .cases])
+        edit.barcodes = ["96385074"]
+        edit.cases = ["196385074=6"]
+        edit.image = "https://a.example/b"
+        return edit
+    }
+
+    static func ofShops() -> [WriteSample] {
+        let books = FakeNode.documented().with { $0.books }
+        guard let reservation = books.reservation, let transfer = books.transfer,
+            let sale = books.sale, let offer = books.offer
+        else { return [] }
+        return [
+            WriteSample(
+                route: .sales,
+                path: "/v1/sales",
+                body: "{\(written),\"sale\":\"r-1\",\"document\":\"d\"}",
+                command: .sell(Sell(lines: lines, document: "d", sale: "r-1")),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .receipts,
+                path: "/v1/receipts",
+                body: "{\(written),\"really\":true}",
+                command: .receive(Receive(lines: lines, really: true)),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .adjustments,
+                path: "/v1/adjustments",
+                body: "{\(written)\(why),\"really\":true}",
+                command: .adjust(Adjust(lines: lines, reason: "torn", document: "d", really: true)),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .counts,
+                path: "/v1/counts",
+                body:
+                    #"{"location":"s1","lines":[{"sku":"tea","counted":9,"book":1}],"really":true}"#,
+                command: .count(
+                    Count(
+                        lines: [CountLine(sku: "tea", location: "s1", counted: 9, book: 1)],
+                        really: true
+                    )
+                ),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .receipts,
+                path: "/v1/receipts",
+                body: "{\(written),\"document\":\"d\"}",
+                command: .receive(Receive(lines: lines, document: "d")),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .damage,
+                path: "/v1/damage",
+                body: "{\(written)\(why)}",
+                command: .markUnavailable(
+                    MarkUnavailable(lines: lines, reason: "torn", document: "d")
+                ),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .writeOffs,
+                path: "/v1/write-offs",
+                body: "{\(written)\(why)}",
+                command: .writeOff(WriteOff(lines: lines, reason: "torn", document: "d")),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .adjustments,
+                path: "/v1/adjustments",
+                body: "{\(written)\(why)}",
+                command: .adjust(Adjust(lines: lines, reason: "torn", document: "d")),
+                outcome: stock
+            ),
+            WriteSample(
+                route: .counts,
+                path: "/v1/counts",
+                body: """
+                    {"location":"s1","lines":[{"sku":"tea","counted":7,"book":8}],"document":"d"}
+                    """,
+                command: .count(
+                    Count(
+                        lines: [CountLine(sku: "tea", location: "s1", counted: 7, book: 8)],
+                        document: "d"
+                    )
+                ),
+                outcome: .counted(
+                    applied: [
+                        LevelView(sku: "tea", location: "s1", level: level("s1", onHand: 7).level)
+                    ],
+                    outdated: []
+                )
+            ),
+            WriteSample(
+                route: .returns,
+                path: "/v1/returns",
+                body: """
+                    {"location":"s1","sale":"till-1","disposition":"DAMAGED"\(why),\
+                    "lines":[{"sku":"tea","quantity":1,"soldAt":"s2"}]}
+                    """,
+                command: .returnGoods(
+                    ReturnGoods(
+                        origin: .sale("till-1"),
+                        lines: [ReturnLine(sku: "tea", soldAt: "s2", quantity: 1, location: "s1")],
+                        disposition: .damaged,
+                        reason: "torn",
+                        document: "d"
+                    )
+                ),
+                outcome: .sale(sale)
+            ),
+            WriteSample(
+                route: .returns,
+                path: "/v1/returns",
+                body: "{\(written),\"reservation\":\"r/1\"}",
+                command: .returnGoods(
+                    ReturnGoods(
+                        origin: .reservation("r/1"),
+                        lines: [ReturnLine(sku: "tea", soldAt: "s1", quantity: 2, location: "s1")]
+                    )
+                ),
+                outcome: .reservation(reservation)
+            ),
+            WriteSample(
+                route: .prices,
+                path: "/v1/prices",
+                body: """
+                    {"location":"s1","sku":"tea","price":{"amount":399,"currency":"EUR"}}
+                    """,
+                command: .setOffer(
+                    SetOffer(
+                        sku: "tea",
+                        location: "s1",
+                        price: Money(amount: 399, currency: "EUR"),
+                        fields: .price
+                    )
+                ),
+                outcome: .offer(offer)
+            ),
+            WriteSample(
+                route: .pickUp,
+                path: "/v1/pickups/r%2F1/fulfill",
+                body: "{\(written)}",
+                command: .fulfill(Fulfill(reservation: "r/1", lines: lines)),
+                outcome: .reservation(reservation)
+            ),
+            WriteSample(
+                route: .newTransfer,
+                path: "/v1/transfers",
+                body: """
+                    {"transfer":"t2","from":"s1","to":"w1","document":"d",\
+                    "lines":[{"sku":"tea","quantity":2}]}
+                    """,
+                command: .createTransfer(
+                    CreateTransfer(
+                        transfer: "t2",
+                        from: "s1",
+                        to: "w1",
+                        lines: [ItemLine(sku: "tea", quantity: 2)],
+                        document: "d"
+                    )
+                ),
+                outcome: .transfer(transfer)
+            ),
+            WriteSample(
+                route: .arrival,
+                path: "/v1/transfers/t1/arrive",
+                body: """
+                    {"lines":[{"sku":"tea","ok":2,"rejected":1,"lost":1}],"document":"d"}
+                    """,
+                command: .receiveTransfer(
+                    ReceiveTransfer(
+                        transfer: "t1",
+                        lines: [ArrivalLine(sku: "tea", ok: 2, rejected: 1, lost: 1)],
+                        document: "d"
+                    )
+                ),
+                outcome: .transfer(transfer)
+            ),
+            WriteSample(
+                route: .shipment,
+                path: "/v1/transfers/t1/ship",
+                body: "{\"lines\":[{\"sku\":\"tea\",\"quantity\":2}],\"document\":\"d\"}",
+                command: .shipTransfer(
+                    ShipTransfer(
+                        transfer: "t1",
+                        lines: [ItemLine(sku: "tea", quantity: 2)],
+                        document: "d"
+                    )
+                ),
+                outcome: .transfer(transfer)
+            ),
+        ]
+    }
+}

@@ -1,0 +1,201 @@
+import Ledger
+import Node
+import Testing
+
+@testable import NodeHTTP
+
+/// What shops write at a node that knows who they are.
+@Suite struct WriteTests {
+    private let staff = Staff()
+    private static let sale =
+        "{\"location\":\"s1\",\"lines\":[{\"sku\":\"tea\",\"quantity\":1}]}"
+
+    private func post(
+        _ server: TestServer,
+        _ path: String,
+        _ body: String,
+        by role: AccessRole? = .store
+    ) async throws -> TestResponse {
+        try await server.get(path, method: "POST", headers: staff.headers(role), body: body)
+    }
+
+    private static func arriving() -> FakeNode {
+        let node = FakeNode.documented()
+        node.with { $0.books.transfer?.from = "s1" }
+        return node
+    }
+
+    @Test func `each body becomes its command, by the name of who asked`() async throws {
+        let node = Self.arriving()
+        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+            for sample in WriteSample.all() {
+                node.with {
+                    $0.submitted = []
+                    $0.submitResult = .answered(HoldTests.answer(sample.outcome))
+                }
+                let answer = try await post(server, sample.path, sample.body, by: .admin)
+                #expect(answer.status == 200, "\(sample.path) \(answer.body)")
+                #expect(answer.headers["estoque-position"] == "77")
+                #expect(answer.headers["access-control-allow-origin"] == nil)
+                let sent = node.with { $0.submitted }
+                #expect(sent == [Request(id: "k-1", actor: "the-admin", command: sample.command)])
+            }
+        }
+    }
+
+    @Test func `a sale is answered with its name, its place in the log and the stock`()
+        async throws
+    {
+        let sample = try #require(WriteSample.all().first { $0.route == .sales })
+        let node = FakeNode()
+        node.with { $0.submitResult = .answered(HoldTests.answer(sample.outcome)) }
+        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+            let answer = try await post(server, sample.path, sample.body)
+            let start = """
+                {"time":"1970-01-01T00:00:05.000000Z","position":77,"replayed":false,"sale":"r-1",\
+                "lines":[{"sku":"tea","location":"s1","onHand":7,
+                """
+            #expect(answer.body.hasPrefix(start), "\(answer.body)")
+        }
+    }
+
+    @Test func `only admins and the shop itself write, each where they may`() async throws {
+        let node = Self.arriving()
+        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+            for sample in WriteSample.all() {
+                node.with { $0.submitResult = .answered(HoldTests.answer(sample.outcome)) }
+                let isOfAdmins = WriteSample.ofAdmins.contains { $0.path == sample.path }
+                for role in [nil] + AccessRole.allCases.map(Optional.some) {
+                    node.with { $0.submitted = [] }
+                    let answer = try await post(server, sample.path, sample.body, by: role)
+                    let expected =
+                        switch role {
+                        case nil: 401
+                        case .admin: 200
+                        case .store where !isOfAdmins: 200
+                        default: 403
+                        }
+                    #expect(answer.status == expected, "\(sample.path) \(String(describing: role))")
+                    #expect(node.with { $0.submitted.count } == (expected == 200 ? 1 : 0))
+                }
+            }
+        }
+    }
+
+    @Test func `a shop writes nothing at another's place`() async throws {
+        let node = FakeNode.documented()
+        node.with {
+            $0.books.transfer?.to = "s2"
+            $0.books.reservation?.lines[0].location = "s2"
+        }
+        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+            for sample in WriteSample.ofShops() {
+                let body = sample.body.replacing(":\"s1\"", with: ":\"s2\"")
+                let answer = try await post(server, sample.path, body)
+                #expect(answer.status == 403, "\(sample.path)")
+                #expect(answer.body.contains("\"reason\":\"STORE_SCOPE\""), "\(answer.body)")
+                #expect(answer.body.contains("only at s1"))
+            }
+            #expect(node.with { $0.submitted.isEmpty })
+        }
+    }
+
+    @Test(arguments: [
+        ("/v1/sales", "{\"lines\":[{\"sku\":\"tea\",\"quantity\":1}]}", "location is required"),
+        ("/v1/sales", "{\"location\":\"s1\",\"lines\":[]}", "lines must be 1 to"),
+        (
+            "/v1/sales",
+            "{\"location\":\"s1\",\"lines\":[{\"sku\":\"tea\",\"quantity\":1,\"price\":null}]}",
+            "lines[0].price is not known here"
+        ),
+        (
+            "/v1/sales", "{\"location\":\"s1\",\"lines\":[{\"sku\":\"tea\",\"quantity\":0}]}",
+            "lines[0].quantity"
+        ),
+        (
+            "/v1/counts", "{\"location\":\"s1\",\"lines\":[{\"sku\":\"tea\",\"counted\":1}]}",
+            "lines[0].book is required"
+        ),
+        (
+            "/v1/pickups/r-1/fulfill", "{\"location\":\"s1\"}",
+            "lines are required with a location"
+        ),
+        ("/v1/receipts?location=s1", sale, "no parameters are known here"),
+    ])
+    func `what can't be meant is refused by name`(
+        path: String,
+        body: String,
+        word: String
+    )
+        async throws
+    {
+        let node = FakeNode()
+        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+            let answer = try await post(server, path, body)
+            #expect(answer.status == 400)
+            #expect(answer.body.contains(word), "\(answer.body)")
+            #expect(node.with { $0.submitted.isEmpty })
+        }
+    }
+
+    @Test(arguments: [
+        (["Content-Type: application/json"], 400, "Idempotency-Key is required"),
+        (["Content-Type: text/plain", "Idempotency-Key: k"], 415, "UNSUPPORTED_MEDIA_TYPE"),
+        (
+            [
+                "Content-Type: application/json", "Idempotency-Key: k",
+                "Origin: https://elsewhere.example",
+            ], 403, "CROSS_ORIGIN"
+        ),
+    ])
+    func `a write names itself, and comes from no other page`(
+        headers: [String],
+        status: Int,
+        word: String
+    ) async throws {
+        let node = FakeNode()
+        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+            let known = staff.headers(.admin).suffix(1)
+            let answer = try await server.get(
+                "/v1/sales",
+                method: "POST",
+                headers: headers + known,
+                body: Self.sale
+            )
+            #expect(answer.status == status)
+            #expect(answer.body.contains(word), "\(answer.body)")
+            #expect(node.with { $0.submitted.isEmpty })
+        }
+    }
+
+    @Test func `the ledger's refusals keep their reasons`() async throws {
+        let node = FakeNode()
+        let short = Shortage(sku: "tea", location: "s1", requested: 9, available: 4)
+        let refusals: [(Refusal, Int, String)] = [
+            (.insufficientStock([short]), 409, "\"available\":4"),
+            (.transferClosed("t1", .closed), 409, "TRANSFER_CLOSED"),
+            (.idempotencyKeyReused("k-1"), 422, "IDEMPOTENCY_KEY_REUSED"),
+        ]
+        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+            for (refusal, status, word) in refusals {
+                node.with { $0.submitResult = .answered(HoldTests.answer(.refused(refusal))) }
+                let answer = try await post(server, "/v1/sales", Self.sale)
+                #expect(answer.status == status)
+                #expect(answer.body.contains(word), "\(answer.body)")
+            }
+        }
+    }
+
+    @Test func `a node that lets everybody in takes nothing of shops`() async throws {
+        let node = FakeNode()
+        try await withServer(node) { server in
+            for sample in WriteSample.all() {
+                let answer = try await post(server, sample.path, sample.body, by: nil)
+                #expect(answer.status == 403)
+                #expect(answer.body.contains("\"reason\":\"STAFF_ONLY\""))
+                #expect(answer.body.contains("--access roles"))
+            }
+            #expect(node.with { $0.submitted.isEmpty })
+        }
+    }
+}
