@@ -19,6 +19,11 @@ let network: [Target] = [
         imports: [.asn1, .crypto, .nioCore, .nioEmbedded, .nioSSL, .nioTLS, .x509]
     ),
     module(
+        "HTTPSupport",
+        in: "Sources/Network",
+        imports: ["CZlib", "NetSupport", .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle]
+    ),
+    module(
         "GRPCWire",
         in: "Sources/Network",
         imports: ["GRPCCodes", "NetSupport", .nioCore, .nioHPACK, .nioHTTP2, .nioPosix]
@@ -76,13 +81,20 @@ let node: [Target] = [
         ]
     ),
     module(
-        "LedgerHTTP",
+        "HTTPCommon",
         in: "Sources/Node",
         imports: [
-            "AgentCore", "CZlib", "Ledger", "LedgerAPI", "LedgerDatabase", "NetSupport", "Node",
-            "Raft", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
-        ],
-        exclude: ["Pages/Web", "Pages/generate"]
+            "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase", "NetSupport", "Node", "Raft",
+            .nioCore, .nioHTTP1,
+        ]
+    ),
+    module(
+        "ChangeFeed",
+        in: "Sources/Node",
+        imports: [
+            "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase", "NetSupport",
+            "Node", .logging, .nioCore,
+        ]
     ),
     module(
         "NodeRPC",
@@ -90,6 +102,21 @@ let node: [Target] = [
         imports: [
             "AgentCore", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase", "Node", "Raft",
             .nioCore, .protobuf, .serviceLifecycle,
+        ]
+    ),
+    module(
+        "WebAssets",
+        in: "Sources/Node",
+        imports: ["HTTPCommon", "HTTPSupport", .nioCore, .nioHTTP1],
+        exclude: ["Web", "generate"]
+    ),
+    module(
+        "NodeHTTP",
+        in: "Sources/Node",
+        imports: [
+            "ChangeFeed", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "NetSupport", "Node", "Raft", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
+            .serviceLifecycle,
         ]
     ),
 ]
@@ -105,6 +132,14 @@ let store: [Target] = [
             "Threads", .serviceLifecycle,
         ]
     ),
+    module(
+        "TillHTTP",
+        in: "Sources/Store",
+        imports: [
+            "AgentCore", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "NetSupport", "Node",
+            "WebAssets", .nioCore, .nioHTTP1, .serviceLifecycle,
+        ]
+    ),
 ]
 
 /// The `estoque` program.
@@ -113,10 +148,11 @@ let program: [Target] = [
         "Program",
         in: "Sources/Program",
         imports: [
-            "AgentCore", "CChecksum", "CProgram", "CZlib", "GRPCWire", "Ledger", "LedgerAPI",
-            "LedgerClient", "LedgerDatabase", "LedgerHTTP", "Node", "NodeRPC", "Raft", "RaftLog",
-            "RaftTransport", "SecureWire", "StoreAgent", "Threads", .argumentParser, .logging,
-            .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
+            "AgentCore", "CChecksum", "CProgram", "CZlib", "ChangeFeed", "GRPCWire", "HTTPCommon",
+            "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node", "NodeHTTP", "NodeRPC",
+            "Raft", "RaftLog", "RaftTransport", "SecureWire", "StoreAgent", "Threads", "TillHTTP",
+            "WebAssets", .argumentParser, .logging, .nioCore, .nioHTTP1, .nioPosix,
+            .serviceLifecycle, .system, .unixSignals,
         ]
     ),
     executable("estoque", in: "Sources/Program", imports: ["Program"]),
@@ -170,7 +206,7 @@ let testing: [Target] = [
         "EstoqueTests",
         imports: [
             "AgentCore", "FreePorts", "GRPCWire", "Lab", "Ledger", "LedgerAPI", "LedgerClient",
-            "LedgerDatabase", "LedgerHTTP", "Program", "Raft", "SecureWire", "TestSupport",
+            "LedgerDatabase", "NodeHTTP", "Program", "Raft", "SecureWire", "TestSupport",
             .argumentParser, .nioCore, .nioPosix, .protobuf, .system,
         ]
     ),
@@ -179,6 +215,14 @@ let testing: [Target] = [
         imports: [
             "GRPCWire", "NetSupport", "TestSupport", "Threads", .nioCore, .nioEmbedded, .nioHPACK,
             .nioPosix,
+        ]
+    ),
+    tests(
+        "HTTPTests",
+        imports: [
+            "AgentCore", "CZlib", "Doubles", "Ledger", "LedgerAPI", "LedgerDatabase", "NetSupport",
+            "Node", "NodeHTTP", "Raft", "TestSupport", .logging, .nioCore, .nioHTTP1, .nioPosix,
+            .serviceLifecycle,
         ]
     ),
     tests("HistoriesTests", imports: ["Histories", "Ledger", "TestSupport"]),
@@ -193,14 +237,6 @@ let testing: [Target] = [
     tests(
         "LedgerDatabaseTests",
         imports: ["CSQLite", "Ledger", "LedgerDatabase", "TestSupport", "Threads"]
-    ),
-    tests(
-        "LedgerHTTPTests",
-        imports: [
-            "AgentCore", "CZlib", "Doubles", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerHTTP",
-            "NetSupport", "Node", "Raft", "TestSupport", .logging, .nioCore, .nioHTTP1, .nioPosix,
-            .serviceLifecycle,
-        ]
     ),
     tests("LedgerTests", imports: ["Ledger", "TestSupport"]),
     tests(
@@ -218,7 +254,7 @@ let testing: [Target] = [
     tests(
         "NodeTests",
         imports: [
-            "Doubles", "FreePorts", "Ledger", "LedgerDatabase", "LedgerHTTP", "NetSupport", "Node",
+            "Doubles", "FreePorts", "Ledger", "LedgerDatabase", "NetSupport", "Node", "NodeHTTP",
             "Raft", "RaftLog", "RaftTransport", "TestSupport", .logging, .nioCore, .nioPosix,
             .serviceLifecycle,
         ]

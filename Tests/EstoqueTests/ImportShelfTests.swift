@@ -1,7 +1,7 @@
 import Foundation
 import LedgerAPI
-import NodeHTTP
 import NIOCore
+import NodeHTTP
 import TestSupport
 import Testing
 

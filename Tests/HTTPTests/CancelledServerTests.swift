@@ -1,7 +1,7 @@
-import NodeHTTP
 import Logging
 import NIOCore
 import NIOPosix
+import NodeHTTP
 import ServiceLifecycle
 import Testing
 
@@ -51,9 +51,9 @@ import Testing
                 onServerRunning: beforeServing
             )
         }
-        var configuration = LedgerHTTPConfiguration(port: 0)
+        var configuration = NodeHTTPConfiguration(port: 0)
         configuration.prepareChannel = prepare
-        return LedgerHTTPServer(
+        return NodeHTTPServer(
             node: FakeNode(),
             configuration: configuration,
             eventLoopGroup: loop,

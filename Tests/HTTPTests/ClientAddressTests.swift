@@ -3,8 +3,8 @@ import NIOHTTP1
 import TestSupport
 import Testing
 
-@testable import NodeHTTP
 @testable import Node
+@testable import NodeHTTP
 
 /// Whom a request comes from, through whatever proxies.
 @Suite struct ClientAddressTests {

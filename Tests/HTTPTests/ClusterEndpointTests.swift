@@ -82,7 +82,7 @@ import Testing
 
     @Test func `an age is a bound at any later moment, and can't overflow`() throws {
         let asked = NIODeadline.uptimeNanoseconds(1_000)
-        var report = ClusterWatch.Report(askedAt: asked)
+        var report = ClusterStatusCache.Report(askedAt: asked)
         report.answers["n3"] = Self.status("n3", .follower, 48, staleness: .nanoseconds(5))
         let later = report.status(of: "n3", at: asked + .nanoseconds(7))
         #expect(later?.staleness == .nanoseconds(12))

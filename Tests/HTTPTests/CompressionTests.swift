@@ -1,6 +1,6 @@
 import CZlib
-import NodeHTTP
 import NIOCore
+import NodeHTTP
 import Testing
 
 @testable import NodeHTTP

@@ -1,5 +1,5 @@
-import NodeHTTP
 import NIOCore
+import NodeHTTP
 import TestSupport
 import Testing
 

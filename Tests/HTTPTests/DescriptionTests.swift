@@ -185,7 +185,7 @@ import Testing
         let staff = Staff()
         let node = FakeNode.documented()
         let samples = WriteSample.all()
-        #expect(Set(samples.map(\.route)) == Set(Route.allCases.filter(\.isOfShops)))
+        #expect(Set(samples.map(\.route)) == Set(Route.allCases.filter(\.isShopWrite)))
         try await withServer(node, doorkeeper: staff.doorkeeper) { server in
             for sample in samples {
                 let operation = APIOperation.all.first { $0.route == sample.route }

@@ -1,8 +1,8 @@
 import Foundation
 import Ledger
-import NodeHTTP
 import NIOCore
 import Node
+import NodeHTTP
 import TestSupport
 import Testing
 

@@ -1,7 +1,7 @@
 import Ledger
-import NodeHTTP
 import NIOCore
 import Node
+import NodeHTTP
 import Testing
 
 /// A shop with three items in two places.

@@ -5,8 +5,8 @@ import NIOCore
 import NIOPosix
 import Testing
 
-@testable import NodeHTTP
 @testable import Node
+@testable import NodeHTTP
 
 /// The page on which staff bring in files, of a node with roles and of one without.
 @Suite struct ImportPageTests {

@@ -10,13 +10,13 @@ struct JSONReaderTests {
     }
 
     @Test(arguments: [
-        ("-0", BodyValue.whole(0)), ("2.0", .whole(2)), ("25E-1", .fraction),
-        ("2e+3", .whole(2_000)),
-        ("9223372036854775807", .whole(.max)), ("-9223372036854775808", .whole(.min)),
+        ("-0", BodyValue.integer(0)), ("2.0", .integer(2)), ("25E-1", .fraction),
+        ("2e+3", .integer(2_000)),
+        ("9223372036854775807", .integer(.max)), ("-9223372036854775808", .integer(.min)),
         ("9223372036854775808", .fraction), ("9007199254740993.0", .fraction), ("1e999", .fraction),
         (#""p\u00e3o \uD83C\uDF5E\n\/\u0000""#, .text("pão 🍞\n/\0")),
         ("\"\u{FEFF}\"", .text("\u{FEFF}")),
-        ("[true , null,]", .list([.bool(true), .null])), (#"1, "a": 2,"#, .whole(1)),
+        ("[true , null,]", .list([.bool(true), .null])), (#"1, "a": 2,"#, .integer(1)),
     ])
     func `values are read as meant`(text: String, value: BodyValue) throws {
         #expect(try read(#"{"a": \#(text)}"#.utf8) == .object(["a": value]))
@@ -91,7 +91,7 @@ private struct Decoded: Decodable {
             } else if let bool = try? single.decode(Bool.self) {
                 .bool(bool)
             } else if let number = try? single.decode(Int64.self) {
-                .whole(number)
+                .integer(number)
             } else {
                 single.decodeNil() ? .null : .fraction
             }

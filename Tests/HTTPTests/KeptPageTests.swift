@@ -75,7 +75,7 @@ import Testing
     }
 
     @Test func `take no more memory than allowed, and are found by their very bytes`() {
-        let pages = KeptPages(bytesMax: 64 << 10)
+        let pages = ReplyCache(bytesMax: 64 << 10)
         let request = ReadRequest(
             resource: .item(SKU(unchecked: "K")),
             consistency: .stale,

@@ -64,14 +64,18 @@ import Testing
     @Test func `the database is asked once an interval, and nobody waits for it for long`() async {
         let node = FakeNode()
         node.with { $0.books.storeSummary = .success(Self.summary) }
-        let watch = StoreWatch(node: node, interval: .hours(1), patience: .hours(1))
+        let watch = StoreSummaryCache(node: node, interval: .hours(1), patience: .hours(1))
         #expect(await watch.summary()?.stores == 40)
         node.with { $0.books.storeSummary = .failure(.store("broken")) }
         #expect(await watch.summary()?.stores == 40)
 
         let held = FakeNode()
         held.with { $0.books.isHeld = true }
-        let impatient = StoreWatch(node: held, interval: .hours(1), patience: .milliseconds(1))
+        let impatient = StoreSummaryCache(
+            node: held,
+            interval: .hours(1),
+            patience: .milliseconds(1)
+        )
         #expect(await impatient.summary() == nil)
         // The question is still under way, and isn't asked again.
         #expect(await impatient.summary() == nil)

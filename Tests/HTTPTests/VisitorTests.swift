@@ -5,8 +5,8 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import NodeHTTP
 @testable import Node
+@testable import NodeHTTP
 
 /// Visitors take holds over HTTP, as many as they may.
 @Suite struct VisitorTests {

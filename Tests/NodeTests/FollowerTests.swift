@@ -1,8 +1,8 @@
 import Foundation
 import Ledger
 import LedgerDatabase
-import NodeHTTP
 import NIOCore
+import NodeHTTP
 import Raft
 import RaftLog
 import TestSupport

@@ -16,7 +16,7 @@ package final class Feed: Sendable {
     package let limits: FeedLimits
     let ring: FeedRing
     let metrics: FeedMetrics
-    let rest: FeedRest
+    let rest: FeedIdleState
     private let books: (any LedgerBooks)?
     private let logger: Logger
     private let parts = Mutex(Parts())
@@ -36,7 +36,7 @@ package final class Feed: Sendable {
         ring = FeedRing(recordsMax: limits.recordsMax)
         let metrics = FeedMetrics()
         self.metrics = metrics
-        rest = FeedRest(watchers: { metrics.watchers })
+        rest = FeedIdleState(watchers: { metrics.watchers })
     }
 
     /// Whether there is anything to follow.

@@ -33,20 +33,20 @@ package struct Storefront: Sendable {
         do throws(HTTPProblem) {
             let settings = try BodyMembers(
                 value,
-                knows: [
+                allowing: [
                     "name", "logo", "colours", "texts", "imageHosts", "category", "filters",
                     "delivery", "paymentUrl",
                 ]
             )
             name = try settings.text(ifAny: "name") ?? name
             guard (1...60).contains(name.count) else {
-                throw settings.wrong("name", "must have 1 to 60 characters")
+                throw settings.problem("name", "must have 1 to 60 characters")
             }
             imageHosts = try settings.texts(ifAny: "imageHosts") ?? []
             // They become a part of the policy, where anything more could switch it off.
             let origin = #/https?://[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?/#
             guard imageHosts.allSatisfy({ $0.wholeMatch(of: origin) != nil }) else {
-                throw settings.wrong(
+                throw settings.problem(
                     "imageHosts",
                     "must each be like https://images.example.com, without a path"
                 )
@@ -81,7 +81,7 @@ package struct Storefront: Sendable {
             ),
             let bytes = read(path), bytes.count <= 1 << 20
         else {
-            throw settings.wrong(
+            throw settings.problem(
                 "logo",
                 "must name a readable .svg, .png, .jpg or .webp file of at most 1 MiB"
             )
@@ -102,11 +102,11 @@ package struct Storefront: Sendable {
         switch settings.value("delivery") {
         case nil: break
         case .bool(let delivers): add("delivery", .bool(delivers))
-        default: throw settings.wrong("delivery", "must be true or false")
+        default: throw settings.problem("delivery", "must be true or false")
         }
         let payment = try settings.text(ifAny: "paymentUrl")
         guard payment?.hasPrefix("https://") ?? true else {
-            throw settings.wrong("paymentUrl", "must begin with https://")
+            throw settings.problem("paymentUrl", "must begin with https://")
         }
         add("paymentUrl", payment.map(JSONValue.text))
         let keys = Self.text(of: "words.js").matches(of: #/\n {4}(\w+): /#).map { String($0.1) }
@@ -125,7 +125,7 @@ package struct Storefront: Sendable {
                 guard let text = colour.value.text,
                     text.wholeMatch(of: #/\x23[0-9a-fA-F]{6}/#) != nil
                 else {
-                    throw settings.wrong(
+                    throw settings.problem(
                         "colours.\(scheme.name).\(colour.name)",
                         "must be like #1d4e9e"
                     )
@@ -144,10 +144,10 @@ package struct Storefront: Sendable {
         of groups: Set<String>,
         _ keys: Set<String>
     ) throws(HTTPProblem) -> JSONValue {
-        let table = try settings.object(ifAny: name, knows: groups)
+        let table = try settings.object(ifAny: name, allowing: groups)
         var members: [JSONValue.Member] = []
         for group in groups.sorted() {
-            guard let given = try table?.object(ifAny: group, knows: keys) else { continue }
+            guard let given = try table?.object(ifAny: group, allowing: keys) else { continue }
             let texts = try keys.sorted().filter(given.has).map { key throws(HTTPProblem) in
                 JSONValue.Member(name: key, value: .text(try given.text(key)))
             }

@@ -46,20 +46,23 @@ enum TillBody {
         guard
             let members = try body.object(
                 ifAny: "payment",
-                knows: ["day", "currency", "tenders", "change", "discounts"]
+                allowing: ["day", "currency", "tenders", "change", "discounts"]
             )
         else { return nil }
         func parts(_ name: String) throws(HTTPProblem) -> [Payment.Part] {
-            try (members.objects(ifAny: name, knows: ["label", "amount"]) ?? []).map {
+            try (members.objects(ifAny: name, allowing: ["label", "amount"]) ?? []).map {
                 part throws(HTTPProblem) in
-                Payment.Part(label: try part.identifier("label"), amount: try part.whole("amount"))
+                Payment.Part(
+                    label: try part.identifier("label"),
+                    amount: try part.integer("amount")
+                )
             }
         }
         return Payment(
             receipt: Reference(unchecked: try day(members.text("day"), "payment.day")),
             currency: try members.text("currency"),
             tenders: try parts("tenders"),
-            change: try members.whole(ifAny: "change") ?? 0,
+            change: try members.integer(ifAny: "change") ?? 0,
             discounts: try parts("discounts")
         )
     }
@@ -73,7 +76,7 @@ extension ShopBody {
             guard let price = try line.price() else { continue }
             let sku: SKU = try line.identifier("sku")
             guard !prices.contains(where: { $0.sku == sku && $0.price != price }) else {
-                throw line.wrong("price", "must be the same for all lines of an item")
+                throw line.problem("price", "must be the same for all lines of an item")
             }
             prices.append(ItemPrice(sku: sku, price: price))
         }

@@ -9,8 +9,8 @@ import Node
 extension TillResponder {
     /// Adds a code to an item of the catalogue, where alone it is known whether another has it.
     func attachCode(_ value: BodyValue, id: RequestID) async throws -> Reply {
-        let members = try BodyMembers(value, knows: ["sku", "code", "units"])
-        let (code, units) = (try members.text("code"), try members.whole(ifAny: "units") ?? 1)
+        let members = try BodyMembers(value, allowing: ["sku", "code", "units"])
+        let (code, units) = (try members.text("code"), try members.integer(ifAny: "units") ?? 1)
         var edit = UpsertItem(
             sku: try members.identifier("sku"),
             title: "",

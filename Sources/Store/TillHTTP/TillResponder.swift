@@ -118,7 +118,10 @@ final class TillResponder: HTTPResponder {
         do {
             return try await desk.submit(request)
         } catch {
-            throw HTTPProblem(.outcomeUnknown, detail: "the agent stopped; ask again with the same key")
+            throw HTTPProblem(
+                .outcomeUnknown,
+                detail: "the agent stopped; ask again with the same key"
+            )
         }
     }
 

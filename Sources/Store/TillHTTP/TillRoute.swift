@@ -57,7 +57,7 @@ enum TillRoute: Equatable {
         switch name {
         case "sales": .write(.sale)
         case "receipts": .write(.receipt)
-        case "returns": .write(.goodsBack)
+        case "returns": .write(.returnGoods)
         case "counts": .write(.count)
         case "damage": .write(.damage)
         case "write-offs": .write(.writeOff)

@@ -1,8 +1,8 @@
-import NodeHTTP
 import Logging
 import NIOCore
 import NIOPosix
 import Node
+import NodeHTTP
 import ServiceLifecycle
 
 #if canImport(Glibc)
@@ -19,12 +19,12 @@ func withServer(
     doorkeeper: Doorkeeper? = nil,
     _ body: (TestServer) async throws -> Void
 ) async throws {
-    var configuration = LedgerHTTPConfiguration(port: 0)
+    var configuration = NodeHTTPConfiguration(port: 0)
     configuration.limits = limits
     configuration.trustedProxies = proxies
     configuration.doorkeeper = doorkeeper
     try await running(body) { logger, onServerRunning in
-        LedgerHTTPServer(
+        NodeHTTPServer(
             node: node,
             configuration: configuration,
             eventLoopGroup: MultiThreadedEventLoopGroup.singleton,

@@ -1,7 +1,7 @@
-import NodeHTTP
 import Logging
 import NIOCore
 import NIOPosix
+import NodeHTTP
 import ServiceLifecycle
 import Testing
 
@@ -13,12 +13,12 @@ func serving<Value: Sendable>(
     change: (inout HTTPLimits) -> Void = { _ in },
     _ body: @Sendable (SocketAddress) async throws -> Value
 ) async throws -> Value {
-    var configuration = LedgerHTTPConfiguration(port: 0)
+    var configuration = NodeHTTPConfiguration(port: 0)
     change(&configuration.limits)
     var logger = Logger(label: "test")
     logger.logLevel = .critical
     let (addresses, continuation) = AsyncStream.makeStream(of: SocketAddress.self)
-    let server = LedgerHTTPServer(
+    let server = NodeHTTPServer(
         node: node,
         configuration: configuration,
         eventLoopGroup: MultiThreadedEventLoopGroup.singleton,

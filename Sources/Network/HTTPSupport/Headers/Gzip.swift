@@ -75,7 +75,7 @@ extension Substring {
 }
 
 /// The compressed form of a body that is sent many times, made when the first asks for it.
-package final class KeptCompression: Sendable {
+package final class CompressionCache: Sendable {
     private let compressed = Mutex<ByteBuffer?>(nil)
 
     package init() {}

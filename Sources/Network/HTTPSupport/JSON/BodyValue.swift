@@ -3,7 +3,7 @@ package enum BodyValue: Equatable {
     case object([String: BodyValue])
     case list([BodyValue])
     case text(String)
-    case whole(Int64)
+    case integer(Int64)
     /// A number that isn't a whole one, or is too great.
     case fraction
     case bool(Bool)

@@ -97,10 +97,10 @@ package struct JSONReader {
             try skipDigits()
         }
         let text = String(decoding: bytes[start..<index], as: UTF8.self)
-        guard index > wholeEnd else { return Int64(text).map(BodyValue.whole) ?? .fraction }
+        guard index > wholeEnd else { return Int64(text).map(BodyValue.integer) ?? .fraction }
         // From there on a Double rounds whole numbers.
         guard let number = Double(text), abs(number) < 0x1p53 else { return .fraction }
-        return Int64(exactly: number).map(BodyValue.whole) ?? .fraction
+        return Int64(exactly: number).map(BodyValue.integer) ?? .fraction
     }
 
     private mutating func skipDigits() throws(Failure) {

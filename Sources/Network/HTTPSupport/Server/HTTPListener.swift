@@ -17,7 +17,15 @@ package struct HTTPListener: Sendable {
     /// Adds the handlers of a new connection.
     let setUp: ChannelPreparation
 
-    package init(host: String, port: Int, backlog: Int, connectionsMax: Int, eventLoopGroup: any EventLoopGroup, onListening: @escaping @Sendable (SocketAddress) async -> Void, setUp: @escaping ChannelPreparation) {
+    package init(
+        host: String,
+        port: Int,
+        backlog: Int,
+        connectionsMax: Int,
+        eventLoopGroup: any EventLoopGroup,
+        onListening: @escaping @Sendable (SocketAddress) async -> Void,
+        setUp: @escaping ChannelPreparation
+    ) {
         self.host = host
         self.port = port
         self.backlog = backlog

@@ -27,7 +27,7 @@ final class FeedSource {
     let ring: FeedRing
     let logger: Logger
     let loopRest: LoopRest
-    private let rest: FeedRest
+    private let rest: FeedIdleState
     private let notify: @Sendable () -> Void
     /// Asks which items are named by those who follow now; there is no answer when they are too many.
     let watched: Watched
@@ -63,7 +63,7 @@ final class FeedSource {
         limits: FeedLimits,
         ring: FeedRing,
         start: Position,
-        rest: FeedRest,
+        rest: FeedIdleState,
         logger: Logger,
         watched: @escaping Watched,
         notify: @escaping @Sendable () -> Void

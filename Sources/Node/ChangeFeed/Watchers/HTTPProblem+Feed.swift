@@ -4,7 +4,8 @@ import LedgerAPI
 
 extension HTTPProblem {
     /// The cursor is older than what is kept; how to begin anew.
-    static func feedCompacted(_ standing: FeedRing.Standing, _ request: FeedRequest) -> HTTPProblem {
+    static func feedCompacted(_ standing: FeedRing.Standing, _ request: FeedRequest) -> HTTPProblem
+    {
         // Who names SKUs is given their state at the beginning of a stream without a cursor.
         let beginsWithState = !request.filter.skus.isEmpty && request.mode == .latest
         let how =

@@ -10,7 +10,10 @@ package enum LocalHost {
 
     /// A page elsewhere may have its own name point here; a server that listens on this machine alone isn't
     /// known by that.
-    package static func check(_ authority: String?, isLocal isListeningLocally: Bool) throws(HTTPProblem) {
+    package static func check(
+        _ authority: String?,
+        isLocal isListeningLocally: Bool
+    ) throws(HTTPProblem) {
         guard isListeningLocally else { return }
         let host = authority.map(host)
         guard let host, isLocal(String(host)) else {

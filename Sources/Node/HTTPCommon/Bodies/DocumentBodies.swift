@@ -7,7 +7,8 @@ import NIOCore
 /// Documents as JSON objects; no line's end, since they stand in entries of history too.
 extension ByteBuffer {
     /// Only tills are told who gets it: a node's HTTP port may be open to the public.
-    package mutating func writeReservation(_ reservation: Reservation, namesRecipient: Bool = false) {
+    package mutating func writeReservation(_ reservation: Reservation, namesRecipient: Bool = false)
+    {
         writeText("{\"reservation\":", reservation.id.text)
         writeText(",\"owner\":{\"kind\":", reservation.owner.kind.word)
         writeText(",\"reference\":", reservation.owner.reference.text)

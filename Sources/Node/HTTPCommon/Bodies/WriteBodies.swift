@@ -8,7 +8,7 @@ extension ByteBuffer {
     /// `{"time":…,"position":…,"replayed":…,…}` with what is so now: a store's agent has stock in `lines`, too.
     package mutating func writeAnswer(_ answer: Answer, to command: Command) {
         writeStaticString("{")
-        writePlace(of: answer)
+        writeCommitFields(of: answer)
         switch answer.outcome {
         case .levels(let levels):
             if case .sell(let sell) = command { writeText(",\"sale\":", sell.sale?.text) }
@@ -35,7 +35,7 @@ extension ByteBuffer {
     }
 
     /// When and where in the log a write was done.
-    package mutating func writePlace(of answer: Answer) {
+    package mutating func writeCommitFields(of answer: Answer) {
         writeText("\"time\":", answer.logTime.rfc3339)
         writeStaticString(",\"position\":")
         writeDecimal(answer.position.rawValue)

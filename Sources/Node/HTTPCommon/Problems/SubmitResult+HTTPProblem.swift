@@ -4,7 +4,7 @@ import Node
 
 extension SubmitResult {
     /// The ledger's answer, if the request was done.
-    package func done() throws(HTTPProblem) -> Answer {
+    package func acceptedAnswer() throws(HTTPProblem) -> Answer {
         switch self {
         case .answered(let answer):
             if case .refused(let refusal) = answer.outcome { throw HTTPProblem(refusal) }

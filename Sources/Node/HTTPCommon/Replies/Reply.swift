@@ -19,7 +19,7 @@ package struct Reply: Sendable {
     /// It may come compressed, to those who accept that.
     package var isCompressible = false
     /// Of a reply that is kept.
-    package var compression: KeptCompression?
+    package var compression: CompressionCache?
     /// The body is compressed, or would be.
     package var isCompressed = false
     /// No further request can be read from the connection.

@@ -21,7 +21,11 @@ package struct BodyMembers {
     private let values: [String: BodyValue]
 
     /// Members of the object at the path.
-    package init(_ value: BodyValue, at path: String = "", knows names: Set<String>) throws(HTTPProblem) {
+    package init(
+        _ value: BodyValue,
+        at path: String = "",
+        allowing names: Set<String>
+    ) throws(HTTPProblem) {
         guard case .object(let values) = value else {
             throw .invalid(path, "must be an object")
         }
@@ -42,21 +46,21 @@ package struct BodyMembers {
 
     package func text(ifAny name: String) throws(HTTPProblem) -> String? {
         guard let value = value(name) else { return nil }
-        guard case .text(let text) = value else { throw wrong(name, "must be a string") }
+        guard case .text(let text) = value else { throw problem(name, "must be a string") }
         return text
     }
 
     package func text(_ name: String) throws(HTTPProblem) -> String {
-        guard let text = try text(ifAny: name) else { throw wrong(name, "is required") }
+        guard let text = try text(ifAny: name) else { throw problem(name, "is required") }
         return text
     }
 
     package func texts(ifAny name: String) throws(HTTPProblem) -> [String]? {
         guard let value = value(name) else { return nil }
-        guard case .list(let values) = value else { throw wrong(name, "must be a list") }
+        guard case .list(let values) = value else { throw problem(name, "must be a list") }
         return try values.map { value throws(HTTPProblem) in
             guard case .text(let text) = value else {
-                throw wrong(name, "must be a list of strings")
+                throw problem(name, "must be a list of strings")
             }
             return text
         }
@@ -67,7 +71,7 @@ package struct BodyMembers {
     ) throws(HTTPProblem) -> Identifier? {
         guard let text = try text(ifAny: name) else { return nil }
         guard let identifier = Identifier(text) else {
-            throw wrong(name, Identifier.rule.words)
+            throw problem(name, Identifier.rule.words)
         }
         return identifier
     }
@@ -76,28 +80,28 @@ package struct BodyMembers {
         _ name: String
     ) throws(HTTPProblem) -> Identifier {
         guard let identifier: Identifier = try identifier(ifAny: name) else {
-            throw wrong(name, "is required")
+            throw problem(name, "is required")
         }
         return identifier
     }
 
-    package func whole(ifAny name: String) throws(HTTPProblem) -> Int64? {
+    package func integer(ifAny name: String) throws(HTTPProblem) -> Int64? {
         guard let value = value(name) else { return nil }
-        guard case .whole(let number) = value else {
-            throw wrong(name, "must be a whole number")
+        guard case .integer(let number) = value else {
+            throw problem(name, "must be a whole number")
         }
         return number
     }
 
-    package func whole(_ name: String) throws(HTTPProblem) -> Int64 {
-        guard let number = try whole(ifAny: name) else { throw wrong(name, "is required") }
+    package func integer(_ name: String) throws(HTTPProblem) -> Int64 {
+        guard let number = try integer(ifAny: name) else { throw problem(name, "is required") }
         return number
     }
 
     /// False where nothing is said.
     package func flag(_ name: String) throws(HTTPProblem) -> Bool {
         guard case .bool(let flag) = value(name) ?? .bool(false) else {
-            throw wrong(name, "must be true or false")
+            throw problem(name, "must be true or false")
         }
         return flag
     }
@@ -105,26 +109,29 @@ package struct BodyMembers {
     /// The objects of a list; nil when there is none.
     package func objects(
         ifAny name: String,
-        knows names: Set<String>
+        allowing names: Set<String>
     ) throws(HTTPProblem) -> [BodyMembers]? {
         guard let value = value(name) else { return nil }
-        guard case .list(let values) = value else { throw wrong(name, "must be a list") }
+        guard case .list(let values) = value else { throw problem(name, "must be a list") }
         var objects: [BodyMembers] = []
         for (index, value) in values.enumerated() {
             let path = "\(Self.join(path, name))[\(index)]"
-            objects.append(try BodyMembers(value, at: path, knows: names))
+            objects.append(try BodyMembers(value, at: path, allowing: names))
         }
         return objects
     }
 
     /// The members of an object that is a member; nil when it is none.
-    package func object(ifAny name: String, knows names: Set<String>) throws(HTTPProblem) -> BodyMembers? {
+    package func object(
+        ifAny name: String,
+        allowing names: Set<String>
+    ) throws(HTTPProblem) -> BodyMembers? {
         guard let value = value(name) else { return nil }
-        return try BodyMembers(value, at: Self.join(path, name), knows: names)
+        return try BodyMembers(value, at: Self.join(path, name), allowing: names)
     }
 
     /// What is wrong with a member.
-    package func wrong(_ name: String, _ what: String) -> HTTPProblem {
+    package func problem(_ name: String, _ what: String) -> HTTPProblem {
         .invalid(Self.join(path, name), what)
     }
 

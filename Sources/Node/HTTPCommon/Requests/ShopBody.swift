@@ -12,9 +12,13 @@ package struct ShopBody {
     private let store: LocationID?
 
     /// A body with the members that the write knows there.
-    package init(_ write: ShopWrite, _ value: BodyValue, at store: LocationID? = nil) throws(HTTPProblem) {
-        let more = store != nil ? write.tillMembers : write.hasPlace ? ["location"] : []
-        members = try BodyMembers(value, knows: write.members.union(more))
+    package init(
+        _ write: ShopWrite,
+        _ value: BodyValue,
+        at store: LocationID? = nil
+    ) throws(HTTPProblem) {
+        let more = store != nil ? write.tillMembers : write.hasLocation ? ["location"] : []
+        members = try BodyMembers(value, allowing: write.members.union(more))
         self.store = store
     }
 
@@ -42,7 +46,7 @@ package struct ShopBody {
                     really: try members.flag("really")
                 )
             )
-        case .goodsBack: .returnGoods(try returnGoods())
+        case .returnGoods: .returnGoods(try returnGoods())
         case .count:
             .count(
                 Count(
@@ -111,7 +115,7 @@ package struct ShopBody {
         var lines: [ItemLine] = []
         for line in try self.lines(names, isOptional: isOptional) {
             lines.append(
-                ItemLine(sku: try line.identifier("sku"), quantity: try line.whole("quantity"))
+                ItemLine(sku: try line.identifier("sku"), quantity: try line.integer("quantity"))
             )
         }
         return lines
@@ -121,16 +125,18 @@ package struct ShopBody {
     private func stockLines(
         _ names: Set<String> = ["sku", "quantity"]
     ) throws(HTTPProblem) -> [StockLine] {
-        let place = try location()
+        let location = try self.location()
         return try itemLines(names).map {
-            StockLine(sku: $0.sku, location: place, quantity: $0.quantity)
+            StockLine(sku: $0.sku, location: location, quantity: $0.quantity)
         }
     }
 
     /// Without lines everything that is open is handed over, wherever it is.
     private func pickedUp() throws(HTTPProblem) -> [StockLine] {
         guard try itemLines(isOptional: true).isEmpty else { return try stockLines() }
-        if members.has("location") { throw members.wrong("lines", "are required with a location") }
+        if members.has("location") {
+            throw members.problem("lines", "are required with a location")
+        }
         return []
     }
 
@@ -138,13 +144,13 @@ package struct ShopBody {
         _ names: Set<String>,
         isOptional: Bool = false
     ) throws(HTTPProblem) -> [BodyMembers] {
-        let lines = try members.objects(ifAny: "lines", knows: names)
+        let lines = try members.objects(ifAny: "lines", allowing: names)
         guard let lines else {
             if isOptional { return [] }
-            throw members.wrong("lines", "is required")
+            throw members.problem("lines", "is required")
         }
         guard isOptional || !lines.isEmpty, lines.count <= LedgerLimits.factLinesMax else {
-            throw members.wrong("lines", "must be 1 to \(LedgerLimits.factLinesMax)")
+            throw members.problem("lines", "must be 1 to \(LedgerLimits.factLinesMax)")
         }
         return lines
     }
@@ -156,17 +162,17 @@ package struct ShopBody {
         switch (sale, reservation) {
         case (let sale?, nil): origin = .sale(sale)
         case (nil, let reservation?): origin = .reservation(reservation)
-        default: throw members.wrong("sale", "or reservation is required, and not both")
+        default: throw members.problem("sale", "or reservation is required, and not both")
         }
-        let place = try location()
+        let location = try self.location()
         var lines: [ReturnLine] = []
         for line in try self.lines(["sku", "quantity", "soldAt"]) {
             lines.append(
                 ReturnLine(
                     sku: try line.identifier("sku"),
-                    soldAt: try line.identifier(ifAny: "soldAt") ?? place,
-                    quantity: try line.whole("quantity"),
-                    location: place
+                    soldAt: try line.identifier(ifAny: "soldAt") ?? location,
+                    quantity: try line.integer("quantity"),
+                    location: location
                 )
             )
         }
@@ -183,7 +189,7 @@ package struct ShopBody {
         switch try members.text(ifAny: "disposition") {
         case nil, "RESTOCK": .restock
         case "DAMAGED": .damaged
-        default: throw members.wrong("disposition", "must be RESTOCK or DAMAGED")
+        default: throw members.problem("disposition", "must be RESTOCK or DAMAGED")
         }
     }
 
@@ -194,9 +200,9 @@ package struct ShopBody {
                 CountLine(
                     sku: try line.identifier("sku"),
                     location: try location(),
-                    counted: try line.whole("counted"),
+                    counted: try line.integer("counted"),
                     book: store == nil
-                        ? try line.whole("book") : try line.whole(ifAny: "book") ?? 0
+                        ? try line.integer("book") : try line.integer(ifAny: "book") ?? 0
                 )
             )
         }
@@ -211,10 +217,10 @@ package struct ShopBody {
     package func damaged() throws(HTTPProblem) -> [ItemLine] {
         var damaged: [ItemLine] = []
         for line in try lines(countMembers) {
-            guard let units = try line.whole(ifAny: "damaged") else { continue }
-            guard units >= 0, units <= min(try line.whole("counted"), LedgerLimits.quantityMax)
+            guard let units = try line.integer(ifAny: "damaged") else { continue }
+            guard units >= 0, units <= min(try line.integer("counted"), LedgerLimits.quantityMax)
             else {
-                throw line.wrong(
+                throw line.problem(
                     "damaged",
                     "must be 0 to counted, which includes the damaged units"
                 )
@@ -227,11 +233,11 @@ package struct ShopBody {
     /// Without a word of what the book was, it is what the agent has.
     package func countsAgainstBook() throws(HTTPProblem) -> Bool {
         let lines = try lines(countMembers)
-        let told = lines.count { $0.value("book") != nil }
-        guard told == 0 || told == lines.count else {
-            throw members.wrong("lines", "must have a book in all of them or in none")
+        let withBook = lines.count { $0.value("book") != nil }
+        guard withBook == 0 || withBook == lines.count else {
+            throw members.problem("lines", "must have a book in all of them or in none")
         }
-        return told == 0
+        return withBook == 0
     }
 
     private func arrivals() throws(HTTPProblem) -> [ArrivalLine] {
@@ -240,9 +246,9 @@ package struct ShopBody {
             lines.append(
                 ArrivalLine(
                     sku: try line.identifier("sku"),
-                    ok: try line.whole("ok"),
-                    rejected: try line.whole(ifAny: "rejected") ?? 0,
-                    lost: try line.whole(ifAny: "lost") ?? 0
+                    ok: try line.integer("ok"),
+                    rejected: try line.integer(ifAny: "rejected") ?? 0,
+                    lost: try line.integer(ifAny: "lost") ?? 0
                 )
             )
         }
@@ -251,7 +257,7 @@ package struct ShopBody {
 
     /// `"price":null` takes the store's own price away; without the member nothing is said.
     private func offer() throws(HTTPProblem) -> SetOffer {
-        guard members.has("price") else { throw members.wrong("price", "is required") }
+        guard members.has("price") else { throw members.problem("price", "is required") }
         return SetOffer(
             sku: try members.identifier("sku"),
             location: try location(),
@@ -279,16 +285,16 @@ package struct ShopBody {
 extension BodyMembers {
     /// `"price":{"amount":…,"currency":…}`; nil for null, or when nothing is said.
     package func price() throws(HTTPProblem) -> Money? {
-        guard let price = try object(ifAny: "price", knows: ["amount", "currency"])
+        guard let price = try object(ifAny: "price", allowing: ["amount", "currency"])
         else { return nil }
-        let amount = try price.whole("amount")
+        let amount = try price.integer("amount")
         guard (0...LedgerLimits.priceMax).contains(amount) else {
-            throw price.wrong("amount", "must be 0 to \(LedgerLimits.priceMax)")
+            throw price.problem("amount", "must be 0 to \(LedgerLimits.priceMax)")
         }
         let currency = try price.text("currency")
         guard currency.utf8.count == 3,
             currency.utf8.allSatisfy({ (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) })
-        else { throw price.wrong("currency", "must be three capital letters") }
+        else { throw price.problem("currency", "must be three capital letters") }
         return Money(amount: amount, currency: currency)
     }
 }

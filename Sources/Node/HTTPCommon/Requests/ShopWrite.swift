@@ -4,7 +4,7 @@ package import Ledger
 package enum ShopWrite: Equatable {
     case sale
     case receipt
-    case goodsBack
+    case returnGoods
     case count
     case damage
     case writeOff
@@ -21,7 +21,7 @@ package enum ShopWrite: Equatable {
         switch self {
         case .sale: ["lines", "document", "sale"]
         case .receipt, .count: ["lines", "document", "really"]
-        case .goodsBack: ["sale", "reservation", "lines", "disposition", "reason", "document"]
+        case .returnGoods: ["sale", "reservation", "lines", "disposition", "reason", "document"]
         case .damage, .writeOff: ["lines", "reason", "document"]
         case .adjustment: ["lines", "reason", "document", "really"]
         case .pickUp: ["lines"]
@@ -35,7 +35,7 @@ package enum ShopWrite: Equatable {
     var tillMembers: Set<String> {
         switch self {
         case .sale: ["payment", "inHand"]
-        case .goodsBack: ["payment"]
+        case .returnGoods: ["payment"]
         case .count: ["step"]
         case .ship: ["inHand"]
         default: []
@@ -43,7 +43,7 @@ package enum ShopWrite: Equatable {
     }
 
     /// Whether it has one place; a transfer has two of its own.
-    var hasPlace: Bool {
+    var hasLocation: Bool {
         switch self {
         case .transfer, .ship, .arrive: false
         default: true

@@ -49,7 +49,7 @@ extension HTTPListener {
             onListening: onListening
         ) { channel in
             try prepareChannel?(channel)
-            let keeper = PlaceKeeper(
+            let keeper = ConnectionLimitHandler(
                 for: channel,
                 places: places,
                 buffers: buffers,
@@ -61,7 +61,7 @@ extension HTTPListener {
                     totalBytes: limits.headerBytesMax,
                     fields: limits.headerFieldsMax
                 ),
-                handlers: [keeper, HTTPManners(), TraceHandler(tracing)],
+                handlers: [keeper, HTTP1ProtocolHandler(), TraceHandler(tracing)],
                 responder: ResponderHandler(responder, idleTimeout: limits.idleTimeout)
             )
         }

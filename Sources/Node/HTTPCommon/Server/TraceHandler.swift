@@ -17,7 +17,11 @@ package final class TraceHandler: ChannelDuplexHandler {
         /// Names the callers in the log.
         var doorkeeper: Doorkeeper?
 
-        package init(proxies: TrustedProxies = TrustedProxies(), log: RequestLog? = nil, doorkeeper: Doorkeeper? = nil) {
+        package init(
+            proxies: TrustedProxies = TrustedProxies(),
+            log: RequestLog? = nil,
+            doorkeeper: Doorkeeper? = nil
+        ) {
             self.proxies = proxies
             self.log = log
             self.doorkeeper = doorkeeper

@@ -9,7 +9,7 @@ import Node
 /// A connection as a watcher's: a stream of chunks, or the late answer to a poll.
 extension ConnectionHandler: FeedClient {
     /// Takes the request up, or answers why not.
-    func follow(_ exchange: Exchange, _ target: RequestTarget) {
+    func follow(_ exchange: RequestContext, _ target: RequestTarget) {
         let request: FeedRequest
         do throws(HTTPProblem) {
             guard [.GET, .HEAD].contains(exchange.head.method) else {
@@ -100,7 +100,7 @@ extension ConnectionHandler: FeedClient {
     }
 
     /// What was taken from somebody is taken from open streams, too; whoever connects again is told so.
-    private func mayStillFollow(_ exchange: Exchange) -> Bool {
+    private func mayStillFollow(_ exchange: RequestContext) -> Bool {
         let now = NIODeadline.now()
         guard service.configuration.doorkeeper != nil, now - admittedAt > .seconds(1) else {
             return true

@@ -38,7 +38,7 @@ extension ConnectionHandler {
         let target = RequestTarget(head.uri)
         let origin = RequestOrigin(head, from: peer, trusting: service.configuration.trustedProxies)
         let objection = objection(to: &head, target.route, needing: target.need, from: origin)
-        let exchange = Exchange(
+        let exchange = RequestContext(
             number: nextExchange,
             head: head,
             route: target.route,
@@ -87,7 +87,9 @@ extension ConnectionHandler {
     /// What is wrong with a request already by its head, so that the rest isn't worth reading.
     private func problem(with head: HTTPRequestHead, _ route: Route) -> HTTPProblem? {
         if standing != .served, !route.isProbe { return HTTPProblem(.tooManyConnections) }
-        guard head.uri.utf8.count <= limits.targetBytesMax else { return HTTPProblem(.targetTooLong) }
+        guard head.uri.utf8.count <= limits.targetBytesMax else {
+            return HTTPProblem(.targetTooLong)
+        }
         // Without one host, intermediaries may disagree about whom it is for (RFC 9112, 3.2).
         let hosts = head.headers["host"].count
         if hosts > 1 || (hosts == 0 && head.version == .http1_1) {
@@ -97,7 +99,10 @@ extension ConnectionHandler {
         if route == .other, !head.uri.hasPrefix("/"), head.uri.contains("://"),
             !head.uri.lowercased().hasPrefix("http")
         {
-            return HTTPProblem(.malformedRequest, detail: "the target must be a path or an http URL")
+            return HTTPProblem(
+                .malformedRequest,
+                detail: "the target must be a path or an http URL"
+            )
         }
         let length = head.headers.first(name: "content-length").flatMap { Int($0) }
         if let length, length > limits.bodyBytesMax { return .bodyTooLarge(limits.bodyBytesMax) }
@@ -108,7 +113,7 @@ extension ConnectionHandler {
         case .GET, .HEAD:
             guard hasBody else { return nil }
             // Where the method itself is wrong, that is what the client must know.
-            return route.knowsGet ? HTTPProblem(.bodyNotAllowed) : .methodNotAllowed(route)
+            return route.supportsGet ? HTTPProblem(.bodyNotAllowed) : .methodNotAllowed(route)
         default: return nil
         }
     }
@@ -129,7 +134,7 @@ extension ConnectionHandler {
     private func collect(
         _ bytes: ByteBuffer,
         after body: ByteBuffer,
-        _ exchange: Exchange,
+        _ exchange: RequestContext,
         _ target: RequestTarget
     ) {
         var body = body
@@ -145,7 +150,7 @@ extension ConnectionHandler {
 
     private func passOn(
         _ part: HTTPServerRequestPart,
-        _ exchange: Exchange,
+        _ exchange: RequestContext,
         _ passedOn: PassedOn
     ) {
         var passedOn = passedOn
@@ -172,7 +177,7 @@ extension ConnectionHandler {
         context?.fireChannelRead(wrapInboundOut(part))
     }
 
-    private func perform(_ exchange: Exchange, _ target: RequestTarget, _ body: ByteBuffer) {
+    private func perform(_ exchange: RequestContext, _ target: RequestTarget, _ body: ByteBuffer) {
         guard exchange.head.method != .OPTIONS else {
             return answer(.options(target.route), exchange)
         }
@@ -204,7 +209,7 @@ extension ConnectionHandler {
         if let problem { answer(service.reply(with: problem), exchange) }
     }
 
-    private static func checkMethodAndType(_ exchange: Exchange) throws(HTTPProblem) {
+    private static func checkMethodAndType(_ exchange: RequestContext) throws(HTTPProblem) {
         guard exchange.route == .availabilityBatch else {
             guard exchange.head.method == .GET || exchange.head.method == .HEAD else {
                 throw .methodNotAllowed(exchange.route)
@@ -228,7 +233,7 @@ extension ConnectionHandler {
     }
 
     /// Answers an exchange in the form that the client wants: not at all if it has it, or compressed.
-    func answer(_ reply: Reply, _ exchange: Exchange) {
+    func answer(_ reply: Reply, _ exchange: RequestContext) {
         var reply = reply
         let isWanted = reply.isCompressible && compresses(reply.body, for: exchange)
         if let tag = reply.tag, let field = exchange.head.joined("if-none-match"),
@@ -243,7 +248,7 @@ extension ConnectionHandler {
         finish(reply, exchange)
     }
 
-    private func compresses(_ body: ByteBuffer, for exchange: Exchange) -> Bool {
+    private func compresses(_ body: ByteBuffer, for exchange: RequestContext) -> Bool {
         guard body.readableBytes >= limits.compressedBytesMin,
             let field = exchange.head.joined("accept-encoding")
         else { return false }
@@ -251,7 +256,7 @@ extension ConnectionHandler {
     }
 
     /// Short bodies at once, long ones on another thread, so that nobody else on this loop waits for it.
-    private func compress(_ reply: Reply, _ exchange: Exchange) {
+    private func compress(_ reply: Reply, _ exchange: RequestContext) {
         guard reply.body.readableBytes > limits.compressedInPlaceMax else {
             let body = reply.compression?.compress(reply.body) ?? Gzip.compress(reply.body)
             return finish(reply.compressed(body), exchange)
@@ -275,7 +280,7 @@ extension ConnectionHandler {
     }
 
     /// Writes an answer and ends its exchange.
-    func finish(_ reply: Reply, _ exchange: Exchange) {
+    func finish(_ reply: Reply, _ exchange: RequestContext) {
         var reply = reply
         // What is for somebody with a name isn't for those behind the same cache.
         if service.configuration.doorkeeper != nil,

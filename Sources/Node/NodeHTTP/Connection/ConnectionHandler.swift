@@ -46,15 +46,15 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         /// Between requests.
         case idle
         /// A read's head is here, its end isn't.
-        case collecting(Exchange, RequestTarget, body: ByteBuffer)
+        case collecting(RequestContext, RequestTarget, body: ByteBuffer)
         /// The node works on our read.
-        case waiting(Exchange, ReadRequest)
+        case waiting(RequestContext, ReadRequest)
         /// The answer is there; another thread compresses its body.
-        case compressing(Exchange, Reply)
+        case compressing(RequestContext, Reply)
         /// The responder has the request.
-        case passedOn(Exchange, PassedOn)
+        case passedOn(RequestContext, PassedOn)
         /// The feed's hub has the request, and writes what it likes.
-        case watching(Exchange, Watcher)
+        case watching(RequestContext, Watcher)
         /// Our side is closed; what still arrives is thrown away.
         case lingering
     }
@@ -332,7 +332,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     /// Counts and logs an exchange that has ended.
     ///
     /// The status is nil if the connection closed before a reply.
-    func record(_ exchange: Exchange, status: Int?, at now: NIODeadline) {
+    func record(_ exchange: RequestContext, status: Int?, at now: NIODeadline) {
         if let status {
             metrics.finished(exchange, status: status, at: now)
         } else {
@@ -352,7 +352,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     /// Whether no further exchange is to follow on this connection.
-    func isLast(_ exchange: Exchange) -> Bool {
+    func isLast(_ exchange: RequestContext) -> Bool {
         isQuiescing || exchange.isLast || standing != .served
     }
 

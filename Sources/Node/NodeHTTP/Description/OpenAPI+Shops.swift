@@ -8,7 +8,7 @@ extension OpenAPI {
         .init(name: "ReceiptRequest", value: stock(also: ["document", "really"])),
         .init(name: "StockRequest", value: stock(also: ["reason", "document"])),
         .init(name: "AdjustmentRequest", value: adjustment),
-        .init(name: "ReturnRequest", value: goodsBack),
+        .init(name: "ReturnRequest", value: returnGoods),
         .init(name: "CountRequest", value: count),
         .init(name: "PriceRequest", value: price),
         .init(name: "PickUpRequest", value: pickUp),
@@ -57,7 +57,7 @@ extension OpenAPI {
         also: ["reason", "document", "really"]
     )
 
-    private static let goodsBack: JSONValue = {
+    private static let returnGoods: JSONValue = {
         let names = ["sale", "reservation", "reason", "document"]
         let others = names.map { JSONValue.Member(name: $0, value: ref("Identifier")) }
         let line = closed(

@@ -48,7 +48,7 @@ enum OpenAPI {
         let parameters =
             operation.pathParameters.map { parameter($0, in: "path", of: operation) }
             + operation.route.parameters.map { parameter($0, in: "query", of: operation) }
-            + (operation.route.isOfShops
+            + (operation.route.isShopWrite
                 ? [parameter("Idempotency-Key", in: "header", of: operation)] : [])
         if !parameters.isEmpty {
             members.append(.init(name: "parameters", value: .list(parameters)))

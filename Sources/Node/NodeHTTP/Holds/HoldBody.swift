@@ -23,34 +23,37 @@ struct HoldBody {
     let recipient: Recipient?
 
     init(_ body: ByteBuffer, _ action: HoldAction) throws(HTTPProblem) {
-        let members = try BodyMembers(BodyValue.read(body), knows: action.members)
+        let members = try BodyMembers(BodyValue.read(body), allowing: action.members)
         requestId = try members.text("requestId")
         guard let token = CartToken(try members.text("cart")) else {
-            throw members.wrong("cart", CartToken.requirement)
+            throw members.problem("cart", CartToken.requirement)
         }
         cart = token
         reservation = try members.text(ifAny: "reservation")
         replaces = try members.text(ifAny: "replaces")
         order = try members.text(ifAny: "order")
-        recipient = try members.object(ifAny: "recipient", knows: ["name", "contact", "address"])
-            .map { given throws(HTTPProblem) in
-                Recipient(
-                    name: try given.text("name"),
-                    contact: try given.text("contact"),
-                    address: try given.text(ifAny: "address") ?? ""
-                )
-            }
-        let time = try members.whole(ifAny: "ttlMs")
-        if let time, time < 0 { throw members.wrong("ttlMs", "must be a whole number above 0") }
+        recipient = try members.object(
+            ifAny: "recipient",
+            allowing: ["name", "contact", "address"]
+        )
+        .map { given throws(HTTPProblem) in
+            Recipient(
+                name: try given.text("name"),
+                contact: try given.text("contact"),
+                address: try given.text(ifAny: "address") ?? ""
+            )
+        }
+        let time = try members.integer(ifAny: "ttlMs")
+        if let time, time < 0 { throw members.problem("ttlMs", "must be a whole number above 0") }
         ttlMs = time.map { UInt64($0) }
-        let listed = try members.objects(ifAny: "lines", knows: ["sku", "quantity", "location"])
+        let listed = try members.objects(ifAny: "lines", allowing: ["sku", "quantity", "location"])
         if listed == nil, action.members.contains("lines") {
-            throw members.wrong("lines", "is required")
+            throw members.problem("lines", "is required")
         }
         lines = try (listed ?? []).map { line throws(HTTPProblem) in
             Line(
                 sku: try line.text("sku"),
-                quantity: try line.whole("quantity"),
+                quantity: try line.integer("quantity"),
                 location: try line.text(ifAny: "location")
             )
         }

@@ -6,7 +6,7 @@ import Node
 /// A write to a hold, understood: the same messages as over gRPC, so that the same checks are made.
 enum HoldCommand {
     /// Who asks, in the journal, when nobody is known by name.
-    private static let stranger = "web"
+    private static let anonymousActor = "web"
 
     /// The request for the ledger that a body makes, or every field that is wrong.
     static func request(
@@ -29,17 +29,17 @@ enum HoldCommand {
             var message = ProtoExtendRequest()
             message.reservationID = reservation?.text ?? ""
             message.ttlMs = ttl
-            command.command = .extend(stamped(message, body))
+            command.command = .extend(withRequestFields(message, body))
         case .confirm:
             var message = ProtoConfirmRequest()
             message.reservationID = reservation?.text ?? ""
             message.orderReference = body.order ?? ""
             if let recipient = body.recipient { message.recipient = ProtoRecipient(recipient) }
-            command.command = .confirm(stamped(message, body))
+            command.command = .confirm(withRequestFields(message, body))
         case .release:
             var message = ProtoReleaseRequest()
             message.reservationID = reservation?.text ?? ""
-            command.command = .release(stamped(message, body))
+            command.command = .release(withRequestFields(message, body))
         }
         do throws(InvalidRequest) {
             var request = try IncomingRequest(command).request
@@ -82,16 +82,16 @@ enum HoldCommand {
             proto.quantity = line.quantity
             message.lines.append(proto)
         }
-        return stamped(message, body)
+        return withRequestFields(message, body)
     }
 
-    private static func stamped<Message: RequestMessage>(
+    private static func withRequestFields<Message: RequestMessage>(
         _ message: Message,
         _ body: HoldBody
     ) -> Message {
         var message = message
         message.requestID = body.requestId
-        message.actor = stranger
+        message.actor = anonymousActor
         return message
     }
 }

@@ -31,9 +31,9 @@ final class HoldResponder: Sendable {
             guard request.method == .POST else { throw .methodNotAllowed(target.route) }
             try request.checkSendsJSON()
             guard target.query.isEmpty else { throw .invalidQuery("no parameters are known here") }
-            let held = inFlight.add(1, ordering: .relaxed).newValue
+            let count = inFlight.add(1, ordering: .relaxed).newValue
             defer { inFlight.subtract(1, ordering: .relaxed) }
-            guard held <= limits.writesInFlightMax else { throw HTTPProblem(.overloaded) }
+            guard count <= limits.writesInFlightMax else { throw HTTPProblem(.overloaded) }
             return try await answer(
                 try await request.body(upTo: limits.bodyBytesMax),
                 target,
@@ -64,7 +64,7 @@ final class HoldResponder: Sendable {
         } catch {
             throw HTTPProblem(error)
         }
-        let answer = try result.done()
+        let answer = try result.acceptedAnswer()
         guard case .reservation(let reservation) = answer.outcome else {
             preconditionFailure("a command on a reservation is answered with it")
         }
@@ -80,7 +80,7 @@ final class HoldResponder: Sendable {
         var body = ByteBuffer(staticString: "{\"hold\":")
         body.writeReservation(reservation)
         body.writeStaticString(",")
-        body.writePlace(of: answer)
+        body.writeCommitFields(of: answer)
         body.writeStaticString("}\n")
         let status = action == .take ? 201 : 200
         var reply = Reply(status: status, contentType: "application/json", body: body)

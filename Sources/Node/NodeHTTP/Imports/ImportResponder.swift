@@ -39,7 +39,7 @@ final class ImportResponder: HTTPResponder {
         try LocalHost.check(request[header: "host"], isLocal: isLocal)
         let path = request.head.uri
         let target = RequestTarget(path)
-        if target.route.isOfShops {
+        if target.route.isShopWrite {
             let reply = await writes.respond(to: request, target)
             return reply.response(isShared: false)
         }

@@ -10,7 +10,7 @@ struct ClusterBody {
     /// The node that is asked.
     var node: NodeStatus
     /// What it was told by the others.
-    var others: ClusterWatch.Report
+    var others: ClusterStatusCache.Report
     /// When this is told: ages are as of then.
     var now: NIODeadline
     var samples: [NodeMetrics.Sample]

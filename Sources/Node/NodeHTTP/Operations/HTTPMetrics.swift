@@ -59,7 +59,7 @@ final class HTTPMetrics: Sendable {
     }
 
     /// Its answer has been written.
-    func finished(_ exchange: Exchange, status: Int, at now: NIODeadline) {
+    func finished(_ exchange: RequestContext, status: Int, at now: NIODeadline) {
         let duration = max((now - exchange.startedAt).nanoseconds, 0)
         let bucket =
             Self.boundsNanoseconds.firstIndex { duration <= $0 } ?? Self.bounds.count
@@ -74,7 +74,7 @@ final class HTTPMetrics: Sendable {
     }
 
     /// The connection was lost before the answer was out.
-    func abandoned(_ exchange: Exchange) {
+    func abandoned(_ exchange: RequestContext) {
         counts.withLock {
             $0.inFlight -= 1
             $0.abandoned += 1

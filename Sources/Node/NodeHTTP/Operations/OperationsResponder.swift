@@ -12,9 +12,9 @@ struct OperationsResponder: HTTPResponder {
     let node: any LedgerNode
     let metrics: HTTPMetrics
     let feed: Feed
-    private let watch: VitalsWatch
-    private let cluster: ClusterWatch
-    private let stores: StoreWatch
+    private let watch: VitalsRecorder
+    private let cluster: ClusterStatusCache
+    private let stores: StoreSummaryCache
     /// Of those beside this server.
     private let samples: @Sendable () -> [NodeMetrics.Sample]
     private let holds: HoldResponder
@@ -26,7 +26,7 @@ struct OperationsResponder: HTTPResponder {
         node: any LedgerNode,
         metrics: HTTPMetrics,
         feed: Feed,
-        watch: VitalsWatch,
+        watch: VitalsRecorder,
         limits: HTTPLimits,
         session: SessionResponder,
         pages: PageResponder,
@@ -40,8 +40,8 @@ struct OperationsResponder: HTTPResponder {
         self.metrics = metrics
         self.feed = feed
         self.watch = watch
-        cluster = ClusterWatch(node: node, limits: limits)
-        stores = StoreWatch(
+        cluster = ClusterStatusCache(node: node, limits: limits)
+        stores = StoreSummaryCache(
             node: node,
             interval: limits.storesInterval,
             patience: limits.storesPatience
@@ -64,7 +64,7 @@ struct OperationsResponder: HTTPResponder {
         case (.holds, _), (.hold, _):
             let reply = await holds.respond(to: request, target)
             return reply.response(isShared: false)
-        case (_, _) where route.isOfShops:
+        case (_, _) where route.isShopWrite:
             let reply = await writes.respond(to: request, target)
             return reply.response(isShared: false)
         case (.session, _):

@@ -12,17 +12,17 @@ final class ReadService: Sendable {
     let node: any LedgerNode
     /// The same node's books, if it keeps any.
     let books: (any LedgerBooks)?
-    let configuration: LedgerHTTPConfiguration
+    let configuration: NodeHTTPConfiguration
     private let waiting = Atomic<Int>(0)
     private let compressing = Atomic<Int>(0)
     private let bookReaders = ClientCounts()
-    private let pages: KeptPages
+    private let pages: ReplyCache
 
-    init(node: any LedgerNode, configuration: LedgerHTTPConfiguration) {
+    init(node: any LedgerNode, configuration: NodeHTTPConfiguration) {
         self.node = node
         books = node as? any LedgerBooks
         self.configuration = configuration
-        pages = KeptPages(bytesMax: configuration.limits.keptPageBytesMax)
+        pages = ReplyCache(bytesMax: configuration.limits.replyCacheBytesMax)
     }
 
     /// What a `GET` of this target was answered before, with today's stamp, if that is still the answer.
@@ -45,9 +45,14 @@ final class ReadService: Sendable {
         if case .session = request.consistency { return }
         guard reply.status == 200, request.isCacheable, let stamp = reply.freshness?.stamp
         else { return }
-        reply.compression = KeptCompression()
+        reply.compression = CompressionCache()
         pages.keep(
-            KeptPages.Page(target: target, request: request, position: stamp.position, reply: reply)
+            ReplyCache.Page(
+                target: target,
+                request: request,
+                position: stamp.position,
+                reply: reply
+            )
         )
     }
 

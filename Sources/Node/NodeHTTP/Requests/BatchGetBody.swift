@@ -13,7 +13,7 @@ enum BatchGetBody {
         guard !tail.contains(UInt8(ascii: ",")), let value = try? BodyValue.read(body) else {
             throw .invalid("skus", "must come in a body like {\"skus\": [\"…\", …]}")
         }
-        let texts = try BodyMembers(value, knows: ["skus"]).texts(ifAny: "skus") ?? []
+        let texts = try BodyMembers(value, allowing: ["skus"]).texts(ifAny: "skus") ?? []
         guard !texts.isEmpty else { throw .invalid("skus", "at least one is needed") }
         guard texts.count <= max else { throw .invalid("skus", "at most \(max) are allowed") }
         var skus: [SKU] = []

@@ -32,14 +32,16 @@ extension ReadRequest {
     }
 
     /// Understands `GET /v1/locations`.
-    static func locations(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) -> Self {
+    static func locations(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) -> Self
+    {
         let query = try ReadQuery(target, limits)
         let size = try query.pageSize(limits)
         return try book(.locations(pageSize: size, token: query.others["page_token"]), query)
     }
 
     /// Understands `GET /v1/movements`.
-    static func movements(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) -> Self {
+    static func movements(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) -> Self
+    {
         let query = try ReadQuery(target, limits)
         let order: HistoryQuery.Order
         switch query.others["order"] {
@@ -59,7 +61,10 @@ extension ReadRequest {
     }
 
     /// Understands `GET /v1/stores` and `GET /v1/conflicts`.
-    static func storeTable(_ target: RequestTarget, _ limits: HTTPLimits) throws(HTTPProblem) -> Self {
+    static func storeTable(
+        _ target: RequestTarget,
+        _ limits: HTTPLimits
+    ) throws(HTTPProblem) -> Self {
         let query = try ReadQuery(target, limits)
         let table: StoreTable =
             target.route == .stores ? .stores(nil) : .conflicts(query.location)

@@ -22,5 +22,7 @@ extension Reply {
 
 extension HTTPProblem {
     /// The route does not support the request's method.
-    static func methodNotAllowed(_ route: Route) -> HTTPProblem { .methodNotAllowed(allow: route.allow) }
+    static func methodNotAllowed(_ route: Route) -> HTTPProblem {
+        .methodNotAllowed(allow: route.allow)
+    }
 }

@@ -132,10 +132,10 @@ enum Route: Int, CaseIterable, Sendable {
     }
 
     /// Whether it changes something: then pages of other origins may not ask for it.
-    var isWrite: Bool { self == .holds || self == .hold || self == .session || isOfShops }
+    var isWrite: Bool { self == .holds || self == .hold || self == .session || isShopWrite }
 
     /// Whether it is what shops write: a command of its own for the ledger.
-    var isOfShops: Bool {
+    var isShopWrite: Bool {
         switch self {
         case .sales, .receipts, .returns, .counts, .damage, .writeOffs, .adjustments, .prices,
             .pickUp, .newTransfer, .shipment, .arrival, .itemUpsert, .locationUpsert:
@@ -148,10 +148,10 @@ enum Route: Int, CaseIterable, Sendable {
     var isFeed: Bool { self == .changes || self == .changesPoll }
 
     /// Whether there is something to get.
-    var knowsGet: Bool { self != .availabilityBatch && !isWrite }
+    var supportsGet: Bool { self != .availabilityBatch && !isWrite }
 
     /// The methods it knows, as `Allow` lists them.
     var allow: String {
-        knowsGet ? "GET, HEAD, OPTIONS" : "POST, OPTIONS"
+        supportsGet ? "GET, HEAD, OPTIONS" : "POST, OPTIONS"
     }
 }

@@ -8,13 +8,13 @@ extension Entity {
     static func command(of body: BodyValue) throws(HTTPProblem) -> Command {
         let members = try BodyMembers(
             body,
-            knows: Set(fields.map(\.jsonName) + [identityNames.http, "only"])
+            allowing: Set(fields.map(\.jsonName) + [identityNames.http, "only"])
         )
         var edit = Edit(values: Self(blank: try members.identifier(identityNames.http)))
         let only = try members.texts(ifAny: "only")
         for field in fields where only?.contains(field.jsonName) == true { edit.include(field) }
         if let only, only.isEmpty || !Set(only).isSubset(of: fields.map(\.jsonName)) {
-            throw members.wrong(
+            throw members.problem(
                 "only",
                 "must name some of " + fields.map(\.jsonName).joined(separator: ", ")
             )
@@ -33,27 +33,27 @@ extension Entity {
         case .codes(let path): self[path] = try members.texts(ifAny: name) ?? []
         case .attributes(let path):
             guard case .object(let values) = members.value(name) else {
-                throw members.wrong(name, "must be an object")
+                throw members.problem(name, "must be an object")
             }
             for (key, value) in values.sorted(by: { $0.key < $1.key }) {
                 guard case .text(let text) = value else {
-                    throw members.wrong("\(name).\(key)", "must be a string")
+                    throw members.problem("\(name).\(key)", "must be a string")
                 }
                 self[path].append(Attribute(name: key, value: text))
             }
         case .price(let path): if let price = try members.price() { self[path] = price }
         case .ownPrice(let path): self[path] = try members.price()
         case .number(let path):
-            guard let number = Int32(exactly: try members.whole(name)) else {
-                throw members.wrong(name, "must be a number of 32 bits")
+            guard let number = Int32(exactly: try members.integer(name)) else {
+                throw members.problem(name, "must be a number of 32 bits")
             }
             self[path] = number
         case .flag(let path): self[path] = try members.flag(name)
-        case .choice(let path, let words):
-            guard let place = words.firstIndex(of: try members.text(name)) else {
-                throw members.wrong(name, "must be " + words.sorted().joined(separator: " or "))
+        case .choice(let path, let choices):
+            guard let index = choices.firstIndex(of: try members.text(name)) else {
+                throw members.problem(name, "must be " + choices.sorted().joined(separator: " or "))
             }
-            self[path] = UInt8(place + 1)
+            self[path] = UInt8(index + 1)
         }
     }
 }

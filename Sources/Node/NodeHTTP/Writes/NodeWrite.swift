@@ -9,12 +9,12 @@ enum NodeWrite: Equatable {
     case item
     case location
 
-    /// What a target that is ``Route/isOfShops`` asks for; a name in it that can't be one leads nowhere.
+    /// What a target that is ``Route/isShopWrite`` asks for; a name in it that can't be one leads nowhere.
     init(_ target: RequestTarget) throws(HTTPProblem) {
         switch target.route {
         case .sales: self = .shop(.sale)
         case .receipts: self = .shop(.receipt)
-        case .returns: self = .shop(.goodsBack)
+        case .returns: self = .shop(.returnGoods)
         case .counts: self = .shop(.count)
         case .damage: self = .shop(.damage)
         case .writeOffs: self = .shop(.writeOff)

@@ -12,7 +12,7 @@ import Synchronization
 /// The bodies are those of a store's till, with the location in them; who may do what is decided as over gRPC.
 final class WriteResponder: Sendable {
     /// In the journal stands who is known to have asked; otherwise this.
-    private static let stranger = Ledger.Actor(unchecked: "staff")
+    private static let anonymousActor = Ledger.Actor(unchecked: "staff")
 
     private let node: any LedgerNode
     private let access: WriteAccess
@@ -25,7 +25,7 @@ final class WriteResponder: Sendable {
         self.limits = limits
     }
 
-    /// The answer to a request for a route that is ``Route/isOfShops``.
+    /// The answer to a request for a route that is ``Route/isShopWrite``.
     func respond(to request: HTTPRequest, _ target: RequestTarget) async -> Reply {
         do throws(HTTPProblem) {
             guard request.method == .POST else { throw .methodNotAllowed(target.route) }
@@ -33,16 +33,16 @@ final class WriteResponder: Sendable {
             try request.checkSendsJSON()
             guard target.query.isEmpty else { throw .invalidQuery("no parameters are known here") }
             let id = try request.idempotencyKey()
-            let held = inFlight.add(1, ordering: .relaxed).newValue
+            let count = inFlight.add(1, ordering: .relaxed).newValue
             defer { inFlight.subtract(1, ordering: .relaxed) }
-            guard held <= limits.writesInFlightMax else {
+            guard count <= limits.writesInFlightMax else {
                 throw HTTPProblem(.overloaded, detail: "too many writes are under way")
             }
             let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
             let command = try NodeWrite(target).command(value)
-            let actor = grant?.name ?? Self.stranger
-            let asked = Ledger.Request(id: id, actor: actor, command: command)
-            try asked.check()
+            let actor = grant?.name ?? Self.anonymousActor
+            let ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
+            try ledgerRequest.check()
             let deadline = NIODeadline.now() + limits.writeTimeout
             if let grant, let doorkeeper = access.doorkeeper {
                 try await doorkeeper.check(
@@ -53,7 +53,10 @@ final class WriteResponder: Sendable {
                     deadline
                 )
             }
-            return Self.reply(try await node.submit(asked, deadline).done(), to: command)
+            return Self.reply(
+                try await node.submit(ledgerRequest, deadline).acceptedAnswer(),
+                to: command
+            )
         } catch {
             return error.reply
         }
@@ -77,15 +80,15 @@ extension Doorkeeper {
         on node: any LedgerNode,
         _ deadline: NIODeadline
     ) async throws(HTTPProblem) {
-        let asked = command.kind.word
-        let rest: Set<CommandReach>
+        let name = command.kind.word
+        let remaining: Set<CommandReach>
         do throws(CommandObjection) {
-            rest = try reach(of: command, by: grant, asked, from: origin)
+            remaining = try reach(of: command, by: grant, name, from: origin)
         } catch {
             throw HTTPProblem(error)
         }
         let objection = await withCheckedContinuation { continuation in
-            check(rest, of: grant, asked, from: origin, on: node, deadline: deadline) {
+            check(remaining, of: grant, name, from: origin, on: node, deadline: deadline) {
                 continuation.resume(returning: $0)
             }
         }

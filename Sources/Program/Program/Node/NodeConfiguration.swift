@@ -1,4 +1,5 @@
 import ArgumentParser
+import ChangeFeed
 import Foundation
 import GRPCWire
 import LedgerDatabase
@@ -9,6 +10,7 @@ import NodeRPC
 import Raft
 import RaftTransport
 import SecureWire
+import WebAssets
 
 /// The settings of one node, checked.
 struct NodeConfiguration {

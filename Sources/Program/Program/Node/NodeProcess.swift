@@ -75,7 +75,7 @@ struct NodeProcess {
             await node.shutdown()
             throw error
         }
-        var http = LedgerHTTPConfiguration(
+        var http = NodeHTTPConfiguration(
             host: configuration.http.host,
             port: configuration.http.port
         )
@@ -134,7 +134,7 @@ struct NodeProcess {
         // Stopped in reverse order: others are sent elsewhere, the calls in flight end, then the node does.
         var running: [any Service] = [
             ReplicaService(node: node),
-            LedgerHTTPServer(
+            NodeHTTPServer(
                 node: node,
                 configuration: http,
                 eventLoopGroup: httpLoops,

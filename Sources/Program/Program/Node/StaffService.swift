@@ -1,7 +1,8 @@
-import NodeHTTP
+import HTTPCommon
 import Logging
 import NIOCore
 import Node
+import NodeHTTP
 import RaftTransport
 import SecureWire
 import ServiceLifecycle

@@ -1,8 +1,9 @@
 import AgentCore
-import NodeHTTP
 import Logging
+import NodeHTTP
 import ServiceLifecycle
 import StoreAgent
+import TillHTTP
 
 /// Writes into an agent's log when its state changes, and why: nobody watches a store's machine while that happens.
 struct StateLog: Service {

@@ -15,6 +15,7 @@ import RaftTransport
 import SecureWire
 import ServiceLifecycle
 import StoreAgent
+import TillHTTP
 import UnixSignals
 
 /// A store's agent as a process: its database on a thread of its own, tills over HTTP and gRPC, and the

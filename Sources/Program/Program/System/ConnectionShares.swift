@@ -1,4 +1,6 @@
+import ChangeFeed
 import GRPCWire
+import HTTPCommon
 import Logging
 import NodeHTTP
 

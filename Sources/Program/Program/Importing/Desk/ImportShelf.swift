@@ -1,7 +1,7 @@
 import Foundation
 import LedgerAPI
-import NodeHTTP
 import NIOCore
+import NodeHTTP
 import Threads
 
 /// The imports of staff: each is a directory with the file, what was said about it, and what came of it.

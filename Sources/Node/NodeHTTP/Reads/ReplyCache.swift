@@ -6,7 +6,7 @@ import Synchronization
 /// Answers about items as bytes, by the target that asked for them: all visitors of a shop ask for the same pages.
 ///
 /// Nothing here is ever told to be out of date. Whoever takes a page asks the node whether its items have changed.
-final class KeptPages: Sendable {
+final class ReplyCache: Sendable {
     struct Page: Sendable {
         let target: String
         let request: ReadRequest
@@ -38,7 +38,7 @@ final class KeptPages: Sendable {
     }
 }
 
-extension KeptPages.Page {
+extension ReplyCache.Page {
     /// About what it takes in memory, with its request and its compressed form.
     fileprivate var bytes: Int { 512 + 3 * target.utf8.count + 2 * reply.body.capacity }
 }

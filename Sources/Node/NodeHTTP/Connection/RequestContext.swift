@@ -4,7 +4,7 @@ import NIOHTTP1
 import Node
 
 /// One request and its answer, as the connection handler follows them.
-struct Exchange {
+struct RequestContext {
     let number: UInt64
     let head: HTTPRequestHead
     let route: Route

@@ -14,10 +14,10 @@ import WebAssets
 /// A ``ConnectionHandler`` answers reads on each connection's own event loop. It passes all other requests
 /// on to ``OperationsResponder``.
 /// Give it to the process's one `ServiceGroup`: graceful shutdown reaches it through there.
-package struct LedgerHTTPServer: Service {
+package struct NodeHTTPServer: Service {
     private let listener: HTTPListener
     private let feed: Feed
-    private let vitals: VitalsWatch
+    private let vitals: VitalsRecorder
     /// Where the feed's source lives.
     private let feedLoop: any EventLoop
 
@@ -27,7 +27,7 @@ package struct LedgerHTTPServer: Service {
     /// `onServerRunning` is called once it listens, with the address that it got.
     package init(
         node: any LedgerNode,
-        configuration: LedgerHTTPConfiguration = LedgerHTTPConfiguration(),
+        configuration: NodeHTTPConfiguration = NodeHTTPConfiguration(),
         eventLoopGroup: any EventLoopGroup,
         logger: Logger,
         samples: @escaping @Sendable () -> [NodeMetrics.Sample] = { [] },
@@ -46,7 +46,7 @@ package struct LedgerHTTPServer: Service {
         let feed = Feed(node: node, limits: limits.feed, logger: logger)
         self.feed = feed
         feedLoop = eventLoopGroup.next()
-        vitals = VitalsWatch(node: node, http: metrics, samples: samples)
+        vitals = VitalsRecorder(node: node, http: metrics, samples: samples)
         let service = ReadService(node: node, configuration: configuration)
         let carts = configuration.carts ?? CartService(node: node, limits: limits, logger: logger)
         let responder = OperationsResponder(

@@ -8,7 +8,7 @@ import Synchronization
 ///
 /// Several may scrape a node; its database is asked at most once an interval. Nobody waits for it longer than
 /// the patience: then the answer before is told, if there was one.
-final class StoreWatch: Sendable {
+final class StoreSummaryCache: Sendable {
     private struct State {
         var summary: StoreSummary?
         var askedAt: NIODeadline?

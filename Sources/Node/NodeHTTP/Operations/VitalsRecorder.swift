@@ -3,7 +3,7 @@ import Node
 import Synchronization
 
 /// Reads a node's vitals also while nobody looks: who is called to a fault comes after it has begun.
-final class VitalsWatch: Sendable {
+final class VitalsRecorder: Sendable {
     private let kept = Mutex(Vitals(startedAt: .now()))
     private let read: @Sendable () -> Vitals.Reading
 

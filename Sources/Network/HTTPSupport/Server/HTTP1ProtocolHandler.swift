@@ -2,7 +2,7 @@ import NIOCore
 import NIOHTTP1
 
 /// Keeps three rules of HTTP/1 for a small server: `100 Continue`, a single `Host`, and announcing a connection's end.
-package final class HTTPManners: ChannelDuplexHandler {
+package final class HTTP1ProtocolHandler: ChannelDuplexHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart
     typealias OutboundIn = HTTPServerResponsePart

@@ -7,9 +7,9 @@ package import Node
 package import WebAssets
 
 /// Where the HTTP server listens, and the limits on what clients may ask.
-package struct LedgerHTTPConfiguration: Sendable {
+package struct NodeHTTPConfiguration: Sendable {
     package var host: String
-    /// 0 lets the system choose; see `onServerRunning` of ``LedgerHTTPServer``.
+    /// 0 lets the system choose; see `onServerRunning` of ``NodeHTTPServer``.
     package var port: Int
     package var limits = HTTPLimits()
     /// Adds what each connection needs below HTTP, such as TLS.
@@ -72,7 +72,7 @@ package struct HTTPLimits: Sendable {
     /// Reads of the books that one client's address may have waiting; more are answered 429.
     package var bookReadsPerClientMax = 32
     /// Answers about items that are kept as bytes, to be sent again while nothing on them changes.
-    package var keptPageBytesMax = 32 << 20
+    package var replyCacheBytesMax = 32 << 20
     /// Bodies of so many bytes and more are compressed for those who accept it.
     package var compressedBytesMin = 1_024
     /// Longer bodies are compressed on another thread.

@@ -3,7 +3,7 @@ package import NIOHTTP1
 package import NetSupport
 
 /// Keeps a connection of a small server within the places and the memory that all of them share.
-package final class PlaceKeeper: ChannelDuplexHandler {
+package final class ConnectionLimitHandler: ChannelDuplexHandler {
     package typealias InboundIn = HTTPServerRequestPart
     package typealias OutboundIn = HTTPServerResponsePart
 
@@ -19,7 +19,12 @@ package final class PlaceKeeper: ChannelDuplexHandler {
     private var asking: Scheduled<Void>?
 
     /// The connection ends when its peer has taken no byte of an answer for the time of `deafness`.
-    package init(for channel: any Channel, places: ConnectionLimiter, buffers: BufferBudget, deafness: TimeAmount) {
+    package init(
+        for channel: any Channel,
+        places: ConnectionLimiter,
+        buffers: BufferBudget,
+        deafness: TimeAmount
+    ) {
         self.places = places
         occupant = TrackedConnection(channel)
         share = BufferShare(of: buffers, for: occupant)
@@ -53,7 +58,11 @@ package final class PlaceKeeper: ChannelDuplexHandler {
         context.fireChannelRead(data)
     }
 
-    package func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
+    package func write(
+        context: ChannelHandlerContext,
+        data: NIOAny,
+        promise: EventLoopPromise<Void>?
+    ) {
         var promise = promise
         switch unwrapOutboundIn(data) {
         case .head: break

@@ -5,7 +5,7 @@ import Synchronization
 ///
 /// The source begins a rest, a watcher that comes ends it. Whoever comes is counted before it asks,
 /// and the source counts once more after it has said that it rests, so that neither misses the other.
-final class FeedRest: Sendable {
+final class FeedIdleState: Sendable {
     private struct State {
         var isResting = true
         /// Since when nobody follows.

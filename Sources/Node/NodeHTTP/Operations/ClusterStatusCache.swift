@@ -7,7 +7,7 @@ import Synchronization
 ///
 /// Many may have the operations page open; a member is asked by a node at most once an interval, and only
 /// while somebody looks.
-final class ClusterWatch: Sendable {
+final class ClusterStatusCache: Sendable {
     /// What the others said of themselves when they were last asked.
     struct Report: Sendable {
         /// No later than any of the questions was sent.
