@@ -1,5 +1,6 @@
 import Foundation
 import LedgerAPI
+import TestSupport
 import Testing
 
 extension ClusterTests {
@@ -71,7 +72,7 @@ extension ClusterTests {
                         try await faults.next(journal)
                         try await journal.waitForAnswers(50)
                     }
-                    try faults.mendAll()
+                    try faults.healAll()
                     try await journal.waitForAnswers(50)
                 }
                 try await Audit.check(history, on: cluster)
@@ -88,12 +89,12 @@ private struct Faults {
     }
 
     private let cluster: Cluster
-    private var random: SeededRandom
+    private var random: SplitMix
     private var broken: [(node: Cluster.Node, fault: Fault)] = []
 
     init(cluster: Cluster, seed: UInt64) {
         self.cluster = cluster
-        random = SeededRandom(seed: seed)
+        random = SplitMix(seed: seed)
     }
 
     /// One more fault, or one less, or all nodes at once.
@@ -101,12 +102,12 @@ private struct Faults {
         let brokenMax = (cluster.nodes.count - 1) / 2
         switch Int.random(in: 0..<10, using: &random) {
         case 0:
-            try mendAll()
+            try healAll()
             for node in cluster.nodes { cluster.kill(node) }
             for node in cluster.nodes { try cluster.start(node) }
-        case 1..<4 where !broken.isEmpty: try mendOne()
+        case 1..<4 where !broken.isEmpty: try healOne()
         default:
-            if broken.count == brokenMax { try mendOne() }
+            if broken.count == brokenMax { try healOne() }
             try await breakOne()
         }
         try await journal.noteFirstAnswer(
@@ -115,11 +116,11 @@ private struct Faults {
         )
     }
 
-    mutating func mendAll() throws {
-        while !broken.isEmpty { try mendOne() }
+    mutating func healAll() throws {
+        while !broken.isEmpty { try healOne() }
     }
 
-    private mutating func mendOne() throws {
+    private mutating func healOne() throws {
         let (node, fault) = broken.remove(at: .random(in: broken.indices, using: &random))
         switch fault {
         case .killed: try cluster.start(node)

@@ -1,16 +1,12 @@
-/// SplitMix64 (Steele, Lea and Flood, 2014): the same sequence for the same seed, everywhere.
+import Bytes
+
+/// A seeded generator with shorthands for tests.
 package struct SplitMix: RandomNumberGenerator, Sendable {
-    private var state: UInt64
+    private var generator: SplitMix64
 
-    package init(seed: UInt64) { state = seed }
+    package init(seed: UInt64) { generator = SplitMix64(seed: seed) }
 
-    package mutating func next() -> UInt64 {
-        state &+= 0x9E37_79B9_7F4A_7C15
-        var mixed = state
-        mixed = (mixed ^ mixed >> 30) &* 0xBF58_476D_1CE4_E5B9
-        mixed = (mixed ^ mixed >> 27) &* 0x94D0_49BB_1331_11EB
-        return mixed ^ mixed >> 31
-    }
+    package mutating func next() -> UInt64 { generator.next() }
 
     /// One of the values; there must be one.
     package mutating func pick<Value>(_ values: [Value]) -> Value {

@@ -1,3 +1,4 @@
+import Bytes
 import RaftLog
 import Threads
 
@@ -38,7 +39,7 @@ struct SimulatedDisk: Sendable {
     var powerFault: DiskFault?
     var hasLostPower = false
     var capacityBytes: Int?
-    var hasRoomForNames = true
+    var hasSpaceForNames = true
 
     init(image: [String: [UInt8]]) {
         for (path, bytes) in image.sorted(by: { $0.key < $1.key }) {
@@ -116,7 +117,7 @@ struct SimulatedDisk: Sendable {
         // What the power cut interrupts may be there in part, like all that was not synced.
         do { try drawPower(.write, path) } catch { failure = error }
         let growth = offset + taken.count - contents(of: node).count
-        try checkRoom(for: growth, .write, path)
+        try checkFreeSpace(for: growth, .write, path)
         if !taken.isEmpty {
             let change = Change(order: nextOrder, offset: offset, bytes: taken)
             nextOrder += 1
@@ -128,7 +129,7 @@ struct SimulatedDisk: Sendable {
 
     mutating func truncate(_ node: Int, to size: Int, path: String) throws(FileSystemError) {
         try drawPower(.truncate, path)
-        try checkRoom(for: size - contents(of: node).count, .truncate, path)
+        try checkFreeSpace(for: size - contents(of: node).count, .truncate, path)
         let change = Change(order: nextOrder, offset: 0, bytes: [], newSize: size)
         nextOrder += 1
         nodes[node]?.pending.append(change)
@@ -166,7 +167,7 @@ struct SimulatedDisk: Sendable {
         throw FileSystemError(operation, path, .powerLost)
     }
 
-    private func checkRoom(
+    private func checkFreeSpace(
         for growth: Int,
         _ operation: FileSystemError.Operation,
         _ path: String
@@ -239,26 +240,26 @@ struct SimulatedDisk: Sendable {
     }
 
     private mutating func lose(afterBytes bytes: Int) {
-        var room = bytes
+        var available = bytes
         lose(names: 0) { change in
-            var kept = change
-            kept.bytes = Array(change.bytes.prefix(room))
-            room -= kept.bytes.count
-            return [kept]
+            var survivor = change
+            survivor.bytes = Array(change.bytes.prefix(available))
+            available -= survivor.bytes.count
+            return [survivor]
         }
     }
 
     private mutating func loseArbitrarily(_ seed: UInt64) {
-        var random = SplitMix64(state: seed)
+        var random = SplitMix64(seed: seed)
         let lostNames = Int.random(in: 0...pendingNames.count, using: &random)
         // All kept, all lost or a mixture: the extremes are likelier than chance would have them.
-        let keptOfFour = Int.random(in: 0...4, using: &random)
+        let survivingOfFour = Int.random(in: 0...4, using: &random)
         lose(names: lostNames) { change in
             guard change.newSize == nil else {
-                return Int.random(in: 0..<4, using: &random) < keptOfFour ? [change] : []
+                return Int.random(in: 0..<4, using: &random) < survivingOfFour ? [change] : []
             }
             return Self.sectors(of: change).filter { _ in
-                Int.random(in: 0..<4, using: &random) < keptOfFour
+                Int.random(in: 0..<4, using: &random) < survivingOfFour
             }
         }
     }
@@ -295,19 +296,6 @@ struct DiskFault: Sendable {
 
 /// What a disk writes as a whole.
 private let sectorBytes = 512
-
-/// A small generator for reproducible damage (Steele, Lea and Flood, 2014).
-private struct SplitMix64: RandomNumberGenerator {
-    var state: UInt64
-
-    mutating func next() -> UInt64 {
-        state &+= 0x9E37_79B9_7F4A_7C15
-        var mixed = state
-        mixed = (mixed ^ (mixed >> 30)) &* 0xBF58_476D_1CE4_E5B9
-        mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-        return mixed ^ (mixed >> 31)
-    }
-}
 
 extension FileSystemError.Reason {
     fileprivate static let powerLost = Self.other("the power is gone")

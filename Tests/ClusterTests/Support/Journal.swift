@@ -55,7 +55,7 @@ final class Journal: Sendable {
     }
 
     /// Some reservation that was asked for; nil before the first.
-    func anyReservation(using random: inout SeededRandom) -> ReservationID? {
+    func anyReservation(using random: inout SplitMix) -> ReservationID? {
         content.withLock { $0.reservations.randomElement(using: &random) }
     }
 

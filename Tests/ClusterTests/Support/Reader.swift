@@ -1,19 +1,20 @@
 import Histories
 import Ledger
 import LedgerClient
+import TestSupport
 
 /// A client that asks any node, over gRPC or HTTP, at any level of consistency.
 struct Reader {
     let number: Int
     private let cluster: Cluster
-    private var random: SeededRandom
+    private var random: SplitMix
     /// The latest position that it has been shown.
     private var seen = Position(0)
 
     init(number: Int, cluster: Cluster) {
         self.number = number
         self.cluster = cluster
-        random = SeededRandom(seed: UInt64(1_000 + number))
+        random = SplitMix(seed: UInt64(1_000 + number))
     }
 
     /// From now on its sessions include this.
@@ -25,7 +26,7 @@ struct Reader {
             switch Int.random(in: 0..<10, using: &random) {
             case 0..<4: .linearizable
             case 4..<6: .session(minPosition: seen)
-            case 6..<7: .bounded(maxAge: .random(in: 50...500, using: &random) * 1_000_000)
+            case 6..<7: .bounded(maxStaleness: .random(in: 50...500, using: &random) * 1_000_000)
             default: .stale
             }
         await read(nextSubject(journal), promise, into: journal)

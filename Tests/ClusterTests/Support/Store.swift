@@ -1,6 +1,7 @@
 import Histories
 import Ledger
 import LedgerClient
+import TestSupport
 import Testing
 
 /// What is sold, where, and how much of it there is in the beginning: little enough for refusals.
@@ -46,13 +47,13 @@ struct Store {
     let commands: any CommandSender
     private var reader: Reader
     private var held: [ReservationID] = []
-    private var random: SeededRandom
+    private var random: SplitMix
 
     init(number: Int, commands: any CommandSender, cluster: Cluster) {
         self.number = number
         self.commands = commands
         reader = Reader(number: number, cluster: cluster)
-        random = SeededRandom(seed: UInt64(number))
+        random = SplitMix(seed: UInt64(number))
     }
 
     /// Asks one thing after the other until the journal is closed.
@@ -114,20 +115,5 @@ struct Store {
                 quantity: .random(in: quantities, using: &random)
             )
         }
-    }
-}
-
-/// Numbers that are the same in every run (SplitMix64).
-struct SeededRandom: RandomNumberGenerator {
-    private var state: UInt64
-
-    init(seed: UInt64) { state = seed }
-
-    mutating func next() -> UInt64 {
-        state &+= 0x9E37_79B9_7F4A_7C15
-        var word = state
-        word = (word ^ word >> 30) &* 0xBF58_476D_1CE4_E5B9
-        word = (word ^ word >> 27) &* 0x94D0_49BB_1331_11EB
-        return word ^ word >> 31
     }
 }

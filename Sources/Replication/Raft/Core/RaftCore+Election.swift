@@ -1,3 +1,5 @@
+import Bytes
+
 /// Standing for election: pre-vote, vote, victory (thesis, sections 3.4 and 9.6).
 extension RaftCore {
     /// Only voters campaign, and none whose disk has just shown that it could not keep up, or whose
@@ -174,5 +176,14 @@ extension RaftCore {
             try log.append(Entry(term: term, index: termStartIndex, kind: .noop, payload: []))
         }
         mustRecount = true
+    }
+}
+
+extension SplitMix64 {
+    /// Returns a number of ticks in the range.
+    ///
+    /// The bias of a plain remainder is below 2⁻⁵⁰ for ranges this short.
+    mutating func ticks(in range: ClosedRange<Int>) -> Int {
+        range.lowerBound + Int(next() % UInt64(range.count))
     }
 }

@@ -1,3 +1,5 @@
+import Bytes
+
 /// One node's part in Raft, as a pure state machine: inputs in, effects out, nothing else.
 ///
 /// The driver steps every input that has gathered, then calls `flush` once, then acts on the

@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 
 /// The agent of a store: sells while it is cut off, and tells the ledger everything exactly once.
@@ -10,7 +11,7 @@ import Ledger
 /// * the own book: the copy's level and the own facts that aren't in it.
 ///
 /// When the rows fail, the core is thrown away and made again from them; when they only lack room, it does
-/// that itself (`+Room`).
+/// that itself (`+FullDisk`).
 package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     /// How it behaves.
     package let settings: AgentSettings
@@ -27,7 +28,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var staged: StagedRows<Rows>
     var savedHead: AgentHead
     var clock: AgentClock
-    var random: SeededRandom
+    var random: SplitMix64
     var lastRequest: UInt64 = 0
 
     var link: ClusterLink
@@ -81,7 +82,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         self.codec = codec
         self.takesOver = takesOver
         self.clock = clock
-        random = SeededRandom(seed: seed)
+        random = SplitMix64(seed: seed)
         let digits = String(random.next() % 78_364_164_096, radix: 36)
         run = String(repeating: "0", count: 7 - digits.utf8.count) + digits
         link = ClusterLink()

@@ -1,3 +1,4 @@
+import Bytes
 import Ledger
 
 /// How long to wait before the next attempt: a random part of a pause that doubles ("full jitter"), so
@@ -7,7 +8,7 @@ struct Backoff: Sendable {
 
     mutating func next(
         _ settings: AgentSettings,
-        using random: inout SeededRandom
+        using random: inout SplitMix64
     ) -> Milliseconds {
         let ceiling = min(
             settings.backoffMax.rawValue,
@@ -18,19 +19,4 @@ struct Backoff: Sendable {
     }
 
     mutating func reset() { attempts = 0 }
-}
-
-/// SplitMix64: all the randomness that an agent has comes in as its seed.
-struct SeededRandom: RandomNumberGenerator, Sendable {
-    private var state: UInt64
-
-    init(seed: UInt64) { state = seed }
-
-    mutating func next() -> UInt64 {
-        state &+= 0x9E37_79B9_7F4A_7C15
-        var mixed = state
-        mixed = (mixed ^ mixed >> 30) &* 0xBF58_476D_1CE4_E5B9
-        mixed = (mixed ^ mixed >> 27) &* 0x94D0_49BB_1331_11EB
-        return mixed ^ mixed >> 31
-    }
 }

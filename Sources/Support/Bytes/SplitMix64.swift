@@ -1,4 +1,4 @@
-/// A small deterministic generator: the core's only source of chance, seeded by its driver.
+/// A pseudorandom generator that yields the same sequence for the same seed on every platform.
 ///
 /// Steele, Lea and Flood, "Fast splittable pseudorandom number generators", OOPSLA 2014.
 package struct SplitMix64: RandomNumberGenerator, Sendable {
@@ -14,10 +14,5 @@ package struct SplitMix64: RandomNumberGenerator, Sendable {
         mixed = (mixed ^ (mixed >> 30)) &* 0xBF58_476D_1CE4_E5B9
         mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
         return mixed ^ (mixed >> 31)
-    }
-
-    /// A number in the range; the bias of a plain remainder is below 2⁻⁵⁰ for ranges of ticks.
-    mutating func ticks(in range: ClosedRange<Int>) -> Int {
-        range.lowerBound + Int(next() % UInt64(range.count))
     }
 }
