@@ -165,14 +165,14 @@ let laboratory: [Target] = [
     module(
         "Doubles",
         in: "Sources/Laboratory",
-        imports: ["AgentCore", "Ledger", "RaftLog", "Threads"]
+        imports: ["AgentCore", "Bytes", "Ledger", "RaftLog", "Threads"]
     ),
     module(
         "Simulation",
         in: "Sources/Laboratory",
         imports: [
-            "AgentCore", "Doubles", "Histories", "Ledger", "LedgerDatabase", "Node", "Raft",
-            "RaftLog",
+            "AgentCore", "Bytes", "Doubles", "Histories", "Ledger", "LedgerDatabase", "Node",
+            "Raft", "RaftLog",
         ]
     ),
     executable(
@@ -188,7 +188,7 @@ let laboratory: [Target] = [
 
 /// Tests, and what they share.
 let testing: [Target] = [
-    module("TestSupport", in: "Tests"),
+    module("TestSupport", in: "Tests", imports: ["Bytes"]),
     executable("WireEcho", in: "Tests", imports: ["GRPCWire", .nioCore, .nioPosix]),
     module("AgentTesting", in: "Tests", imports: ["AgentCore", "Doubles", "Ledger"]),
     tests(
@@ -281,7 +281,7 @@ let testing: [Target] = [
     ),
     tests(
         "SimulationTests",
-        imports: ["AgentCore", "Ledger", "Raft", "Simulation"],
+        imports: ["AgentCore", "Bytes", "Ledger", "Raft", "Simulation"],
         exclude: ["Scripts/Scenarios"]
     ),
     tests(

@@ -32,7 +32,7 @@ import Testing
             cash(1_000, change: 500), cash(499), cash(.max), cash(400, change: -100), cash(500),
             cash(500, day: "261226"),
         ] {
-            numbers.append(shop.ask(two) { $0.payment = payment }.receipt?.payment?.receipt.text)
+            numbers.append(shop.submit(two) { $0.payment = payment }.receipt?.payment?.receipt.text)
             shop.restart()
         }
         #expect(numbers == ["shop-261225-1", nil, nil, nil, "shop-261225-2", "shop-261226-1"])
@@ -48,7 +48,7 @@ import Testing
         settings.retainedFactsMin = 2
         var shop = Shop(settings: settings)
         shop.clock.wall = shop.core.head.lastSeenTime
-        let receipt = shop.ask(two) { $0.payment = cash(500) }.receipt
+        let receipt = shop.submit(two) { $0.payment = cash(500) }.receipt
         #expect(receipt != nil)
         for kept in [receipt, nil] {
             for _ in 0..<9 {
@@ -64,8 +64,8 @@ import Testing
         var shop = Shop()
         if isCutOff { shop.cut() }
         let all = Command.sell(Sell(lines: [Shop.line(101)]))
-        #expect(shop.ask(all).refusal?.reason == .insufficientStock)
-        let receipt = shop.ask(all) { $0.isInHand = true }.receipt
+        #expect(shop.submit(all).refusal?.reason == .insufficientStock)
+        let receipt = shop.submit(all) { $0.isInHand = true }.receipt
         #expect(receipt?.lines.map(\.overdrawn) == [isCutOff ? 93 : 1])
         shop.reconnect()
         #expect(shop.level().onHand == -1)
@@ -74,17 +74,17 @@ import Testing
     @Test func `parts of a count add up, and are booked once and as they were shown`() {
         var shop = Shop()
         let id = shop.mint()
-        for _ in 1...2 { shop.ask(count(60, book: 100)) { ($0.id, $0.countStep) = (id, .part) } }
+        for _ in 1...2 { shop.submit(count(60, book: 100)) { ($0.id, $0.countStep) = (id, .part) } }
         shop.sell(1)
         shop.restart()
-        shop.ask(count(35, book: 99)) { $0.countStep = .part }
+        shop.submit(count(35, book: 99)) { $0.countStep = .part }
         #expect(shop.stock().onHand == 99)
         let refusals = [60, 95, 95].map { counted in
-            shop.ask(count(counted, book: 100)) { $0.countStep = .book }.refusal?.reason
+            shop.submit(count(counted, book: 100)) { $0.countStep = .book }.refusal?.reason
         }
         #expect(refusals == [.countOutdated, nil, .countOutdated])
         for step in [CountStep.part, .discard] {
-            shop.ask(count(3, book: 94)) { $0.countStep = step }
+            shop.submit(count(3, book: 94)) { $0.countStep = step }
         }
         #expect(shop.core.openCount(after: nil, limit: 1).isEmpty)
         #expect(shop.level().onHand == 94)
@@ -101,9 +101,9 @@ import Testing
         let much = Command.receive(Receive(lines: [Shop.line(51)]))
         let refusal = Refusal.quantityUnusual(Shop.tea, Shop.location, bound: 50)
         #expect(shop.cluster.apply(much) == .refused(refusal))
-        #expect(shop.ask(much).refusal == refusal)
-        shop.ask(.receive(Receive(lines: [Shop.line(50)])))
-        shop.ask(.receive(Receive(lines: [Shop.line(51)], really: true)))
+        #expect(shop.submit(much).refusal == refusal)
+        shop.submit(.receive(Receive(lines: [Shop.line(50)])))
+        shop.submit(.receive(Receive(lines: [Shop.line(51)], really: true)))
         shop.reconnect()
         #expect(shop.level().onHand == 201)
     }

@@ -13,7 +13,7 @@ struct GoodsTests {
         var shop = Shop()
         shop.cut()
         #expect(shop.sell(9, Shop.cup).refusal != nil)
-        #expect(shop.ask(.receive(Receive(lines: [Shop.line(5, Shop.cup)]))).receipt != nil)
+        #expect(shop.submit(.receive(Receive(lines: [Shop.line(5, Shop.cup)]))).receipt != nil)
         #expect(shop.stock(Shop.cup).usableAllotment == 13)
         #expect(shop.sell(13, Shop.cup).receipt?.lines.map(\.overdrawn) == [0])
         shop.reconnect()
@@ -22,21 +22,21 @@ struct GoodsTests {
     }
 
     @Test("A negative correction, damage and what is shipped take from the rights first")
-    func takesRightsFirst() {
+    func usesAllotmentFirst() {
         var shop = Shop()
         shop.cut()
-        shop.ask(.adjust(Adjust(lines: [Shop.line(-2)], reason: reason)))
+        shop.submit(.adjust(Adjust(lines: [Shop.line(-2)], reason: reason)))
         #expect(shop.stock().usableAllotment == 6)
-        shop.ask(.markUnavailable(MarkUnavailable(lines: [Shop.line(3)], reason: reason)))
+        shop.submit(.markUnavailable(MarkUnavailable(lines: [Shop.line(3)], reason: reason)))
         #expect(shop.stock().usableAllotment == 3)
         #expect(shop.stock().unavailable == 3)
-        shop.ask(.writeOff(WriteOff(lines: [Shop.line(2)], reason: reason)))
+        shop.submit(.writeOff(WriteOff(lines: [Shop.line(2)], reason: reason)))
         #expect(
             shop.stock().usableAllotment == 3,
             "what is written off had given its rights before"
         )
         #expect(shop.stock().onHand == 96)
-        shop.ask(.adjust(Adjust(lines: [Shop.line(-20)], reason: reason)))
+        shop.submit(.adjust(Adjust(lines: [Shop.line(-20)], reason: reason)))
         #expect(shop.stock().usableAllotment == 0)
         shop.reconnect()
         #expect(shop.level().available >= 0)
@@ -46,13 +46,13 @@ struct GoodsTests {
     @Test("More than is unavailable can't be written off, or made fit again")
     func bindsWriteOff() {
         var shop = Shop()
-        let writeOff = shop.ask(.writeOff(WriteOff(lines: [Shop.line(1)], reason: reason)))
+        let writeOff = shop.submit(.writeOff(WriteOff(lines: [Shop.line(1)], reason: reason)))
         guard case .exceedsUnavailable? = writeOff.refusal else {
             Issue.record("\(String(describing: writeOff))")
             return
         }
         let mark = MarkUnavailable(lines: [Shop.line(-1)], reason: reason)
-        guard case .exceedsUnavailable? = shop.ask(.markUnavailable(mark)).refusal else {
+        guard case .exceedsUnavailable? = shop.submit(.markUnavailable(mark)).refusal else {
             Issue.record("made fit")
             return
         }
@@ -66,7 +66,7 @@ struct GoodsTests {
             .markUnavailable(MarkUnavailable(lines: [Shop.line(1)], reason: nil)),
             .writeOff(WriteOff(lines: [Shop.line(1)], reason: nil)),
         ] {
-            #expect(shop.ask(command).refusal == .reasonRequired)
+            #expect(shop.submit(command).refusal == .reasonRequired)
         }
     }
 
@@ -77,10 +77,10 @@ struct GoodsTests {
         shop.sell(3)
         let line = CountLine(sku: Shop.tea, location: Shop.location, counted: 95, book: 0)
         let command = Command.count(Count(lines: [line]))
-        #expect(shop.ask(command, countsAgainstBook: true).receipt?.lines.map(\.onHand) == [95])
+        #expect(shop.submit(command, countsAgainstBook: true).receipt?.lines.map(\.onHand) == [95])
         #expect(shop.stock().usableAllotment == 3, "the two that are missing are the agent's")
         let more = CountLine(sku: Shop.tea, location: Shop.location, counted: 99, book: 95)
-        shop.ask(.count(Count(lines: [more])))
+        shop.submit(.count(Count(lines: [more])))
         #expect(shop.stock().usableAllotment == 7)
         shop.reconnect()
         #expect(shop.level().onHand == 99)
@@ -107,12 +107,12 @@ struct GoodsTests {
                 )
             )
         }
-        #expect(shop.ask(back(2, .restock)).receipt != nil)
+        #expect(shop.submit(back(2, .restock)).receipt != nil)
         #expect(shop.stock().usableAllotment == 6)
-        #expect(shop.ask(back(1, .damaged)).receipt != nil)
+        #expect(shop.submit(back(1, .damaged)).receipt != nil)
         #expect(shop.stock().usableAllotment == 6)
         #expect(shop.stock().unavailable == 1)
-        guard case .exceedsSoldQuantity(let excess)? = shop.ask(back(2, .restock)).refusal else {
+        guard case .exceedsSoldQuantity(let excess)? = shop.submit(back(2, .restock)).refusal else {
             Issue.record("taken back twice")
             return
         }
@@ -134,7 +134,7 @@ struct GoodsTests {
                 lines: [ReturnLine(sku: Shop.tea, soldAt: depot, quantity: 1)]
             )
         )
-        #expect(shop.ask(command).receipt != nil)
+        #expect(shop.submit(command).receipt != nil)
         shop.reconnect()
         #expect(shop.level().onHand == 101)
         #expect(shop.cluster.conflicts.map(\.kind) == [.unmatched])
@@ -159,13 +159,13 @@ struct GoodsTests {
         shop.settle()
         #expect(shop.core.pickUps(limit: 9).map(\.id) == [id])
         shop.cut()
-        #expect(shop.ask(.fulfill(Fulfill(reservation: id))).receipt != nil)
+        #expect(shop.submit(.fulfill(Fulfill(reservation: id))).receipt != nil)
         #expect(shop.stock().usableAllotment == 8, "a pick-up is promised to its customer already")
         #expect(shop.core.pickUps(limit: 9).first?.lines.map(\.open) == [0])
-        #expect(shop.ask(.fulfill(Fulfill(reservation: id))).refusal != nil)
+        #expect(shop.submit(.fulfill(Fulfill(reservation: id))).refusal != nil)
         let other = ReservationID(unchecked: "order-2")
         #expect(
-            shop.ask(.fulfill(Fulfill(reservation: other))).refusal
+            shop.submit(.fulfill(Fulfill(reservation: other))).refusal
                 == .reservationNotFound(other)
         )
         shop.reconnect()
@@ -201,20 +201,20 @@ struct GoodsTests {
         shop.settle()
         shop.cut()
         let tooMuch = ShipTransfer(transfer: out, lines: [ItemLine(sku: Shop.tea, quantity: 4)])
-        #expect(shop.ask(.shipTransfer(tooMuch)).refusal != nil)
-        #expect(shop.ask(.shipTransfer(ShipTransfer(transfer: out))).receipt != nil)
+        #expect(shop.submit(.shipTransfer(tooMuch)).refusal != nil)
+        #expect(shop.submit(.shipTransfer(ShipTransfer(transfer: out))).receipt != nil)
         #expect(shop.stock().usableAllotment == 5)
-        #expect(shop.ask(.shipTransfer(ShipTransfer(transfer: out))).refusal != nil)
+        #expect(shop.submit(.shipTransfer(ShipTransfer(transfer: out))).refusal != nil)
         shop.cluster.apply(.shipTransfer(ShipTransfer(transfer: back)))
         let arrival = ReceiveTransfer(
             transfer: back,
             lines: [ArrivalLine(sku: Shop.tea, ok: 2, rejected: 1)]
         )
         // The copy doesn't know yet that they were shipped; they are here all the same.
-        #expect(shop.ask(.receiveTransfer(arrival)).receipt != nil)
+        #expect(shop.submit(.receiveTransfer(arrival)).receipt != nil)
         #expect(shop.stock().usableAllotment == 7)
         #expect(shop.stock().unavailable == 1)
-        #expect(shop.ask(.receiveTransfer(arrival)).refusal != nil)
+        #expect(shop.submit(.receiveTransfer(arrival)).refusal != nil)
         shop.reconnect()
         #expect(shop.cluster.conflicts.isEmpty)
         #expect(shop.level().onHand == 100)
@@ -225,7 +225,7 @@ struct GoodsTests {
     func receivesUnknown() {
         var shop = Shop()
         let sku = SKU(unchecked: "NEW")
-        #expect(shop.ask(.receive(Receive(lines: [Shop.line(3, sku)]))).receipt != nil)
+        #expect(shop.submit(.receive(Receive(lines: [Shop.line(3, sku)]))).receipt != nil)
         #expect(shop.sell(1, sku).refusal == .itemNotFound(sku))
         #expect(shop.cluster.conflicts.map(\.kind) == [.unknownItem])
     }
@@ -244,7 +244,7 @@ struct GoodsTests {
             .confirm(Confirm(reservation: ReservationID(unchecked: "r"))),
             .adjust(Adjust(lines: [Shop.line(.min)], reason: reason)),
         ] {
-            let answer = shop.ask(command, id: id)
+            let answer = shop.submit(command, id: id)
             switch answer.refusal {
             case .malformed?: break
             default: Issue.record("\(command): \(String(describing: answer))")

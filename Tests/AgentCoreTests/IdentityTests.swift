@@ -132,12 +132,12 @@ struct IdentityTests {
     @Test(
         "A ledger restored from a backup is told everything again, and says then what rights there are"
     )
-    func tellsAgain() {
+    func resends() {
         var shop = Shop()
         shop.sell(1)
         let backup = shop.cluster
         shop.sell(20)
-        shop.ask(.receive(Receive(lines: [Shop.line(4)])))
+        shop.submit(.receive(Receive(lines: [Shop.line(4)])))
         #expect(shop.core.head.outboxDepth == 0)
         shop.cut()
         shop.cluster = backup
@@ -151,7 +151,7 @@ struct IdentityTests {
     }
 
     @Test("While the rights are unknown nothing is sold on them")
-    func waitsForRights() {
+    func waitsForAllotments() {
         var shop = Shop()
         let backup = shop.cluster
         shop.sell(1)

@@ -24,7 +24,7 @@ struct MirrorTests {
     }
 
     @Test("A feed that can't go on is a copy anew, also of what was sold meanwhile")
-    func copiesAnew() {
+    func resyncsAfterCompaction() {
         var shop = Shop()
         shop.cut()
         shop.sell(3)
@@ -57,7 +57,7 @@ struct MirrorTests {
         "Who is far behind copies anew, rather than have all that the chain wrote read",
         arguments: [5, 30]
     )
-    func copiesWhenFarBehind(entries: Int) {
+    func resyncsWhenFarBehind(entries: Int) {
         var settings = AgentSettings()
         settings.behindEntriesMax = 20
         var shop = Shop(settings: settings)
@@ -88,7 +88,7 @@ struct MirrorTests {
     }
 
     @Test("Sales while the pages come count once, whichever page they fall on")
-    func copiesWhileSelling() {
+    func syncsWhileSelling() {
         for when in 0..<9 {
             var shop = Shop()
             shop.handle([.feedLost(.compacted)])
@@ -162,14 +162,14 @@ struct MirrorTests {
         for sku in skus { edit(sku, to: "Title of \(sku)", in: &shop) }
         shop.settle()
         let sizes = shop.madeCalls.compactMap {
-            if case .items(let asked, _) = $0.payload { asked.count } else { nil }
+            if case .items(let requested, _) = $0.payload { requested.count } else { nil }
         }
         #expect(sizes == [100, 100, 50])
         for sku in skus { #expect(shop.stock(sku).item.title == "Title of \(sku)") }
     }
 
     @Test("What an answer leaves out, and what was edited again before it came, is asked for again")
-    func fetchesRest() throws {
+    func fetchesRemainder() throws {
         var shop = Shop()
         announce(Shop.tea, "Black tea", in: &shop)
         let first = shop.calls.removeFirst()
@@ -190,7 +190,7 @@ struct MirrorTests {
     }
 
     @Test("A copy anew writes what differs, keeps the rest, and drops documents that have ended")
-    func copiesDifferences() throws {
+    func syncsDifferences() throws {
         var settings = AgentSettings()
         settings.behindEntriesMax = 2
         var shop = Shop(settings: settings)
@@ -269,12 +269,12 @@ struct MirrorTests {
             fields: .price
         )
         let id = shop.mint()
-        let answer = shop.ask(.setOffer(edit), id: id)
+        let answer = shop.submit(.setOffer(edit), id: id)
         #expect(answer.receipt?.lines.map(\.price) == [price])
         #expect(shop.sell(1).receipt?.lines.map(\.price) == [price])
         shop.restart()
         #expect(shop.stock().price == price)
-        #expect(shop.ask(.setOffer(edit), id: id) == answer)
+        #expect(shop.submit(.setOffer(edit), id: id) == answer)
         shop.madeCalls = []
         shop.reconnect()
         #expect(shop.core.status().edits == 0)
@@ -305,7 +305,7 @@ struct MirrorTests {
         func edit(_ price: Money) -> SetOffer {
             SetOffer(sku: Shop.tea, location: Shop.location, price: price, fields: .price)
         }
-        shop.ask(.setOffer(edit(mine)))
+        shop.submit(.setOffer(edit(mine)))
         shop.cluster.apply(.setOffer(edit(theirs)))
         shop.reconnect()
         #expect(shop.stock().price == theirs)
@@ -324,7 +324,7 @@ struct MirrorTests {
             price: Money(amount: 1, currency: "EUR"),
             fields: .price
         )
-        #expect(shop.ask(.setOffer(edit)).receipt != nil)
-        #expect(shop.ask(.setOffer(edit)) == .unavailable(.tooManyEdits))
+        #expect(shop.submit(.setOffer(edit)).receipt != nil)
+        #expect(shop.submit(.setOffer(edit)) == .unavailable(.tooManyEdits))
     }
 }

@@ -20,12 +20,12 @@ struct OutboxTests {
         var shop = Shop(settings: settings)
         shop.cut()
         for _ in 0..<9 { shop.sell(1) }
-        shop.expectRest()
+        shop.expectIdle()
         shop.isConnected = true
         shop.handle([.connected(to: nil)])
         let register = shop.calls.removeFirst()
         shop.handle([.answered(call: register.id, shop.cluster.answer(register.payload))])
-        shop.expectRest()
+        shop.expectIdle()
         let sent = submissions(shop.calls)
         #expect(sent.map(\.firstSequence) == [1, 3, 5, 7])
         #expect(sent.map(\.facts.count) == [2, 2, 2, 2])
@@ -169,7 +169,7 @@ struct OutboxTests {
     }
 
     @Test("When there is nothing to tell, the ledger knows that, and until when")
-    func tellsHeads() {
+    func sendsHeartbeats() {
         var shop = Shop()
         shop.sell(1)
         let before = shop.cluster.agent(Shop.location)?.knownThrough

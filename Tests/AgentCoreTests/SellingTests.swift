@@ -159,12 +159,12 @@ struct SellingTests {
     }
 
     @Test("On a full disk nothing is sold and everything shown; with room it goes on by itself")
-    func waitsForRoom() throws {
+    func waitsForSpace() throws {
         var shop = Shop()
         shop.cut()
         var clock = shop.clock
         var core = try AgentCore(
-            rows: MortalRows(shop.core.rows),
+            rows: CrashingRows(shop.core.rows),
             codec: EntryFactCodec(),
             settings: shop.core.settings,
             seed: 7,

@@ -37,9 +37,14 @@ import Testing
         )
     }
 
-    private func refusal(asked: Quantity, available: Quantity) -> Refusal {
+    private func refusal(requested: Quantity, available: Quantity) -> Refusal {
         .insufficientStock([
-            Shortage(sku: Shop.cup, location: Shop.location, requested: asked, available: available)
+            Shortage(
+                sku: Shop.cup,
+                location: Shop.location,
+                requested: requested,
+                available: available
+            )
         ])
     }
 
@@ -63,7 +68,7 @@ import Testing
         atHeadOffice(loss)
         #expect(shop.level(Shop.cup).allotted == left && shop.cluster.conflicts.isEmpty)
         let sale = shop.sell(5, Shop.cup)
-        #expect(sale.refusal == refusal(asked: 5, available: left))
+        #expect(sale.refusal == refusal(requested: 5, available: left))
         shop.expectAgreement()
     }
 
@@ -73,7 +78,7 @@ import Testing
         let grant = try #require(shop.calls.last)
         shop.cut()
         _ = shop.cluster.answer(grant.payload)
-        shop.ask(.sell(Sell(lines: Self.cups(10)))) { $0.isInHand = true }
+        shop.submit(.sell(Sell(lines: Self.cups(10)))) { $0.isInHand = true }
         shop.reconnect()
         #expect(shop.level(Shop.cup).onHand == 8 && shop.level(Shop.cup).allotted == 8)
         #expect(shop.cluster.conflicts.isEmpty && shop.core.counts.conflicts == 0)
@@ -97,12 +102,12 @@ import Testing
         atHeadOffice(Self.count(0, book: 10))
         atHeadOffice(.upsertItem(UpsertItem(sku: Shop.cup, title: "Cup", state: .archived)))
         let (sale, receipt) = (
-            shop.sell(1, Shop.cup), shop.ask(.receive(Receive(lines: Self.cups(1))))
+            shop.sell(1, Shop.cup), shop.submit(.receive(Receive(lines: Self.cups(1))))
         )
         #expect(
             sale.refusal == .itemArchived(Shop.cup) && receipt.refusal == .itemArchived(Shop.cup)
         )
-        let inHand = shop.ask(.sell(Sell(lines: Self.cups(1)))) { $0.isInHand = true }
+        let inHand = shop.submit(.sell(Sell(lines: Self.cups(1)))) { $0.isInHand = true }
         #expect(inHand.receipt?.lines.map(\.overdrawn) == [1])
     }
 
@@ -121,7 +126,7 @@ import Testing
         )
         shop.handle([.described(place)])
         let (sale, receipt) = (
-            shop.sell(10, Shop.cup), shop.ask(.receive(Receive(lines: Self.cups(1))))
+            shop.sell(10, Shop.cup), shop.submit(.receive(Receive(lines: Self.cups(1))))
         )
         #expect(sale.refusal == (state == .closed ? .locationClosed(Shop.location) : nil))
         #expect(receipt.refusal == .locationClosed(Shop.location))
@@ -142,11 +147,13 @@ import Testing
             )
         )
         if !isConnected { shop.cut() }
-        let all = shop.ask(.shipTransfer(ShipTransfer(transfer: Self.transfer)))
-        #expect(all.refusal == refusal(asked: 40, available: 10))
-        let part = shop.ask(.shipTransfer(ShipTransfer(transfer: Self.transfer, lines: lines(10))))
+        let all = shop.submit(.shipTransfer(ShipTransfer(transfer: Self.transfer)))
+        #expect(all.refusal == refusal(requested: 40, available: 10))
+        let part = shop.submit(
+            .shipTransfer(ShipTransfer(transfer: Self.transfer, lines: lines(10)))
+        )
         #expect(part.receipt?.lines.map(\.onHand) == [0])
-        let rest = shop.ask(.shipTransfer(ShipTransfer(transfer: Self.transfer))) {
+        let rest = shop.submit(.shipTransfer(ShipTransfer(transfer: Self.transfer))) {
             $0.isInHand = true
         }
         #expect(rest.receipt?.lines.map(\.onHand) == [-30])
@@ -166,7 +173,7 @@ import Testing
             )
         )
         shop.cut()
-        shop.ask(.fulfill(Fulfill(reservation: id)))
+        shop.submit(.fulfill(Fulfill(reservation: id)))
         let stock = shop.stock(Shop.cup)
         #expect((stock.onHand, stock.reserved, stock.usableAllotment) == (8, 0, 8))
     }
@@ -193,20 +200,20 @@ import Testing
             )
         )
         if isSoldAtNode { atHeadOffice(.sell(Sell(lines: Self.cups(2)))) }
-        shop.ask(Self.count(8, book: 10)) { $0.countStep = .part }
+        shop.submit(Self.count(8, book: 10)) { $0.countStep = .part }
         shop.sell(1, Shop.cup)
-        shop.ask(Self.count(8, book: 10)) { $0.countStep = .book }
+        shop.submit(Self.count(8, book: 10)) { $0.countStep = .book }
         shop.reconnect()
         #expect(shop.level(Shop.cup).onHand == (isSoldAtNode ? 5 : 7))
         #expect(shop.cluster.conflicts.map(\.quantity) == (isSoldAtNode ? [2] : []))
     }
 
     @Test mutating func `a loss that both head office and the till have counted is booked once`() {
-        shop.ask(Self.count(8, book: 10)) { $0.countStep = .part }
+        shop.submit(Self.count(8, book: 10)) { $0.countStep = .part }
         atHeadOffice(Self.count(8, book: 10))
-        let stale = shop.ask(Self.count(8, book: 10)) { $0.countStep = .book }
+        let stale = shop.submit(Self.count(8, book: 10)) { $0.countStep = .book }
         #expect(stale.refusal?.reason == .countOutdated)
-        let fresh = shop.ask(Self.count(8, book: 8)) { $0.countStep = .book }
+        let fresh = shop.submit(Self.count(8, book: 8)) { $0.countStep = .book }
         #expect(fresh.receipt != nil && shop.level(Shop.cup).onHand == 8)
     }
 
@@ -216,13 +223,13 @@ import Testing
         damaged: Quantity,
         inParts: Bool
     ) {
-        shop.ask(.markUnavailable(MarkUnavailable(lines: Self.cups(1), reason: Self.reason)))
+        shop.submit(.markUnavailable(MarkUnavailable(lines: Self.cups(1), reason: Self.reason)))
         let count = Self.count(9 + damaged, book: 10)
-        shop.ask(count) {
+        shop.submit(count) {
             $0.damaged = [ItemLine(sku: Shop.cup, quantity: damaged)]
             $0.countStep = inParts ? .part : nil
         }
-        if inParts { shop.ask(count) { $0.countStep = .book } }
+        if inParts { shop.submit(count) { $0.countStep = .book } }
         #expect(
             shop.level(Shop.cup).onHand == 9 + damaged
                 && shop.level(Shop.cup).unavailable == damaged

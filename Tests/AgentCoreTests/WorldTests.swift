@@ -23,7 +23,7 @@ struct WorldTests {
         plan.hasFullDisks = true
         var world = World(seed: seed, plan: plan)
         await finish(&world)
-        #expect(world.devices.contains { $0.refusedForRoom > 0 })
+        #expect(world.devices.contains { $0.refusedForSpace > 0 })
         world.expectAgreement()
         world.expectNothingOversold()
     }
@@ -60,10 +60,10 @@ struct WorldTests {
     @Test("Clones and old copies are found out at the first difference", arguments: seeds)
     func copies(seed: UInt64) async {
         var plan = World.Plan()
-        plan.hasCopies = true
+        plan.hasClones = true
         var world = World(seed: seed, plan: plan)
         await finish(&world)
-        world.expectCopiesFoundOut()
+        world.expectClonesDetected()
         world.expectNothingOversold()
     }
 
@@ -95,7 +95,7 @@ extension World {
         for fault in device.faults { Issue.record("\(fault)") }
         #expect(device.core.head.frozen == nil)
         #expect(device.core.head.outboxDepth == 0)
-        #expect(device.errands.isEmpty, "every till is answered")
+        #expect(device.operations.isEmpty, "every till is answered")
         guard let agent = cluster.agent(device.location) else {
             Issue.record("not registered")
             return
@@ -103,7 +103,7 @@ extension World {
         #expect(agent.lastSequence == device.core.head.sequence)
         #expect(agent.factCount == device.core.head.sequence)
         #expect(agent.lastHash == device.core.head.hash)
-        expectTold(&device)
+        expectReported(&device)
         for sku in Self.skus {
             let level = cluster.level(sku, device.location)
             guard let stock = stock(&device, sku) else {
@@ -112,12 +112,12 @@ extension World {
             }
             #expect(stock.onHand == level.onHand)
             #expect(stock.unavailable == level.unavailable)
-            expectRights(stock, sku, device)
+            expectAllotments(stock, sku, device)
         }
     }
 
     private func stock(_ device: inout Device, _ sku: SKU) -> AgentStock? {
-        do throws(MortalRows.Death) {
+        do throws(CrashingRows.Death) {
             return try device.core.stock(sku)
         } catch {
             return nil
@@ -125,7 +125,7 @@ extension World {
     }
 
     /// The agent never has more rights than the ledger knows of.
-    private func expectRights(_ stock: AgentStock, _ sku: SKU, _ device: Device) {
+    private func expectAllotments(_ stock: AgentStock, _ sku: SKU, _ device: Device) {
         let allotment = cluster.allotment(sku, device.location)
         let open = allotment.map { $0.epoch == device.core.head.epoch ? $0.open : 0 } ?? 0
         #expect(stock.usableAllotment <= max(0, open))
@@ -133,7 +133,7 @@ extension World {
     }
 
     /// What tills were told to be done is in the journal, each once.
-    private func expectTold(_ device: inout Device) {
+    private func expectReported(_ device: inout Device) {
         var marks: Set<UInt64> = []
         for row in cluster.state.journal {
             guard case .fact(let trace, actor: _, outcome: _) = row.cause,
@@ -144,7 +144,7 @@ extension World {
         }
         #expect(marks.count == Int(device.core.head.sequence))
         var sequences: Set<UInt64> = []
-        for (id, answer) in device.told {
+        for (id, answer) in device.reported {
             guard case .done(let receipt) = answer, receipt.sequence > 0 else { continue }
             let isNew = sequences.insert(receipt.sequence).inserted
             #expect(isNew, "\(id) shares its fact with another request")
@@ -163,7 +163,7 @@ extension World {
     }
 
     /// No two devices go on with one chain as if nothing had been.
-    mutating func expectCopiesFoundOut() {
+    mutating func expectClonesDetected() {
         for violation in LedgerAudit.check(cluster.state) { Issue.record("\(violation)") }
         for shop in Self.shops {
             let same = devices.filter { $0.location == shop }

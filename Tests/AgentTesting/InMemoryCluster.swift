@@ -2,8 +2,7 @@ package import AgentCore
 import Doubles
 package import Ledger
 
-/// A ledger behind the calls and the feed of agents: the rules themselves, and pages and rows from its
-/// state.
+/// Serves agents' calls and feeds from an in-memory ledger that runs the real rules.
 package struct InMemoryCluster: Sendable {
     package private(set) var state = InMemoryLedgerState()
     private var time: UInt64 = 1_000_000_000
@@ -79,12 +78,12 @@ package struct InMemoryCluster: Sendable {
         for row in state.journal.reversed() {
             guard row.position > after else { break }
             guard row.position <= through else { continue }
-            let told = FeedRow(row, at: location) { key in
+            let reported = FeedRow(row, at: location) { key in
                 guard let item = state.item(key.item), let place = state.location(key.location)
                 else { return nil }
                 return (item.sku, place.id)
             }
-            if let told { rows.append(told) }
+            if let reported { rows.append(reported) }
         }
         return rows.reversed()
     }

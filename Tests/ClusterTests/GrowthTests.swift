@@ -169,8 +169,8 @@ extension Cluster {
             guard let answer, answer.status == 200, answer.headers["estoque-role"] == role else {
                 return false
             }
-            let age = try #require(answer.headers["estoque-staleness-ms"].flatMap { Int($0) })
-            #expect((0...1_000).contains(age))
+            let staleness = try #require(answer.headers["estoque-staleness-ms"].flatMap { Int($0) })
+            #expect((0...1_000).contains(staleness))
             #expect(answer.headers["estoque-node"] == node.name)
             return answer.text.contains("sku-1")
         }

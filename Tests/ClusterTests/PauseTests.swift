@@ -44,15 +44,15 @@ extension ClusterTests {
                     for node in cluster.nodes {
                         try await journal.waitForAnswers(50)
                         let process = try cluster.process(node)
-                        let toldAt = ContinuousClock.now
+                        let reportedAt = ContinuousClock.now
                         process.send(SIGTERM)
                         try await journal.noteFirstAnswer(
-                            after: toldAt,
+                            after: reportedAt,
                             "\(node.name) told to stop"
                         )
                         #expect(try await process.end() == .exited(0))
                         print(
-                            "\(node.name) ended \(ContinuousClock.now - toldAt) after it was told"
+                            "\(node.name) ended \(ContinuousClock.now - reportedAt) after it was told"
                         )
                         try cluster.start(node)
                         try await cluster.waitUntilCaughtUp(node)

@@ -110,8 +110,8 @@ extension ClusterTests {
                 let places = try file("places.csv", "id,name\ns,Shop\n")
                 let stock = try file("stock.csv", "sku,location,receive\na,s,5\nb,s,7\n")
                 for (kind, path) in [("items", items), ("locations", places), ("stock", stock)] {
-                    let told = try await estoque(cluster, "import \(kind) \(path)")
-                    let lines = try #require(told["lines"] as? [String: Any])
+                    let reported = try await estoque(cluster, "import \(kind) \(path)")
+                    let lines = try #require(reported["lines"] as? [String: Any])
                     #expect(lines["refused"] as? Int == 0)
                 }
                 let again = try await estoque(cluster, "import stock \(stock)")
@@ -133,12 +133,12 @@ extension ClusterTests {
                         .replacingOccurrences(of: "\nb,s,,7,", with: "\nb,s,7,7,")
                 )
                 _ = try await estoque(cluster, "stock sell b@s=1")
-                let told = try await estoque(
+                let reported = try await estoque(
                     cluster,
                     "import stock \(counted)",
                     expecting: .exited(1)
                 )
-                let lines = try #require(told["lines"] as? [String: Any])
+                let lines = try #require(reported["lines"] as? [String: Any])
                 #expect(lines["imported"] as? Int == 1)
                 #expect(
                     (lines["refusedByReason"] as? [String: Any])?["COUNT_OUTDATED"] as? Int == 1

@@ -94,11 +94,11 @@ extension ClusterTests {
                 try await agent.wait("the agent notices") { $0.state == "CUT_OFF" }
                 let open = try #require(await agent.stock(sku)).allotted
                 try #require(open > 2)
-                var told: [String: Data] = [:]
+                var reported: [String: Data] = [:]
                 for number in 1..<open {
                     let answer = try await agent.sell(1, of: sku, key: "cut-\(number)")
                     #expect(answer.status == 200, "\(answer.text)")
-                    told["cut-\(number)"] = answer.body
+                    reported["cut-\(number)"] = answer.body
                 }
                 let refused = try await agent.sell(2, of: sku, key: "beyond")
                 #expect(refused.status == 409)
@@ -110,9 +110,9 @@ extension ClusterTests {
                 agent.kill()
                 try await agent.start()
                 try await agent.wait("nothing is forgotten") {
-                    $0.outboxDepth >= told.count && $0.state == "CUT_OFF"
+                    $0.outboxDepth >= reported.count && $0.state == "CUT_OFF"
                 }
-                for (key, body) in told {
+                for (key, body) in reported {
                     #expect(try await agent.sell(1, of: sku, key: key).body == body)
                 }
                 #expect(try await agent.sell(1, of: sku, key: "last").status == 200)
@@ -128,7 +128,7 @@ extension ClusterTests {
                     try await cluster.waitUntilServing(node)
                     #expect(try await Self.onHand(cluster, node) == left)
                 }
-                for (key, body) in told {
+                for (key, body) in reported {
                     #expect(try await agent.sell(1, of: sku, key: key).body == body)
                 }
                 // Lists are of what is on the disk, which is a moment older.
@@ -154,7 +154,7 @@ extension ClusterTests {
                     let answer = try await agent.sell(1, of: Self.sku, key: "lost-\(number)")
                     #expect(answer.status == 200)
                 }
-                let untold = try #require(await agent.status()).outboxDepth
+                let unreported = try #require(await agent.status()).outboxDepth
                 agent.kill()
                 for node in cluster.nodes { try cluster.start(node) }
                 for node in cluster.nodes { try await cluster.waitUntilServing(node) }
@@ -181,13 +181,13 @@ extension ClusterTests {
                         in: cluster.directory
                     )
                     #expect(salvaged.ending == .exited(0), "\(salvaged.output)")
-                    #expect(salvaged.output.contains("\"told\":\(untold)"))
+                    #expect(salvaged.output.contains("\"told\":\(unreported)"))
                 }
                 let report = try await eventually("it is put aside", within: .seconds(30)) {
                     let rows = try await client.stores(at: location).value.rows
-                    return rows.first { $0.quarantined >= untold }
+                    return rows.first { $0.quarantined >= unreported }
                 }
-                #expect(report.quarantined == untold)
+                #expect(report.quarantined == unreported)
                 #expect(report.agent.state == .active)
                 #expect(try await Self.onHand(cluster, cluster.nodes[0]) == Self.stock)
             }

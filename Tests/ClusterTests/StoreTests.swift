@@ -97,7 +97,7 @@ extension ClusterTests {
                 let rights = try #require(recalled["allotments"] as? [[String: Any]])
                 #expect(rights.map { $0["recalled"] as? Int } == [2])
                 try await revoke(run, after: recalled)
-                try await putRight(run, try await submitAgain(client))
+                try await corrected(run, try await submitAgain(client))
                 let verified = try await run("cluster verify")
                 #expect(verified["isWell"] as? Bool == true)
                 await client.close()
@@ -144,7 +144,7 @@ extension ClusterTests {
             return try await submit(client, epoch: 3)
         }
 
-        private func putRight(_ run: Run, _ position: Position) async throws {
+        private func corrected(_ run: Run, _ position: Position) async throws {
             let since = "--min-position \(position.rawValue)"
             let listed = try await run("store list \(since)", .exited(0))
             let store = try #require((listed["stores"] as? [[String: Any]])?.first)

@@ -25,7 +25,7 @@ import Testing
         var play = Play()
         play.call(.receive(5), 100...110)
         let sale = play.request(.sell(3))
-        play.tell(sale, .unknown, 120...130)
+        play.respond(sale, .unknown, 120...130)
         play.read(Play.sku, .linearizable, 140...150)
         var late = play
         play.read(Play.sku, .linearizable, 200...210)
@@ -47,8 +47,8 @@ import Testing
     @Test func `a stale read may show the past`() {
         var play = Play()
         play.call(.receive(5), 100...110)
-        play.read(Play.sku, .stale, 300...310, age: 250)
-        play.read(Play.sku, .stale, 300...310, age: nil)
+        play.read(Play.sku, .stale, 300...310, staleness: 250)
+        play.read(Play.sku, .stale, 300...310, staleness: nil)
         play.call(.sell(2), 200...210)
         #expect(play.history.check() == [])
     }
@@ -132,7 +132,7 @@ import Testing
 
     @Test func `a stale read that is older than it claims`() {
         var play = Play()
-        play.read(Play.sku, .stale, 300...310, age: 150)
+        play.read(Play.sku, .stale, 300...310, staleness: 150)
         play.call(.receive(5), 100...110)
         #expect(faults(play).isSuperset(of: [.notLinearizable, .staleness]))
     }
@@ -140,7 +140,7 @@ import Testing
     @Test func `what got no answer took effect twice`() {
         var play = Play()
         play.call(.receive(5), 100...110)
-        play.tell(play.request(.sell(2)), .unknown, 120...130)
+        play.respond(play.request(.sell(2)), .unknown, 120...130)
         play.read(Play.sku, .linearizable, 140...150) {
             $0.value = .level(StockLevel(onHand: 1, version: 3))
         }
@@ -159,7 +159,7 @@ import Testing
         var lying = Play()
         lying.call(.receive(5), 100...110)
         let refused = lying.request(.sell(2))
-        lying.tell(refused, .notApplied, 120...130)
+        lying.respond(refused, .notApplied, 120...130)
         lying.read(Play.sku, .linearizable, 140...150) {
             $0.value = .level(StockLevel(onHand: 3, version: 2))
         }
@@ -264,7 +264,7 @@ import Testing
         play.call(.reserve("a", 5), 120...130)
         let subject = ReadSubject.reservation(ReservationID(unchecked: "a"))
         play.read(subject, .linearizable, 140...150) {
-            $0 = ReadReport(value: .reservation(nil), position: nil, claimedAge: nil)
+            $0 = ReadReport(value: .reservation(nil), position: nil, claimedStaleness: nil)
         }
         #expect(faults(play) == [.notLinearizable])
     }
@@ -274,12 +274,12 @@ import Testing
         let request = play.request(.receive(5))
         let other = Request(id: request.id, actor: request.actor, command: .receive(6))
         let owner = play.call(request, 100...110)
-        play.tell(other, .unknown, 100...110)
+        play.respond(other, .unknown, 100...110)
         var again = owner
         again.position = Position(owner.position.rawValue + 1)
         again.logTime = LogTime(microseconds: owner.logTime.microseconds + 1)
         again.outcome = .refused(.idempotencyKeyReused(request.id))
-        play.tell(request, .answered(again), 120...130)
+        play.respond(request, .answered(again), 120...130)
         #expect(faults(play) == [.notLinearizable])
     }
 

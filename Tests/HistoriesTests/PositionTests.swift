@@ -55,21 +55,21 @@ import Testing
     }
 
     @Test(arguments: [(9, false), (10, true), (11, true)])
-    func `a claimed age covers all that was acknowledged before`(age: UInt64, isFine: Bool) {
+    func `a claimed age covers all that was acknowledged before`(staleness: UInt64, isFine: Bool) {
         var play = Play()
-        play.read(Play.sku, .stale, 120...130, age: age)
+        play.read(Play.sku, .stale, 120...130, staleness: staleness)
         // Acknowledged at 110: a state that is complete as of 110 need not have it.
         play.call(.receive(5), 100...110)
         #expect(play.history.check().isEmpty == isFine)
         var unknown = Play()
-        unknown.read(Play.sku, .stale, 120...130, age: nil)
+        unknown.read(Play.sku, .stale, 120...130, staleness: nil)
         unknown.call(.receive(5), 100...110)
         #expect(unknown.history.check() == [])
     }
 
     @Test func `clocks that may run slow stretch a claim`() {
         var play = Play()
-        play.read(Play.sku, .stale, 2_000_100...2_000_110, age: 1_000_000)
+        play.read(Play.sku, .stale, 2_000_100...2_000_110, staleness: 1_000_000)
         play.call(.receive(5, Play.other), 1_000_000...1_000_050)
         #expect(play.history.check().map(\.kind) == [.staleness])
         var options = HistoryOptions()
@@ -80,9 +80,9 @@ import Testing
     @Test func `a clock that runs a tenth slow shows nine tenths of an age`() {
         var options = HistoryOptions()
         options.clockRateErrorPPM = 100_000
-        for (age, isFine) in [(899, false), (900, true)] as [(UInt64, Bool)] {
+        for (staleness, isFine) in [(899, false), (900, true)] as [(UInt64, Bool)] {
             var play = Play()
-            play.read(Play.sku, .stale, 1_002...1_010, age: age)
+            play.read(Play.sku, .stale, 1_002...1_010, staleness: staleness)
             play.call(.receive(5, Play.other), 1...2)
             #expect(play.history.check(options).contains { $0.kind == .staleness } != isFine)
         }
@@ -90,11 +90,11 @@ import Testing
 
     @Test func `a bounded read is as young as it was asked to be, whatever it claims`() {
         var play = Play()
-        play.read(Play.sku, .bounded(maxAge: 5), 120...130, age: 40)
+        play.read(Play.sku, .bounded(maxStaleness: 5), 120...130, staleness: 40)
         play.call(.receive(5, Play.other), 100...110)
         #expect(play.history.check().map(\.kind) == [.staleness])
         var silent = Play()
-        silent.read(Play.sku, .bounded(maxAge: 5), 120...130, age: nil)
+        silent.read(Play.sku, .bounded(maxStaleness: 5), 120...130, staleness: nil)
         #expect(silent.history.check().map(\.kind) == [.staleness])
     }
 

@@ -8,8 +8,8 @@ import Testing
 @Suite struct RandomHistoryTests {
     /// `HISTORIES_TESTS_SEEDS` asks for more, by hand.
     private static var seeds: Range<UInt64> {
-        let asked = ProcessInfo.processInfo.environment["HISTORIES_TESTS_SEEDS"]
-        return 0..<(asked.flatMap { UInt64($0) } ?? 1_000)
+        let requested = ProcessInfo.processInfo.environment["HISTORIES_TESTS_SEEDS"]
+        return 0..<(requested.flatMap { UInt64($0) } ?? 1_000)
     }
 
     /// Histories in which holds last as long as two or three operations.
@@ -42,7 +42,7 @@ import Testing
         var options = HistoryOptions()
         (options.pacesExpiry, options.searchStepsMax) = (true, 20_000)
         for seed in Self.seeds.prefix(Self.seeds.count / 10) {
-            shape.crowd = seed.isMultiple(of: 2) ? 30 : 90
+            shape.burst = seed.isMultiple(of: 2) ? 30 : 90
             shape.lost = seed.isMultiple(of: 3) ? 5 : 0
             let faults = RandomPlay.history(shape, seed: seed).check(options)
             // Holds that nobody was told of may leave too many orders to try, but never a wrong verdict.
@@ -94,8 +94,8 @@ import Testing
         shape.reach = 800
         for seed in Self.seeds {
             let history = Mutation.spoil(RandomPlay.history(shape, seed: seed), seed: ~seed)
-            let evidence = Evidence(history, clockRateErrorPPM: 0)
-            let problem = SearchProblem(evidence, HistoryOptions())
+            let indexed = IndexedHistory(history, clockRateErrorPPM: 0)
+            let problem = SearchProblem(indexed, HistoryOptions())
             let verdicts = [true, false].map { usesHints in
                 let search = LinearizabilitySearch(
                     problem,

@@ -13,7 +13,7 @@ import Testing
         )
         #expect(history.calls.first?.outcome == .unknown)
         #expect(history.calls.first?.returnedAt == nil)
-        let report = ReadReport(value: .location(nil), position: Position(3), claimedAge: nil)
+        let report = ReadReport(value: .location(nil), position: Position(3), claimedStaleness: nil)
         history.complete(call, .read(report), at: HistoryInstant(nanoseconds: 9))
         #expect(history.calls.map(\.outcome) == [.read(report)])
         #expect(history.calls.first?.returnedAt == HistoryInstant(nanoseconds: 9))

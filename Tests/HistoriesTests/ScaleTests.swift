@@ -30,7 +30,7 @@ import Testing
         let report = ReadReport(
             value: .level(StockLevel(onHand: 1, version: 1)),
             position: Position(20_000),
-            claimedAge: nil
+            claimedStaleness: nil
         )
         history.complete(call, .read(report), at: HistoryInstant(nanoseconds: 2_000_001))
         var options = HistoryOptions()

@@ -47,12 +47,12 @@ import Testing
         var play = Play()
         play.call(.receive(5), 100...110)
         let skus = [Play.sku, SKU(unchecked: "unknown")]
-        for told in [nil, 0] as [UInt64?] {
+        for observed in [nil, 0] as [UInt64?] {
             play.read(.availability(skus, at: nil), .stale, 120...130) {
                 guard case .availability(var reports) = $0.value else { return }
-                if told == nil { reports[0].version = nil }
-                reports[1].version = told
-                reports[1].price = told.map { Int64($0) }
+                if observed == nil { reports[0].version = nil }
+                reports[1].version = observed
+                reports[1].price = observed.map { Int64($0) }
                 $0.value = .availability(reports)
             }
         }
@@ -73,8 +73,8 @@ import Testing
         // Both orders explain the answers, but only one of them agrees with the positions.
         let before = play.apply(first)
         let after = play.apply(second)
-        play.tell(first, .answered(before.moved(to: after)), 120...130)
-        play.tell(second, .answered(after.moved(to: before)), 120...130)
+        play.respond(first, .answered(before.moved(to: after)), 120...130)
+        play.respond(second, .answered(after.moved(to: before)), 120...130)
         #expect(kinds(play) == [.witnessDiffers])
     }
 

@@ -167,7 +167,7 @@ private func install(
     }
 }
 
-/// Notes what it is asked, in order with what the writer reports, and fails as told.
+/// Records its calls in order with the writer's reports, and fails on demand.
 private final class RecordedInstallHook: SnapshotInstallHook {
     struct State: Sendable {
         var calls: [String] = []

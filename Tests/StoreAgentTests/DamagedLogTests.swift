@@ -54,16 +54,16 @@ struct DamagedLogTests {
     }
 
     /// What a killed agent leaves that has written six facts, each by itself.
-    private func lives() throws -> (folder: Folder, told: [OutboxRow]) {
+    private func lives() throws -> (folder: Folder, reported: [OutboxRow]) {
         let folder = Folder()
         let rows = try RowsTests.open(folder)
-        let told = try (0..<6).flatMap { _ in try add(1, to: rows) }
-        return withExtendedLifetime(rows) { (folder.afterDeath(), told) }
+        let reported = try (0..<6).flatMap { _ in try add(1, to: rows) }
+        return withExtendedLifetime(rows) { (folder.afterDeath(), reported) }
     }
 
     @Test("With a flipped bit it has all that tills were told, or it refuses")
     func refusesOrKeeps() throws {
-        let (folder, told) = try lives()
+        let (folder, reported) = try lives()
         let log = Folder.read(folder.file(Self.name))
         #expect(log.count > 4_096 * 12)
         var random = SplitMix(seed: 3)
@@ -82,7 +82,7 @@ struct DamagedLogTests {
             Folder.write(damaged, to: copy.file(Self.name))
             do {
                 let kept = try RowsTests.open(copy).facts(after: 0, limit: 100)
-                #expect(kept == told, "after a bit flipped at \(place)")
+                #expect(kept == reported, "after a bit flipped at \(place)")
             } catch let error as DatabaseError {
                 #expect(error.code == .corrupt, "\(error)")
                 refused += 1
@@ -93,18 +93,18 @@ struct DamagedLogTests {
 
     @Test("A last transaction that is torn, and was never told of, is no damage")
     func takesTornTails() throws {
-        let (folder, told) = try lives()
+        let (folder, reported) = try lives()
         for copy in try tear(1, in: folder) {
-            #expect(try RowsTests.open(copy).facts(after: 0, limit: 100) == told)
+            #expect(try RowsTests.open(copy).facts(after: 0, limit: 100) == reported)
         }
     }
 
     @Test("Nor is a second one, over the frames of a longer first")
     func takesTornTailsTwice() throws {
-        let (folder, told) = try lives()
+        let (folder, reported) = try lives()
         for first in try tear(200, in: folder) {
             for second in try tear(1, in: first) {
-                #expect(try RowsTests.open(second).facts(after: 0, limit: 300) == told)
+                #expect(try RowsTests.open(second).facts(after: 0, limit: 300) == reported)
             }
         }
     }

@@ -15,18 +15,18 @@ struct FullDiskTests {
 
     /// Sells one by one until there is no room; what the write-ahead log has room for is still sold.
     private func sellOut(_ service: Service, _ name: String) async throws -> [String: TillAnswer] {
-        var told: [String: TillAnswer] = [:]
+        var reported: [String: TillAnswer] = [:]
         for number in 0..<5_000 {
             let id = "\(name)-\(number)"
             let answer = try await service.sell(1, id)
             if case .unavailable(let trouble) = answer {
                 guard case .diskFull = trouble else { break }
-                return told
+                return reported
             }
-            told[id] = answer
+            reported[id] = answer
         }
         Issue.record("the disk never filled")
-        return told
+        return reported
     }
 
     @Test("It refuses and shows, starts, and sells again when there is room; nothing told is lost")
@@ -34,26 +34,26 @@ struct FullDiskTests {
         let disk = try SmallDisk(bytes: 8 << 20)
         let file = disk.path + "/agent.sqlite"
         let cluster = TestClusterConnection()
-        var told: [String: TillAnswer] = [:]
+        var reported: [String: TillAnswer] = [:]
         try await Service.run(file, cluster) { service in
             try await eventually("ready") { try await service.isReady() }
             try disk.fill()
-            told = try await sellOut(service, "first")
+            reported = try await sellOut(service, "first")
             let status = try await service.status()
             #expect(status.trouble == .diskFull(disk.path))
             #expect(try await service.stock(TestClusterConnection.tea) != nil)
-            for (id, answer) in told { #expect(try await service.sell(1, id) == answer) }
+            for (id, answer) in reported { #expect(try await service.sell(1, id) == answer) }
         }
         try await Service.run(file, cluster) { service in
             #expect(try await service.stock(TestClusterConnection.tea) != nil)
-            for (id, answer) in told { #expect(try await service.sell(1, id) == answer) }
-            told.merge(try await sellOut(service, "second")) { first, _ in first }
+            for (id, answer) in reported { #expect(try await service.sell(1, id) == answer) }
+            reported.merge(try await sellOut(service, "second")) { first, _ in first }
             try disk.free()
             try await eventually("it sells again") {
                 guard case .done = try await service.sell(1, "last") else { return false }
                 return true
             }
-            let done = told.values.count { if case .done = $0 { true } else { false } } + 1
+            let done = reported.values.count { if case .done = $0 { true } else { false } } + 1
             try await eventually("all of it is told, once") {
                 guard await cluster.factCount >= UInt64(done) else { return false }
                 return try await service.status().head.outboxDepth == 0

@@ -10,7 +10,7 @@ import Testing
         var known = KnownCluster()
         let stream = known.newStream()
         known.noteReceived(on: stream)
-        known.learn(old, askedAt: known.doubts)
+        known.learn(old, requestedAt: known.doubts)
         return (known, stream)
     }
 
@@ -28,17 +28,17 @@ import Testing
     @Test func `is asked each time while no stream has reached a node`() {
         var known = KnownCluster()
         _ = known.newStream()
-        known.learn(old, askedAt: known.doubts)
+        known.learn(old, requestedAt: known.doubts)
         #expect(known.id == nil)
     }
 
     @Test func `is not learnt from an answer that a new stream has overtaken`() {
         var (known, stream) = following()
         known.doubt()
-        let asked = known.doubts
+        let requested = known.doubts
         known.ended(stream)
         known.noteReceived(on: known.newStream())
-        known.learn(old, askedAt: asked)
+        known.learn(old, requestedAt: requested)
         #expect(known.id == nil)
     }
 }

@@ -37,7 +37,7 @@ extension AgentService<EntryFactCodec> {
 
     /// Whether it has rights to sell.
     func isReady() async throws -> Bool {
-        try await stock(TestClusterConnection.tea)?.rights ?? 0 > 0
+        try await stock(TestClusterConnection.tea)?.usableAllotment ?? 0 > 0
     }
 
     func sell(_ quantity: Quantity, _ id: String) async throws -> TillAnswer {

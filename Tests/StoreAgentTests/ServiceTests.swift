@@ -65,10 +65,10 @@ struct ServiceTests {
         try await with(folder, cluster) { service in
             try await eventually("ready") { try await isReady(service) }
             try await eventually("it follows") { await cluster.openFeeds == 1 }
-            let first = await cluster.lastBell
+            let first = await cluster.lastWaiter
             await cluster.clog()
             _ = try await sell(1, "a", service)
-            try await eventually("it follows anew") { await cluster.lastBell > first }
+            try await eventually("it follows anew") { await cluster.lastWaiter > first }
             try await eventually("the first has ended") { await cluster.openFeeds == 1 }
         }
     }

@@ -14,8 +14,8 @@ actor TestClusterConnection: ClusterConnection {
     nonisolated let lastFailure: String? = nil
     private var cluster = InMemoryCluster()
     private var isReachable = true
-    private var bells: [Int: AsyncStream<Void>.Continuation] = [:]
-    private(set) var lastBell = 0
+    private var waiters: [Int: AsyncStream<Void>.Continuation] = [:]
+    private(set) var lastWaiter = 0
     private var failsNextCall = false
     private var areFeedsStuck = false
     private(set) var redials = 0
@@ -46,7 +46,7 @@ actor TestClusterConnection: ClusterConnection {
         defer { failsNextCall = false }
         guard isReachable, !failsNextCall else { return .failed }
         let answer = cluster.answer(call.payload)
-        for bell in bells.values { bell.yield() }
+        for waiter in waiters.values { waiter.yield() }
         return answer
     }
 
@@ -54,19 +54,19 @@ actor TestClusterConnection: ClusterConnection {
         after position: Position,
         onChanges: @escaping @Sendable ([FeedRow], Position) -> Bool
     ) async -> FeedLoss {
-        let (rings, bell) = AsyncStream<Void>.makeStream()
-        lastBell += 1
-        let number = lastBell
-        bells[number] = bell
-        defer { bells[number] = nil }
-        bell.yield()
-        var told = position
+        let (rings, waiter) = AsyncStream<Void>.makeStream()
+        lastWaiter += 1
+        let number = lastWaiter
+        waiters[number] = waiter
+        defer { waiters[number] = nil }
+        waiter.yield()
+        var reported = position
         for await _ in rings {
             guard isReachable else { return .broken }
             let end = cluster.state.header.position
-            guard told < end, !areFeedsStuck else { continue }
-            let rows = cluster.feed(of: Self.location, after: told, through: end)
-            told = end
+            guard reported < end, !areFeedsStuck else { continue }
+            let rows = cluster.feed(of: Self.location, after: reported, through: end)
+            reported = end
             guard onChanges(rows, end) else { return .broken }
         }
         return .broken
@@ -76,7 +76,7 @@ actor TestClusterConnection: ClusterConnection {
 
     func set(isReachable: Bool) {
         self.isReachable = isReachable
-        for bell in bells.values { bell.yield() }
+        for waiter in waiters.values { waiter.yield() }
     }
 
     /// As a line does that is full: no message of a feed gets through, nor the next answer.
@@ -85,11 +85,11 @@ actor TestClusterConnection: ClusterConnection {
         failsNextCall = true
     }
 
-    var openFeeds: Int { bells.count }
+    var openFeeds: Int { waiters.count }
 
     func apply(_ command: Command) -> Outcome {
         let outcome = cluster.apply(command)
-        for bell in bells.values { bell.yield() }
+        for waiter in waiters.values { waiter.yield() }
         return outcome
     }
 

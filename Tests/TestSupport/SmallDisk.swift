@@ -54,8 +54,8 @@ package final class SmallDisk: Sendable {
     package func fill(leaving left: Int) throws {
         var status = statvfs()
         guard statvfs(path, &status) == 0 else { throw Failure("statvfs \(path)") }
-        let room = Int(status.f_bavail) * Int(status.f_frsize) - left
-        try Data(count: max(0, room)).write(to: URL(filePath: ballast))
+        let freeBytes = Int(status.f_bavail) * Int(status.f_frsize) - left
+        try Data(count: max(0, freeBytes)).write(to: URL(filePath: ballast))
     }
 
     /// Gives the room back.

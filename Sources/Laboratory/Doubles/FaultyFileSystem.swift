@@ -37,7 +37,7 @@ package final class FaultyFileSystem: FileSystem {
             guard let node = disk.names[old] else {
                 throw FileSystemError(.rename, old, .notFound)
             }
-            guard disk.hasRoomForNames else { throw FileSystemError(.rename, old, .noSpace) }
+            guard disk.hasSpaceForNames else { throw FileSystemError(.rename, old, .noSpace) }
             try disk.drawPower(.rename, old)
             disk.setName(old, nil)
             disk.setName(new, node)
@@ -170,7 +170,7 @@ extension FaultyFileSystem {
     package func setCapacity(_ bytes: Int?) { disk.withLock { $0.capacityBytes = bytes } }
 
     /// From now on every rename finds the disk full.
-    package func refuseRenames() { disk.withLock { $0.hasRoomForNames = false } }
+    package func refuseRenames() { disk.withLock { $0.hasSpaceForNames = false } }
 
     /// Flips bits of one byte of a file, on the disk and in the cache.
     package func corrupt(_ path: String, at offset: Int, flipping bits: UInt8) {

@@ -1,9 +1,9 @@
 import NIOCore
 import NIOSSL
 
-/// Lets both TLS and plain text into a port: the first byte that a caller sends says which it is.
+/// Accepts both TLS and plain text on one port, by inspecting the first byte that the client sends.
 ///
-/// Until then nothing is sent; what the server writes meanwhile waits here.
+/// The server's writes are buffered until that byte has arrived.
 final class TLSDetectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer

@@ -1,3 +1,4 @@
+import Bytes
 import DequeModule
 package import Ledger
 package import Raft

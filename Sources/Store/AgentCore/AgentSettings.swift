@@ -74,7 +74,7 @@ package struct AgentSettings: Equatable, Sendable {
     package init() {}
 }
 
-/// Between how many units an agent keeps its rights to an item: enough for what is usually sold.
+/// The low and high watermarks between which an agent keeps an item's allotment, derived from recent sales.
 package struct AllotmentWatermarks: Equatable, Sendable {
     /// What is sold in so many hours is what is asked for when the rights run low.
     package var highHours: Quantity = 8

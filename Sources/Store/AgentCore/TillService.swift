@@ -1,8 +1,8 @@
 package import Ledger
 
-/// The agent as its edges see it: what tills ask, and what people look at.
+/// The interface through which the HTTP and gRPC servers reach a store's agent.
 ///
-/// Everything is answered by the one thread that owns the core; who asks may be on any.
+/// It may be called from any thread. The thread that owns the agent's core serves all calls.
 package protocol TillService: Sendable {
     var location: LocationID { get }
     /// How the agent behaves.
@@ -53,7 +53,7 @@ extension TillService {
     }
 }
 
-/// The agent has stopped and answers nothing any more.
+/// The error that calls get after the agent has stopped.
 package struct AgentStopped: Error, Equatable, Sendable {
     /// The only one of its kind.
     package init() {}

@@ -6,7 +6,7 @@ import Testing
 
 /// One machine with an agent: its rows outlive it, everything else dies with it.
 struct Device {
-    typealias Core = AgentCore<MortalRows, EntryFactCodec>
+    typealias Core = AgentCore<CrashingRows, EntryFactCodec>
 
     /// A message on its way, due at some step.
     struct Delivery {
@@ -14,10 +14,10 @@ struct Device {
         let input: AgentInput
     }
 
-    /// What a till wants, until it has an answer.
-    struct Errand {
+    /// A request that a till repeats until it has an answer.
+    struct TillOperation {
         let request: TillRequest
-        var isAsked = false
+        var isRequested = false
     }
 
     let location: LocationID
@@ -29,14 +29,14 @@ struct Device {
     var calls: [(due: Int, call: ClusterCall)] = []
     var deliveries: [Delivery] = []
     var feedAt: Position?
-    var errands: [UInt64: Errand] = [:]
+    var operations: [UInt64: TillOperation] = [:]
     var tickets: UInt64 = 0
     /// What each request was told, the first time.
-    var told: [RequestID: TillAnswer] = [:]
+    var reported: [RequestID: TillAnswer] = [:]
     var lastSale: TillReceipt?
     var deaths = 0
     /// Requests that were told that the disk is full.
-    var refusedForRoom = 0
+    var refusedForSpace = 0
     var faults: [String] = []
 
     init(
@@ -62,9 +62,9 @@ struct Device {
         _ seed: UInt64,
         _ clock: AgentClock
     ) -> Core {
-        do throws(MortalRows.Death) {
+        do throws(CrashingRows.Death) {
             return try Core(
-                rows: MortalRows(rows),
+                rows: CrashingRows(rows),
                 codec: EntryFactCodec(),
                 settings: settings,
                 takesOver: takesOver,
@@ -86,13 +86,13 @@ struct Device {
         calls = []
         deliveries = []
         feedAt = nil
-        for ticket in errands.keys { errands[ticket]?.isAsked = false }
+        for ticket in operations.keys { operations[ticket]?.isRequested = false }
     }
 
     /// Hands inputs to the core; when it dies of them, it is started again from what was committed.
     mutating func handle(_ inputs: [AgentInput], step: Int, _ random: inout SplitMix) {
         var effects: [AgentEffect] = []
-        do throws(MortalRows.Death) {
+        do throws(CrashingRows.Death) {
             try core.handle(inputs, at: clock, into: &effects)
         } catch {
             deaths += 1
@@ -105,21 +105,21 @@ struct Device {
     private mutating func take(_ effect: AgentEffect, _ step: Int, _ random: inout SplitMix) {
         switch effect {
         case .answer(let ticket, let answer):
-            guard let errand = errands[ticket] else { return }
+            guard let operation = operations[ticket] else { return }
             // Now and then a till misses its answer and asks again.
             guard !random.once(in: 12) else {
-                errands[ticket]?.isAsked = false
-                note(answer, to: errand.request)
+                operations[ticket]?.isRequested = false
+                note(answer, to: operation.request)
                 return
             }
-            if case .unavailable(.diskFull) = answer { refusedForRoom += 1 }
+            if case .unavailable(.diskFull) = answer { refusedForSpace += 1 }
             if case .unavailable = answer {
-                errands[ticket]?.isAsked = false
-                if isFrozen { errands[ticket] = nil }
+                operations[ticket]?.isRequested = false
+                if isFrozen { operations[ticket] = nil }
                 return
             }
-            note(answer, to: errand.request)
-            errands[ticket] = nil
+            note(answer, to: operation.request)
+            operations[ticket] = nil
         case .call(let call):
             let delay = Int.random(in: 0...3, using: &random)
             calls.append((due: step + delay, call: call))
@@ -131,10 +131,10 @@ struct Device {
     /// A request has one answer, however often it is asked.
     private mutating func note(_ answer: TillAnswer, to request: TillRequest) {
         if case .unavailable = answer { return }
-        if let before = told[request.id], before != answer {
+        if let before = reported[request.id], before != answer {
             faults.append("\(request.id) was told \(before), then \(answer)")
         }
-        told[request.id] = answer
+        reported[request.id] = answer
         if case .done(let receipt) = answer, receipt.sale != nil { lastSale = receipt }
     }
 }

@@ -129,7 +129,7 @@ struct Shop {
                 let call = calls.removeFirst()
                 handle([.answered(call: call.id, cluster.answer(call.payload))])
             } else if !feed() {
-                expectRest()
+                expectIdle()
                 return
             }
         }
@@ -137,7 +137,7 @@ struct Shop {
     }
 
     /// An agent that has nothing to do asks for no tick at once, again and again.
-    mutating func expectRest() {
+    mutating func expectIdle() {
         for _ in 0..<50 {
             guard let wake = wakeAt, wake <= clock.steady else { return }
             handle([.tick])
@@ -191,7 +191,7 @@ struct Shop {
 
     /// Asks, and lets everything through.
     @discardableResult
-    mutating func ask(
+    mutating func submit(
         _ command: Command,
         id: RequestID? = nil,
         prices: [ItemPrice] = [],
@@ -209,7 +209,10 @@ struct Shop {
 
     /// The same, with whatever else a till may say.
     @discardableResult
-    mutating func ask(_ command: Command, saying more: (inout TillRequest) -> Void) -> TillAnswer? {
+    mutating func submit(
+        _ command: Command,
+        saying more: (inout TillRequest) -> Void
+    ) -> TillAnswer? {
         var request = TillRequest(id: mint(), command: command)
         more(&request)
         tickets += 1
@@ -242,7 +245,7 @@ struct Shop {
         _ sku: SKU = Self.tea,
         id: RequestID? = nil
     ) -> TillAnswer? {
-        ask(.sell(Sell(lines: [Self.line(quantity, sku)])), id: id)
+        submit(.sell(Sell(lines: [Self.line(quantity, sku)])), id: id)
     }
 
     static func line(_ quantity: Quantity, _ sku: SKU = Self.tea) -> StockLine {

@@ -13,7 +13,7 @@ struct World {
         /// Goods vanish, break, or are shipped without being there.
         var hasLosses = false
         var hasRevocations = false
-        var hasCopies = false
+        var hasClones = false
         var hasBackups = false
         var hasFullDisks = false
     }
@@ -108,7 +108,7 @@ struct World {
         device.handle(inputs, step: step, &random)
         carry(&device)
         follow(&device)
-        ask(&device, index)
+        submit(&device, index)
         let due = device.deliveries.filter { $0.due <= step }
         device.deliveries.removeAll { $0.due <= step }
         if !due.isEmpty {
@@ -162,17 +162,21 @@ struct World {
     }
 
     /// Tills ask, and ask again until they are answered.
-    private mutating func ask(_ device: inout Device, _ index: Int) {
-        if !isHealing, random.once(in: 3), !device.isFrozen, device.errands.count < 6 {
+    private mutating func submit(_ device: inout Device, _ index: Int) {
+        if !isHealing, random.once(in: 3), !device.isFrozen, device.operations.count < 6 {
             requests += 1
             device.tickets += 1
-            device.errands[device.tickets] = Device.Errand(request: makeRequest(device, index))
+            device.operations[device.tickets] = Device.TillOperation(
+                request: makeRequest(device, index)
+            )
         }
         var inputs: [AgentInput] = []
-        for ticket in device.errands.keys.sorted() {
-            guard let errand = device.errands[ticket], !errand.isAsked else { continue }
-            device.errands[ticket]?.isAsked = true
-            inputs.append(.till(ticket: ticket, errand.request))
+        for ticket in device.operations.keys.sorted() {
+            guard let operation = device.operations[ticket], !operation.isRequested else {
+                continue
+            }
+            device.operations[ticket]?.isRequested = true
+            inputs.append(.till(ticket: ticket, operation.request))
         }
         if !inputs.isEmpty { device.handle(inputs, step: step, &random) }
     }
@@ -266,7 +270,7 @@ struct World {
             )
         case 8: cluster.apply(.upsertItem(UpsertItem(sku: sku, title: "New \(step)")))
         case 9 where plan.hasRevocations && random.once(in: 3): revoke(shop)
-        case 10 where plan.hasCopies && random.once(in: 3): copy()
+        case 10 where plan.hasClones && random.once(in: 3): copy()
         case 11 where plan.hasBackups:
             if let old = backup, random.once(in: 4), backups < 3 {
                 restore(old)
@@ -343,8 +347,8 @@ struct World {
         copies += 1
         if random.once(in: 2) {
             devices[index].start(from: old, &random)
-            devices[index].told = [:]
-            devices[index].errands = [:]
+            devices[index].reported = [:]
+            devices[index].operations = [:]
         } else {
             devices.append(
                 Device(
@@ -358,7 +362,7 @@ struct World {
     }
 }
 
-extension AgentCore where Rows == MortalRows {
+extension AgentCore where Rows == CrashingRows {
     /// It dies at the commit after so many.
     mutating func arm(lifetime: Int, _ isAfter: Bool) {
         rows.lifetime = lifetime

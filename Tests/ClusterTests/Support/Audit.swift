@@ -38,7 +38,7 @@ struct Audit {
     ) async throws {
         let audit = Audit(cluster: cluster, nodes: nodes, journal: journal)
         for node in nodes { try await cluster.waitUntilCaughtUp(node) }
-        try await audit.askAllAgain()
+        try await audit.resendAll()
         try await audit.readEverything()
         try await audit.checkDigests()
         audit.judge()
@@ -46,7 +46,7 @@ struct Audit {
 
     /// Asks again, with the same ids: first what got no answer, then what was answered, at another
     /// node, where it must get the same answer as a replay.
-    private func askAllAgain() async throws {
+    private func resendAll() async throws {
         let (unknown, answered) = requests()
         print("\(unknown.count + answered.count) requests, \(unknown.count) without an answer")
         try await ask(unknown)

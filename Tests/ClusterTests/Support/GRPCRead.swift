@@ -21,7 +21,7 @@ enum GRPCRead {
         } catch {
             // An answer, too; but errors carry no position.
             guard error.code == .notFound, let value = subject.nothing else { return nil }
-            return ReadReport(value: value, position: nil, claimedAge: nil)
+            return ReadReport(value: value, position: nil, claimedStaleness: nil)
         }
     }
 
@@ -75,11 +75,11 @@ extension ReadSubject {
 
 extension ReadReport {
     fileprivate init<Value>(_ result: ReadResult<Value>, _ value: (Value) -> ReadValue) {
-        let age = result.staleness?.components
+        let staleness = result.staleness?.components
         self.init(
             value: value(result.value),
             position: result.position,
-            claimedAge: age.map { seconds, attoseconds in
+            claimedStaleness: staleness.map { seconds, attoseconds in
                 UInt64(seconds) * 1_000_000_000 + UInt64(attoseconds / 1_000_000_000)
             }
         )
@@ -91,7 +91,7 @@ extension ReadConsistency {
         self =
             switch promise {
             case .stale: .stale
-            case .bounded(let age): .bounded(maxStaleness: .nanoseconds(Int64(age)))
+            case .bounded(let staleness): .bounded(maxStaleness: .nanoseconds(Int64(staleness)))
             case .session(let position): .session(minPosition: position)
             case .linearizable: .linearizable
             }
@@ -99,9 +99,9 @@ extension ReadConsistency {
 }
 
 extension AvailabilityReport {
-    fileprivate init(_ told: ItemAvailability) {
+    fileprivate init(_ reported: ItemAvailability) {
         let status: Status =
-            switch told.status {
+            switch reported.status {
             case .inStock: .inStock
             case .lowStock: .lowStock
             case .outOfStock: .outOfStock
@@ -109,11 +109,11 @@ extension AvailabilityReport {
             case .unknownItem: .unknownItem
             }
         self.init(
-            sku: told.sku,
+            sku: reported.sku,
             status: status,
-            available: told.available,
-            price: told.price,
-            version: told.version
+            available: reported.available,
+            price: reported.price,
+            version: reported.version
         )
     }
 }

@@ -18,13 +18,13 @@ enum HTTPRead {
             .map { "\($0.name)=\($0.value)" }.joined(separator: "&")
         guard let reply = await HTTPAnswer.get(path + "?" + query, port: node.httpPort),
             let position = reply.headers["estoque-position"].flatMap({ UInt64($0) }),
-            let age = reply.headers["estoque-staleness-ms"],
+            let staleness = reply.headers["estoque-staleness-ms"],
             let value = value(of: subject, reply)
         else { return nil }
         return ReadReport(
             value: value,
             position: Position(position),
-            claimedAge: UInt64(age).map { $0 * 1_000_000 }
+            claimedStaleness: UInt64(staleness).map { $0 * 1_000_000 }
         )
     }
 
@@ -46,8 +46,8 @@ enum HTTPRead {
     private static func parameters(_ promise: ReadPromise) -> [Parameter] {
         switch promise {
         case .stale: [("consistency", "stale")]
-        case .bounded(let age):
-            [("consistency", "bounded"), ("max_staleness", "\(age / 1_000_000)ms")]
+        case .bounded(let staleness):
+            [("consistency", "bounded"), ("max_staleness", "\(staleness / 1_000_000)ms")]
         case .session(let position):
             [("consistency", "session"), ("min_position", "\(position.rawValue)")]
         case .linearizable: [("consistency", "linearizable")]

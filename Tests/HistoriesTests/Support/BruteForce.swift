@@ -60,9 +60,9 @@ struct BruteForce {
         guard case .read(_, let promise) = call.operation, case .read(let report) = call.outcome
         else { return call.invokedAt }
         if case .linearizable = promise { return call.invokedAt }
-        guard let age = report.claimedAge else { return HistoryInstant(nanoseconds: 0) }
+        guard let staleness = report.claimedStaleness else { return HistoryInstant(nanoseconds: 0) }
         let begin = call.invokedAt.nanoseconds
-        return HistoryInstant(nanoseconds: begin < age ? 0 : begin - age)
+        return HistoryInstant(nanoseconds: begin < staleness ? 0 : begin - staleness)
     }
 
     /// The ledger after a call that did what its client was told; none if it can't have.
@@ -74,20 +74,22 @@ struct BruteForce {
         case (.read(let subject, _), .read(let report)):
             let found = state.value(of: subject)
             return plain(found) == plain(report.value) ? [state] : []
-        case (.command(let request), .answered(let told)):
+        case (.command(let request), .answered(let observed)):
             var state = state
             switch time {
             case .ignored:
-                state.header.logTime = LogTime(microseconds: told.logTime.microseconds - 1)
+                state.header.logTime = LogTime(microseconds: observed.logTime.microseconds - 1)
             case .rising:
-                guard told.replayed || state.header.logTime < told.logTime else { return [] }
+                guard observed.replayed || state.header.logTime < observed.logTime else {
+                    return []
+                }
             }
             var ledger = SequentialLedger(state)
             let answer = ledger.apply(
                 request,
-                at: told.replayed ? LogTime(microseconds: 0) : told.logTime
+                at: observed.replayed ? LogTime(microseconds: 0) : observed.logTime
             )
-            return plain(answer.outcome) == plain(told.outcome) ? [ledger.state] : []
+            return plain(answer.outcome) == plain(observed.outcome) ? [ledger.state] : []
         case (.command(let request), _):
             var ledger = SequentialLedger(state)
             _ = ledger.apply(request, at: LogTime(microseconds: 0))

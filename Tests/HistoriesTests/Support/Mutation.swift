@@ -82,13 +82,13 @@ struct Mutation {
         }
         if case .reservation = first.outcome { return }
         if case .reservation = second.outcome { return }
-        calls[index].outcome = .answered(first.telling(second.outcome))
-        calls[other].outcome = .answered(second.telling(first.outcome))
+        calls[index].outcome = .answered(first.responding(second.outcome))
+        calls[other].outcome = .answered(second.responding(first.outcome))
     }
 
     private func rejuvenate(_ call: inout Call) {
         guard case .read(var report) = call.outcome else { return }
-        report.claimedAge = 0
+        report.claimedStaleness = 0
         call.outcome = .read(report)
     }
 
@@ -164,7 +164,7 @@ struct Mutation {
 }
 
 extension Answer {
-    fileprivate func telling(_ outcome: Outcome) -> Answer {
+    fileprivate func responding(_ outcome: Outcome) -> Answer {
         Answer(position: position, logTime: logTime, outcome: outcome, replayed: replayed)
     }
 }

@@ -56,7 +56,7 @@ struct Play {
     ) -> Answer {
         var answer = ledger.apply(request, at: time)
         lie(&answer)
-        tell(request, .answered(answer), interval)
+        respond(request, .answered(answer), interval)
         return answer
     }
 
@@ -66,11 +66,11 @@ struct Play {
     /// A request that takes effect now, and whose client never learns it.
     mutating func lose(_ request: Request, _ interval: ClosedRange<UInt64>) {
         _ = ledger.apply(request)
-        tell(request, .unknown, interval)
+        respond(request, .unknown, interval)
     }
 
     /// Only says what a client was told.
-    mutating func tell(
+    mutating func respond(
         _ request: Request,
         _ outcome: CallOutcome,
         _ interval: ClosedRange<UInt64>
@@ -83,10 +83,10 @@ struct Play {
         _ sku: SKU = Play.sku,
         _ promise: ReadPromise = .linearizable,
         _ interval: ClosedRange<UInt64>,
-        age: UInt64? = nil,
+        staleness: UInt64? = nil,
         lie: (inout ReadReport) -> Void = { _ in }
     ) {
-        read(.level(sku, Self.store), promise, interval, age: age, lie: lie)
+        read(.level(sku, Self.store), promise, interval, staleness: staleness, lie: lie)
     }
 
     /// Reads anything as it is now, or what `lie` makes of the report.
@@ -94,13 +94,13 @@ struct Play {
         _ subject: ReadSubject,
         _ promise: ReadPromise = .linearizable,
         _ interval: ClosedRange<UInt64>,
-        age: UInt64? = nil,
+        staleness: UInt64? = nil,
         lie: (inout ReadReport) -> Void = { _ in }
     ) {
         var report = ReadReport(
             value: ledger.state.value(of: subject),
             position: ledger.position,
-            claimedAge: age
+            claimedStaleness: staleness
         )
         lie(&report)
         record(.read(subject, promise), .read(report), interval)

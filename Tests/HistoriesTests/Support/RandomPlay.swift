@@ -25,7 +25,7 @@ struct RandomPlay {
         /// Whether ids are used for several commands.
         var reusesIDs = true
         /// So many holds come first and run out amid the operations, by small portions.
-        var crowd = 0
+        var burst = 0
     }
 
     private struct Event {
@@ -53,7 +53,7 @@ struct RandomPlay {
     static func history(_ shape: Shape = Shape(), seed: UInt64) -> HistoryRecorder {
         var play = RandomPlay(shape, seed: seed)
         play.create()
-        if shape.crowd > 0 { play.gather() }
+        if shape.burst > 0 { play.gather() }
         for _ in 0..<shape.operations { play.step() }
         return play.history
     }
@@ -93,13 +93,13 @@ struct RandomPlay {
             let line = StockLine(sku: sku(index), location: location(0), quantity: 2_000)
             command(.receive(Receive(lines: [line])), isCertain: true)
         }
-        for number in 0..<shape.crowd {
+        for number in 0..<shape.burst {
             let hold = Reserve(
                 reservation: ReservationID(unchecked: "h\(number)"),
                 owner: Owner(kind: .customer, reference: Reference(unchecked: "c\(number)")),
                 lines: lines(),
                 // Entries are a millisecond apart.
-                ttl: Milliseconds(UInt64(shape.crowd - number) + .random(in: 2...3, using: &random))
+                ttl: Milliseconds(UInt64(shape.burst - number) + .random(in: 2...3, using: &random))
             )
             command(.reserve(hold), isCertain: true)
         }
@@ -153,13 +153,13 @@ struct RandomPlay {
         let subject = nextSubject()
         var interval = nextInterval()
         var promise = ReadPromise.linearizable
-        var age: UInt64?
+        var staleness: UInt64?
         switch Int.random(in: 0..<4, using: &random) {
         case 0:
             // Complete as of its moment, and asked for later.
             promise = .stale
             let lag = UInt64.random(in: 0..<600, using: &random)
-            age = lag + UInt64.random(in: 0..<50, using: &random)
+            staleness = lag + UInt64.random(in: 0..<50, using: &random)
             interval = (moment + lag)...(moment + lag + .random(in: 0..<200, using: &random))
         case 1: promise = .stale
         default: break
@@ -167,7 +167,7 @@ struct RandomPlay {
         let report = ReadReport(
             value: ledger.state.value(of: subject),
             position: ledger.position,
-            claimedAge: age
+            claimedStaleness: staleness
         )
         note(.read(subject, promise), .read(report), interval)
     }

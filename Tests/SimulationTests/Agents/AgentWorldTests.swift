@@ -30,8 +30,8 @@ import Testing
         #expect(total.done > 500 && total.facts > 500 && total.refused > 0)
         #expect(total.cutOffs > 0 && total.kills > 0 && total.clones > 0 && total.restores > 0)
         #expect(total.lostDisks > 0 && total.reprovisions > 0 && total.revocations > 0)
-        #expect(total.centreRestores > 0 && total.secondAgents > 0)
-        #expect(total.forks + total.oldCopies > 0)
+        #expect(total.clusterRestores > 0 && total.secondAgents > 0)
+        #expect(total.forks + total.outdatedDatabases > 0)
         #expect(total.doneAfterRecall > 100 && total.recallTimeouts > 0)
     }
 

@@ -27,7 +27,7 @@ import Testing
     @Test func `a disk may lose what was not durable, from its end`() throws {
         var registry = LogRegistry()
         var record = NodeRecord()
-        let committed = CommittedLog(founding: members)
+        let committed = CommittedLog(bootstrapConfiguration: members)
         for number in 1...3 as ClosedRange<UInt64> {
             let batch = PersistBatch(
                 ticket: Ticket(number),
@@ -54,7 +54,7 @@ import Testing
             hardState: HardState(term: Term(term)),
             last: LogPosition(index: LogIndex(last), term: Term(last)),
             hash: record.issued.log.hash(at: LogIndex(last)) ?? 0,
-            CommittedLog(founding: members)
+            CommittedLog(bootstrapConfiguration: members)
         )
     }
 
@@ -69,8 +69,8 @@ import Testing
         let log = [1, 2].map {
             Entry(term: 1, index: LogIndex($0), kind: .command, payload: payload)
         }
-        let wish = ClientWish(request, askedAt: .zero)
-        var book = AttemptBook()
+        let wish = ClientIntent(request, askedAt: .zero)
+        var book = AttemptTracker()
         book.handedIn(wish)
         book.handedIn(wish)
         try book.check(log)
@@ -98,7 +98,7 @@ import Testing
         other.truncate(from: 3)
         other.append(try registry.note(entry(3, 2), after: other.lastHash), term: 2)
 
-        var committed = CommittedLog(founding: members)
+        var committed = CommittedLog(bootstrapConfiguration: members)
         #expect(try committed.extend(through: 2, of: log, in: 1, registry))
         #expect(try !committed.extend(through: 2, of: other, in: 2, registry))
         #expect(try committed.extend(through: 3, of: log, in: 3, registry))
@@ -138,7 +138,7 @@ import Testing
     ) throws -> Configuration {
         var registry = LogRegistry()
         var log = LogTrail()
-        var committed = CommittedLog(founding: members)
+        var committed = CommittedLog(bootstrapConfiguration: members)
         for (place, payload) in (configurations.map(\.encoded) + [command]).enumerated() {
             let entry = Entry(
                 term: 1,

@@ -87,7 +87,7 @@ import Testing
 
     @Test func `a simulated state's file is read back whole, and never with a flipped bit`() {
         let file = StateFile(
-            point: StoredPoint(position: Position(9), term: 2, membership: [1, 2, 3]),
+            point: PersistedPoint(position: Position(9), term: 2, membership: [1, 2, 3]),
             digest: 42
         )
         let bytes = file.encoded(byteCount: 200)

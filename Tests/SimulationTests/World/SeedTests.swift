@@ -20,7 +20,7 @@ import Testing
     }
 
     @Test func `crowds of holds end by small portions`() {
-        #expect(checkSome { $0.crowd?.holds == 250 }.turnsAmidCrowds > 0)
+        #expect(checkSome { $0.crowd?.holds == 250 }.turnsDuringBursts > 0)
     }
 
     @Test func `followers under load look their answers up`() {
@@ -28,7 +28,7 @@ import Testing
     }
 
     @Test func `a stocked ledger does most of what it is asked`() {
-        let all = checkSome { $0.opensInPeace }
+        let all = checkSome { $0.opensWithoutFaults }
         #expect(2 * all.commandsRefusedByRule < all.commandsAnswered)
     }
 

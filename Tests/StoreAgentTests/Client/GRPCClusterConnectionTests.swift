@@ -26,8 +26,8 @@ struct GRPCClusterConnectionTests {
             let cursors = Cursors()
             var router = GRPCRouter()
             router.serverStreaming(ServicePath.watchChanges) { bytes, call in
-                let asked = [UInt8](bytes.readableBytesView)
-                guard let payload = try? ProtoWatchChangesRequest(serializedBytes: asked) else {
+                let requested = [UInt8](bytes.readableBytesView)
+                guard let payload = try? ProtoWatchChangesRequest(serializedBytes: requested) else {
                     return call.fail(GRPCStatus(.invalidArgument, "no question"))
                 }
                 cursors.add(payload.afterPosition)
@@ -76,9 +76,9 @@ struct GRPCClusterConnectionTests {
         let sizes = Cursors()
         var router = GRPCRouter()
         router.unary(ServicePath.searchItems) { bytes, call in
-            let asked = try? ProtoSearchItemsRequest(serializedBytes: [UInt8](buffer: bytes))
-            sizes.add(UInt64(asked?.pageSize ?? 0))
-            guard asked?.pageToken != "slow" else { return }
+            let requested = try? ProtoSearchItemsRequest(serializedBytes: [UInt8](buffer: bytes))
+            sizes.add(UInt64(requested?.pageSize ?? 0))
+            guard requested?.pageToken != "slow" else { return }
             call.respond(ProtoSearchItemsResponse.with { $0.nextPageToken = "more" }.wireBytes)
         }
         let (server, cluster) = try await serve(router, timeout: .seconds(2))
@@ -102,10 +102,11 @@ struct GRPCClusterConnectionTests {
         let (sizes, positions) = (Cursors(), Cursors())
         var router = GRPCRouter()
         router.unary(ServicePath.batchGetItems) { bytes, call in
-            let asked = try? ProtoBatchGetItemsRequest(serializedBytes: [UInt8](buffer: bytes))
-            sizes.add(UInt64(asked?.skus.count ?? 0))
+            let requested = try? ProtoBatchGetItemsRequest(serializedBytes: [UInt8](buffer: bytes))
+            sizes.add(UInt64(requested?.skus.count ?? 0))
             positions.add(
-                asked?.consistency.level == .session ? asked?.consistency.minPosition ?? 0 : 0
+                requested?.consistency.level == .session
+                    ? requested?.consistency.minPosition ?? 0 : 0
             )
             call.respond([UInt8]())
         }
@@ -126,9 +127,9 @@ struct GRPCClusterConnectionTests {
     @Test func `a node of an earlier version gives one edited item at a time`() async throws {
         var router = GRPCRouter()
         router.unary(ServicePath.getItem) { bytes, call in
-            let asked = try? ProtoGetItemRequest(serializedBytes: [UInt8](buffer: bytes))
+            let requested = try? ProtoGetItemRequest(serializedBytes: [UInt8](buffer: bytes))
             var response = ProtoGetItemResponse()
-            response.item.sku = asked?.sku ?? ""
+            response.item.sku = requested?.sku ?? ""
             response.item.state = .active
             call.respond(response.wireBytes)
         }
@@ -174,14 +175,14 @@ struct GRPCClusterConnectionTests {
                 options: options
             )
         }
-        let told = Cursors()
+        let reported = Cursors()
         let loss = await cluster.follow(after: Position(0)) { rows, through in
             #expect(rows.isEmpty)
-            told.add(through.rawValue)
+            reported.add(through.rawValue)
             return through < Position(5)
         }
         #expect(loss == .broken)
-        #expect(told.all == [1, 2, 3, 4, 5])
+        #expect(reported.all == [1, 2, 3, 4, 5])
         #expect((nodes[0].cursors.all + nodes[1].cursors.all).contains(3))
         await cluster.close()
         for node in nodes { await node.server.shutdown(within: .zero) }

@@ -1,15 +1,15 @@
 /// What was acknowledged once is found again, unchanged, and was applied once.
 struct AnswerCheck {
-    let evidence: Evidence
+    let indexed: IndexedHistory
 
     /// Everything that is wrong.
     func faults() -> [HistoryFault] {
-        evidence.requests.compactMap { request in
+        indexed.requests.compactMap { request in
             if !request.differing.isEmpty {
                 return HistoryFault(
                     .answerChanged,
                     "request \(request.id) was answered in different ways: "
-                        + evidence.words(for: request.calls),
+                        + indexed.summary(for: request.calls),
                     calls: request.calls
                 )
             }
@@ -17,7 +17,7 @@ struct AnswerCheck {
             return HistoryFault(
                 .answerChanged,
                 "request \(request.id) was applied for the first time more than once: "
-                    + evidence.words(for: request.firsts),
+                    + indexed.summary(for: request.firsts),
                 calls: request.firsts
             )
         }

@@ -6,13 +6,13 @@ import Ledger
 /// Looks at reads that begin after the last command on their level has returned, at levels of which
 /// every command was answered. Says less than the search, but needs no model to say it.
 struct ConservationCheck {
-    private struct Place: Hashable {
+    private struct LevelID: Hashable {
         let sku: SKU
         let location: LocationID
     }
 
-    /// What is known of one level.
-    fileprivate struct Books {
+    /// The quantities that the history implies for one stock level.
+    fileprivate struct Balance {
         var onHand: Quantity = 0
         /// Promised for certain, and promised until holds expire.
         var confirmed: Quantity = 0
@@ -21,17 +21,17 @@ struct ConservationCheck {
         var isUnclear = false
     }
 
-    let evidence: Evidence
+    let indexed: IndexedHistory
 
     /// Everything that is wrong.
     func faults() -> [HistoryFault] {
         // What other commands move is not added up here.
-        guard evidence.requests.allSatisfy(\.command.isModelled) else { return [] }
-        let books = settle()
-        return evidence.reads.compactMap { read in
+        guard indexed.requests.allSatisfy(\.command.isModelled) else { return [] }
+        let balances = settle()
+        return indexed.reads.compactMap { read in
             guard case .level(let sku, let location) = read.subject,
                 case .level(let level?) = read.report.value,
-                let known = books[Place(sku: sku, location: location)], !known.isUnclear,
+                let known = balances[LevelID(sku: sku, location: location)], !known.isUnclear,
                 let asOf = read.completeAsOf, asOf > known.lastEnd
             else { return nil }
             let promised = known.confirmed...(known.confirmed + known.held)
@@ -41,40 +41,40 @@ struct ConservationCheck {
             return HistoryFault(
                 .stockNotConserved,
                 "commands add up to \(known.onHand) on hand and \(promised.lowerBound) to "
-                    + "\(promised.upperBound) promised: " + evidence.words(for: [read.call]),
+                    + "\(promised.upperBound) promised: " + indexed.summary(for: [read.call]),
                 calls: [read.call]
             )
         }
     }
 
-    private func settle() -> [Place: Books] {
-        var books: [Place: Books] = [:]
+    private func settle() -> [LevelID: Balance] {
+        var balances: [LevelID: Balance] = [:]
         var latest: [ReservationID: Reservation] = [:]
         var lines: [ReservationID: [StockLine]] = [:]
-        for request in evidence.requests {
+        for request in indexed.requests {
             guard case .reserve(let reserve) = request.command else { continue }
             lines[reserve.reservation, default: []] += reserve.lines
         }
-        for request in evidence.requests {
+        for request in indexed.requests {
             for line in request.command.touchedLines(lines) {
-                let place = Place(sku: line.sku, location: line.location)
-                books[place, default: Books()].note(request)
+                let place = LevelID(sku: line.sku, location: line.location)
+                balances[place, default: Balance()].note(request)
             }
             switch request.answer?.outcome {
             case .levels?:
                 for (line, sign) in request.command.moves {
-                    let place = Place(sku: line.sku, location: line.location)
-                    books[place, default: Books()].onHand += sign * line.quantity
+                    let place = LevelID(sku: line.sku, location: line.location)
+                    balances[place, default: Balance()].onHand += sign * line.quantity
                 }
-            case .reservation(let told)?:
-                if latest[told.id].map({ $0.version < told.version }) ?? true {
-                    latest[told.id] = told
+            case .reservation(let observed)?:
+                if latest[observed.id].map({ $0.version < observed.version }) ?? true {
+                    latest[observed.id] = observed
                 }
                 if case .reserve(let reserve) = request.command, let id = reserve.replaces {
                     // What it left of the other one, no answer tells.
                     for line in lines[id] ?? [] {
-                        let place = Place(sku: line.sku, location: line.location)
-                        books[place, default: Books()].isUnclear = true
+                        let place = LevelID(sku: line.sku, location: line.location)
+                        balances[place, default: Balance()].isUnclear = true
                     }
                 }
             case .version?, .refused?, nil: break
@@ -82,25 +82,25 @@ struct ConservationCheck {
             case .store?, .facts?, .allotments?, .done?: break
             }
         }
-        for reservation in latest.values { Self.count(reservation, in: &books) }
-        return books
+        for reservation in latest.values { Self.count(reservation, in: &balances) }
+        return balances
     }
 
-    private static func count(_ reservation: Reservation, in books: inout [Place: Books]) {
+    private static func count(_ reservation: Reservation, in balances: inout [LevelID: Balance]) {
         for line in reservation.lines {
-            let place = Place(sku: line.sku, location: line.location)
-            books[place, default: Books()].onHand -= line.fulfilled
+            let place = LevelID(sku: line.sku, location: line.location)
+            balances[place, default: Balance()].onHand -= line.fulfilled
             switch reservation.state {
-            case .confirmed: books[place, default: Books()].confirmed += line.open
-            case .held: books[place, default: Books()].held += line.open
+            case .confirmed: balances[place, default: Balance()].confirmed += line.open
+            case .held: balances[place, default: Balance()].held += line.open
             case .fulfilled, .released, .expired: break
             }
         }
     }
 }
 
-extension ConservationCheck.Books {
-    fileprivate mutating func note(_ request: RequestEvidence) {
+extension ConservationCheck.Balance {
+    fileprivate mutating func note(_ request: ObservedRequest) {
         guard let end = request.end else {
             isUnclear = true
             return

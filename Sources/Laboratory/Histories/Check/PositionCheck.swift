@@ -7,8 +7,8 @@ import Ledger
 /// before something else began comes before it. Positions are in every answer, which makes this check
 /// cheap, and it sees across all keys at once.
 struct PositionCheck {
-    /// Something that was seen at a position, in an interval of time.
-    private struct Sighting {
+    /// A log position that a client observed during an interval of time.
+    private struct Observation {
         let call: CallID
         let position: Position
         let begin: HistoryInstant
@@ -27,7 +27,7 @@ struct PositionCheck {
         let isWrite: Bool
     }
 
-    let evidence: Evidence
+    let indexed: IndexedHistory
 
     /// Everything that is wrong.
     func faults() -> [HistoryFault] {
@@ -36,10 +36,10 @@ struct PositionCheck {
 
     /// Writes in the order of their positions: requests and refused ids.
     private var writes: [(call: CallID, answer: Answer)] {
-        let requests = evidence.requests.compactMap { request in
+        let requests = indexed.requests.compactMap { request in
             request.answer.map { (call: request.calls[0], answer: $0) }
         }
-        return (requests + evidence.reuses.map { (call: $0.call, answer: $0.answer) })
+        return (requests + indexed.reuses.map { (call: $0.call, answer: $0.answer) })
             .sorted { ($0.answer.position, $0.call) < ($1.answer.position, $1.call) }
     }
 
@@ -50,7 +50,7 @@ struct PositionCheck {
             return HistoryFault(
                 .positionShared,
                 "two requests are at position \(first.answer.position.rawValue): "
-                    + evidence.words(for: calls),
+                    + indexed.summary(for: calls),
                 calls: calls
             )
         }
@@ -66,17 +66,17 @@ struct PositionCheck {
                 .positionOrder,
                 "log time does not rise from position \(first.answer.position.rawValue) "
                     + "(\(first.answer.logTime.microseconds)) to \(second.answer.position.rawValue) "
-                    + "(\(second.answer.logTime.microseconds)): " + evidence.words(for: calls),
+                    + "(\(second.answer.logTime.microseconds)): " + indexed.summary(for: calls),
                 calls: calls
             )
         }
     }
 
     private func orderFaults() -> [HistoryFault] {
-        let seen = sightings.sorted { ($0.end, $0.call) < ($1.end, $1.call) }
+        let seen = observations.sorted { ($0.end, $0.call) < ($1.end, $1.call) }
         var faults: [HistoryFault] = []
         var next = 0
-        var latest: Sighting?
+        var latest: Observation?
         for demand in demands.sorted(by: { ($0.since, $0.call) < ($1.since, $1.call) }) {
             while next < seen.count, seen[next].end < demand.since {
                 if latest.map({ $0.position < seen[next].position }) ?? true { latest = seen[next] }
@@ -91,41 +91,42 @@ struct PositionCheck {
         return faults
     }
 
-    private func fault(_ demand: Demand, missing: Sighting) -> HistoryFault {
+    private func fault(_ demand: Demand, missing: Observation) -> HistoryFault {
         let calls = [missing.call, demand.call]
-        let age = demand.begin.nanoseconds - demand.since.nanoseconds
-        let promise = age == 0 ? "before it began" : "more than \(age) ns before it began"
+        let staleness = demand.begin.nanoseconds - demand.since.nanoseconds
+        let promise =
+            staleness == 0 ? "before it began" : "more than \(staleness) ns before it began"
         return HistoryFault(
             demand.kind,
             "position \(missing.position.rawValue) was seen \(promise), and yet it is at "
-                + "\(demand.position.rawValue): " + evidence.words(for: calls),
+                + "\(demand.position.rawValue): " + indexed.summary(for: calls),
             calls: calls
         )
     }
 
-    private var sightings: [Sighting] {
-        let requests = evidence.requests.compactMap { request -> Sighting? in
+    private var observations: [Observation] {
+        let requests = indexed.requests.compactMap { request -> Observation? in
             guard let answer = request.answer, let end = request.end else { return nil }
-            return Sighting(
+            return Observation(
                 call: request.calls[0],
                 position: answer.position,
                 begin: request.begin,
                 end: end
             )
         }
-        let reuses = evidence.reuses.map {
-            Sighting(call: $0.call, position: $0.answer.position, begin: $0.begin, end: $0.end)
+        let reuses = indexed.reuses.map {
+            Observation(call: $0.call, position: $0.answer.position, begin: $0.begin, end: $0.end)
         }
-        let reads = evidence.reads.compactMap { read in
+        let reads = indexed.reads.compactMap { read in
             read.report.position.map {
-                Sighting(call: read.call, position: $0, begin: read.begin, end: read.end)
+                Observation(call: read.call, position: $0, begin: read.begin, end: read.end)
             }
         }
         return requests + reuses + reads
     }
 
     private var demands: [Demand] {
-        let requests = evidence.requests.compactMap { request in
+        let requests = indexed.requests.compactMap { request in
             request.answer.map {
                 Demand(
                     kind: .positionOrder,
@@ -137,7 +138,7 @@ struct PositionCheck {
                 )
             }
         }
-        let reuses = evidence.reuses.map {
+        let reuses = indexed.reuses.map {
             Demand(
                 kind: .positionOrder,
                 call: $0.call,
@@ -147,7 +148,7 @@ struct PositionCheck {
                 isWrite: true
             )
         }
-        let reads = evidence.reads.compactMap { read -> Demand? in
+        let reads = indexed.reads.compactMap { read -> Demand? in
             guard let position = read.report.position, let asOf = read.completeAsOf else {
                 return nil
             }
@@ -164,21 +165,21 @@ struct PositionCheck {
     }
 
     private func promiseFaults() -> [HistoryFault] {
-        evidence.reads.compactMap { read in
+        indexed.reads.compactMap { read in
             switch read.promise {
             case .session(let minPosition)
             where read.report.position.map { $0 < minPosition } ?? false:
                 HistoryFault(
                     .sessionBehind,
                     "position \(minPosition.rawValue) was to be included: "
-                        + evidence.words(for: [read.call]),
+                        + indexed.summary(for: [read.call]),
                     calls: [read.call]
                 )
-            case .bounded where read.report.position != nil && read.report.claimedAge == nil:
+            case .bounded where read.report.position != nil && read.report.claimedStaleness == nil:
                 HistoryFault(
                     .staleness,
                     "an age was asked for and none was claimed: "
-                        + evidence.words(for: [read.call]),
+                        + indexed.summary(for: [read.call]),
                     calls: [read.call]
                 )
             case .session, .bounded, .stale, .linearizable: nil

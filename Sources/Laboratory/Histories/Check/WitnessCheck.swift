@@ -12,8 +12,8 @@ import Ledger
 /// two known entries; where an answer asks for it, and log times and positions leave room for it, that is
 /// taken to have happened.
 struct WitnessCheck {
-    /// Something at a position.
-    private struct Sighting {
+    /// An entry or a read that a client observed at a log position.
+    private struct Observation {
         enum Content {
             case entry(Request, Answer)
             case read(ReadSubject, ReadValue)
@@ -30,39 +30,39 @@ struct WitnessCheck {
         }
     }
 
-    let evidence: Evidence
+    let indexed: IndexedHistory
     let problem: SearchProblem
 
     /// Everything that is wrong, once for every part of the history.
     func faults() -> [HistoryFault] {
-        guard canBeSplit || evidence.requests.allSatisfy({ $0.answer != nil }) else { return [] }
+        guard canBeSplit || indexed.requests.allSatisfy({ $0.answer != nil }) else { return [] }
         var faults: [HistoryFault] = []
         var trust = Trust(problem)
         var state = InMemoryLedgerState()
-        let sightings = sightings()
+        let observations = observations()
         var next = 0
-        while next < sightings.count {
-            let sighting = sightings[next]
+        while next < observations.count {
+            let observation = observations[next]
             var end = next + 1
-            var wrong: [Sighting] = []
-            switch sighting.content {
-            case .entry(let request, let told):
-                guard sighting.position > state.header.position,
-                    told.logTime > state.header.logTime
+            var wrong: [Observation] = []
+            switch observation.content {
+            case .entry(let request, let observed):
+                guard observation.position > state.header.position,
+                    observed.logTime > state.header.logTime
                 else {
                     // Positions or log times contradict each other, which is for another check to tell.
                     return faults
                 }
-                if !replay(request, told, on: &state), trust.has(sighting.call) {
-                    wrong = [sighting]
+                if !replay(request, observed, on: &state), trust.has(observation.call) {
+                    wrong = [observation]
                 }
             case .read:
-                while end < sightings.count, sightings[end].isRead,
-                    sightings[end].position == sighting.position
+                while end < observations.count, observations[end].isRead,
+                    observations[end].position == observation.position
                 {
                     end += 1
                 }
-                wrong = replay(sightings[next..<end], on: &state, &trust)
+                wrong = replay(observations[next..<end], on: &state, &trust)
             }
             for one in wrong {
                 trust.lose(one.call)
@@ -75,20 +75,20 @@ struct WitnessCheck {
 
     /// Whether it is known which commands have to do with each other: of those without a model it is
     /// not, so that one that was not answered could explain anything.
-    private var canBeSplit: Bool { evidence.requests.allSatisfy(\.command.isModelled) }
+    private var canBeSplit: Bool { indexed.requests.allSatisfy(\.command.isModelled) }
 
-    private func sightings() -> [Sighting] {
-        var sightings = evidence.requests.compactMap { request in
+    private func observations() -> [Observation] {
+        var observations = indexed.requests.compactMap { request in
             request.answer.map { answer in
-                Sighting(
+                Observation(
                     position: answer.position,
                     call: request.calls[0],
-                    content: .entry(request.asked, answer)
+                    content: .entry(request.requested, answer)
                 )
             }
         }
-        sightings += evidence.reuses.map { reuse in
-            Sighting(
+        observations += indexed.reuses.map { reuse in
+            Observation(
                 position: reuse.answer.position,
                 call: reuse.call,
                 content: .entry(
@@ -97,9 +97,9 @@ struct WitnessCheck {
                 )
             )
         }
-        sightings += evidence.reads.compactMap { read in
+        observations += indexed.reads.compactMap { read in
             read.report.position.map {
-                Sighting(
+                Observation(
                     position: $0,
                     call: read.call,
                     content: .read(read.subject, read.report.value)
@@ -107,29 +107,29 @@ struct WitnessCheck {
             }
         }
         // A read shows what the entry at its position did.
-        sightings.sort { first, second in
+        observations.sort { first, second in
             (first.position, first.isRead ? 1 : 0, first.call)
                 < (second.position, second.isRead ? 1 : 0, second.call)
         }
         var next: LogTime?
-        for index in sightings.indices.reversed() {
-            sightings[index].nextLogTime = next
-            if case .entry(_, let answer) = sightings[index].content { next = answer.logTime }
+        for index in observations.indices.reversed() {
+            observations[index].nextLogTime = next
+            if case .entry(_, let answer) = observations[index].content { next = answer.logTime }
         }
-        return sightings
+        return observations
     }
 
-    private func fault(_ sighting: Sighting, _ state: InMemoryLedgerState) -> HistoryFault {
+    private func fault(_ observation: Observation, _ state: InMemoryLedgerState) -> HistoryFault {
         let expected =
-            switch sighting.content {
-            case .entry(let request, _): state.rememberedAnswer(request.id)?.answer.outcome.words
-            case .read(let subject, _): state.value(of: subject).words
+            switch observation.content {
+            case .entry(let request, _): state.rememberedAnswer(request.id)?.answer.outcome.summary
+            case .read(let subject, _): state.value(of: subject).summary
             }
         return HistoryFault(
             .witnessDiffers,
             "in the order of positions this is \(expected ?? "refused, for its id is taken"): "
-                + evidence.words(for: [sighting.call]),
-            calls: [sighting.call]
+                + indexed.summary(for: [observation.call]),
+            calls: [observation.call]
         )
     }
 
@@ -139,56 +139,56 @@ struct WitnessCheck {
     /// ticks before it as its answer asks for.
     private func replay(
         _ request: Request,
-        _ told: Answer,
+        _ observed: Answer,
         on state: inout InMemoryLedgerState
     ) -> Bool {
-        if problem.logTimes.isPaced, !problem.logTimes.isClear(told.logTime) {
-            return replayAmidCrowd(request, told, on: &state)
+        if problem.logTimes.isPaced, !problem.logTimes.isClear(observed.logTime) {
+            return replayDuringBurst(request, observed, on: &state)
         }
         let before = state
-        guard state.apply(request, told) != told else { return true }
-        guard !problem.logTimes.isClear(told.logTime) else { return false }
+        guard state.apply(request, observed) != observed else { return true }
+        guard !problem.logTimes.isClear(observed.logTime) else { return false }
         let last = state
         var ticked = before
-        let eve = LogTime(microseconds: told.logTime.microseconds - 1)
+        let eve = LogTime(microseconds: observed.logTime.microseconds - 1)
         while let due = ticked.earliestExpiry, due <= eve, eve > before.header.logTime,
-            ticked.header.position.rawValue + 1 < told.position.rawValue
+            ticked.header.position.rawValue + 1 < observed.position.rawValue
         {
             ticked.tick(at: eve)
             // The next tick comes just after, as far as expiry is concerned at the same time.
             ticked.header.logTime = before.header.logTime
             state = ticked
-            if state.apply(request, told) == told { return true }
+            if state.apply(request, observed) == observed { return true }
         }
         state = last
         return false
     }
 
     /// Small portions leave a crowd of holds at any count: the fewest have ended that explain the answer.
-    private func replayAmidCrowd(
+    private func replayDuringBurst(
         _ request: Request,
-        _ told: Answer,
+        _ observed: Answer,
         on state: inout InMemoryLedgerState
     ) -> Bool {
         // As if an entry had come just before and left them, so that this one ends the fewest.
-        state.header.logTime = LogTime(microseconds: told.logTime.microseconds - 1)
-        let fitting = state.endingHolds(dueBy: told.logTime) { state in
+        state.header.logTime = LogTime(microseconds: observed.logTime.microseconds - 1)
+        let fitting = state.endingHolds(dueBy: observed.logTime) { state in
             var state = state
-            return state.apply(request, told, isPaced: true) == told
+            return state.apply(request, observed, isPaced: true) == observed
         }
         state = fitting ?? state
-        return state.apply(request, told, isPaced: true) == told
+        return state.apply(request, observed, isPaced: true) == observed
     }
 
     /// Reads at one position, which saw one state; gives those that come out otherwise than told.
     ///
     /// Where holds may have expired unseen by then, as many have as all the answers together ask for.
     private func replay(
-        _ reads: ArraySlice<Sighting>,
+        _ reads: ArraySlice<Observation>,
         on state: inout InMemoryLedgerState,
         _ trust: inout Trust
-    ) -> [Sighting] {
-        var wrong: [Sighting] = []
+    ) -> [Observation] {
+        var wrong: [Observation] = []
         while true {
             let judged = reads.filter { trust.has($0.call) }
             guard let odd = firstOdd(among: judged, on: state) else { return wrong }
@@ -204,18 +204,18 @@ struct WitnessCheck {
     /// The state after the fewest unseen expiries that make all reads come out as told; nil if none do.
     private func ticked(
         _ state: InMemoryLedgerState,
-        until reads: [Sighting]
+        until reads: [Observation]
     ) -> InMemoryLedgerState? {
         guard let read = reads.first else { return nil }
-        let hasRoom = state.header.position < read.position
+        let hasLogSpace = state.header.position < read.position
         if problem.logTimes.isPaced {
             let eve = read.nextLogTime.map { LogTime(microseconds: $0.microseconds - 1) }
             let latest = eve ?? problem.logTimes.latest ?? LogTime(microseconds: .max)
-            return state.endingHolds(dueBy: hasRoom ? latest : state.header.logTime) {
+            return state.endingHolds(dueBy: hasLogSpace ? latest : state.header.logTime) {
                 firstOdd(among: reads, on: $0) == nil
             }
         }
-        guard hasRoom else { return nil }
+        guard hasLogSpace else { return nil }
         var ticked = state
         while let due = ticked.earliestExpiry {
             let time = max(due, LogTime(microseconds: state.header.logTime.microseconds + 1))
@@ -231,12 +231,12 @@ struct WitnessCheck {
     }
 
     private func firstOdd(
-        among reads: [Sighting],
+        among reads: [Observation],
         on state: InMemoryLedgerState
-    ) -> Sighting? {
+    ) -> Observation? {
         reads.first { read in
-            guard case .read(let subject, let told) = read.content else { return false }
-            return !state.value(of: subject).agrees(with: told)
+            guard case .read(let subject, let observed) = read.content else { return false }
+            return !state.value(of: subject).agrees(with: observed)
         }
     }
 }
@@ -265,13 +265,13 @@ extension InMemoryLedgerState {
     /// Applies a request where, and when, its answer says.
     fileprivate mutating func apply(
         _ request: Request,
-        _ told: Answer,
+        _ observed: Answer,
         isPaced: Bool = false
     ) -> Answer? {
         var changes = LedgerChanges()
-        var entry = LedgerEntry.request(request, stamp: told.logTime)
+        var entry = LedgerEntry.request(request, stamp: observed.logTime)
         entry.pacesExpiry = isPaced
-        return LedgerRules.apply(entry, at: told.position, to: &self, changes: &changes).answer
+        return LedgerRules.apply(entry, at: observed.position, to: &self, changes: &changes).answer
     }
 
     /// The first state that fits, as one hold ends after the other; nil if none does.

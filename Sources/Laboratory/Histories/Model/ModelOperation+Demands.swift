@@ -14,13 +14,13 @@ extension ModelOperation {
         switch action {
         case .reuse: []
         case .read(let read): read.demands
-        case .command(let command, let told): told.map(command.demands) ?? []
+        case .command(let command, let observed): observed.map(command.demands) ?? []
         }
     }
 }
 
 extension ModelCommand {
-    fileprivate func demands(toldBy outcome: Outcome) -> [VersionDemand] {
+    fileprivate func demands(observedBy outcome: Outcome) -> [VersionDemand] {
         switch (self, outcome) {
         case (.upsertItem(let slot, _, _), .version(let version)),
             (.upsertLocation(let slot, _, _), .version(let version)):
@@ -33,12 +33,12 @@ extension ModelCommand {
                     ? VersionDemand(slot: line.place.level, versionMax: view.level.version)
                     : VersionDemand(line.place.level, before: view.level.version)
             }
-        case (.reserve(let slot, _, _, _, _), .reservation(let told)),
-            (.extend(let slot, _), .reservation(let told)),
-            (.confirm(let slot, _, _), .reservation(let told)),
-            (.fulfill(let slot, _), .reservation(let told)),
-            (.release(let slot, _), .reservation(let told)):
-            [VersionDemand(slot, before: told.version)]
+        case (.reserve(let slot, _, _, _, _), .reservation(let observed)),
+            (.extend(let slot, _), .reservation(let observed)),
+            (.confirm(let slot, _, _), .reservation(let observed)),
+            (.fulfill(let slot, _), .reservation(let observed)),
+            (.release(let slot, _), .reservation(let observed)):
+            [VersionDemand(slot, before: observed.version)]
         default: []
         }
     }
@@ -47,23 +47,23 @@ extension ModelCommand {
 extension ModelRead {
     fileprivate var demands: [VersionDemand] {
         switch self {
-        case .level(let place, let told):
-            told.map { [VersionDemand(slot: place.level, versionMax: $0.version)] } ?? []
-        case .item(let slot, let named, let told, let levels):
-            [VersionDemand(slot: slot, versionMax: told?.version ?? 0)]
-                + (told == nil ? [] : Self.demands(named, levels))
-        case .location(let slot, let told):
-            [VersionDemand(slot: slot, versionMax: told?.version ?? 0)]
-        case .reservation(let slot, let told):
-            [VersionDemand(slot: slot, versionMax: told?.version ?? 0)]
+        case .level(let place, let observed):
+            observed.map { [VersionDemand(slot: place.level, versionMax: $0.version)] } ?? []
+        case .item(let slot, let named, let observed, let levels):
+            [VersionDemand(slot: slot, versionMax: observed?.version ?? 0)]
+                + (observed == nil ? [] : Self.demands(named, levels))
+        case .location(let slot, let observed):
+            [VersionDemand(slot: slot, versionMax: observed?.version ?? 0)]
+        case .reservation(let slot, let observed):
+            [VersionDemand(slot: slot, versionMax: observed?.version ?? 0)]
         case .availability: []
         }
     }
 
     /// A level that is not shown has never changed.
-    private static func demands(_ named: [NamedLevel], _ told: [LevelView]) -> [VersionDemand] {
+    private static func demands(_ named: [NamedLevel], _ observed: [LevelView]) -> [VersionDemand] {
         named.map { level in
-            let view = told.first { $0.location == level.location }
+            let view = observed.first { $0.location == level.location }
             return VersionDemand(slot: level.slot, versionMax: view?.level.version ?? 0)
         }
     }

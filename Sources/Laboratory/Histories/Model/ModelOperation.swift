@@ -4,7 +4,7 @@ import Ledger
 struct ModelOperation: Sendable {
     enum Action: Sendable {
         /// A command and what its client was told; nil when nobody knows whether it was applied.
-        case command(ModelCommand, told: Outcome?)
+        case command(ModelCommand, observed: Outcome?)
         /// An id was refused because it belongs to another command.
         case reuse
         /// A read and what it found.
@@ -36,7 +36,7 @@ struct ModelOperation: Sendable {
     var isPassive: Bool {
         switch action {
         case .read, .reuse: true
-        case .command(_, told: .refused?): identity == nil
+        case .command(_, observed: .refused?): identity == nil
         case .command: false
         }
     }
@@ -51,7 +51,7 @@ enum ModelCommand: Sendable {
     case sell([ModelLine])
     case reserve(Slot, Reserve, [ModelLine], replaces: Slot?, movesKeptLines: Bool)
     case extend(Slot, Extend)
-    case confirm(Slot, Confirm, places: [ModelPlace])
+    case confirm(Slot, Confirm, places: [ModelLevel])
     case fulfill(Slot, Fulfill)
     case release(Slot, Release)
     /// The model does not know what it does; a history with one is not searched.
@@ -60,37 +60,37 @@ enum ModelCommand: Sendable {
     case malformed(FieldViolation)
 }
 
-/// A level and the catalogue's say in it.
-struct ModelPlace: Sendable {
+/// A stock level, with the catalogue status of its item and its location.
+struct ModelLevel: Sendable {
     let sku: SKU
     let location: LocationID
     let level: Slot
-    let itemStanding: Standing<ItemStanding>
-    let locationStanding: Standing<LocationStanding>
+    let itemStatus: CatalogueLookup<ItemStatus>
+    let locationStatus: CatalogueLookup<LocationStatus>
 }
 
 /// All units that a command names of one level.
 struct ModelLine: Sendable {
-    let place: ModelPlace
+    let place: ModelLevel
     let quantity: Quantity
 }
 
-/// What there is of an item or a location, as far as stock can be moved there.
+/// The status of an item or a location, which decides whether stock can be moved there.
 ///
-/// Most histories create their catalogue once. Where every order of events gives the same standing at
-/// the time of an operation, it is a constant there; else it is looked up.
-enum Standing<Value: Sendable>: Sendable {
+/// Most histories create their catalogue once. The status is a constant if every order of events gives the same one
+/// at the time of the operation. Otherwise it is looked up in the model.
+enum CatalogueLookup<Value: Sendable>: Sendable {
     case certain(Value)
     case lookedUp(Slot)
 }
 
-enum ItemStanding: Sendable {
+enum ItemStatus: Sendable {
     case absent
     case active
     case archived
 }
 
-enum LocationStanding: Sendable {
+enum LocationStatus: Sendable {
     case absent
     case active
     case draining
@@ -99,7 +99,7 @@ enum LocationStanding: Sendable {
 
 /// A read with slots in the place of names, and what it found.
 enum ModelRead: Sendable {
-    case level(ModelPlace, StockLevel?)
+    case level(ModelLevel, StockLevel?)
     case item(Slot, [NamedLevel], Item?, [LevelView])
     case location(Slot, Location?)
     case reservation(Slot, Reservation?)
@@ -119,8 +119,8 @@ struct ModelAvailability: Sendable {
     /// All levels of the item that are named in the history.
     let levels: [NamedLevel]
     /// The locations of the levels.
-    let locations: [Standing<Location?>]
+    let locations: [CatalogueLookup<Location?>]
     /// The location asked for.
     let only: LocationID?
-    let told: AvailabilityReport
+    let observed: AvailabilityReport
 }

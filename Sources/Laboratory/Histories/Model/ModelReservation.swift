@@ -22,19 +22,19 @@ struct ModelReservation: Sendable {
     var isHeld: Bool { reservation.state == .held }
 
     /// Whether an answer shows this reservation; takes over what the answer knows better.
-    mutating func accept(_ told: Reservation) -> Bool {
+    mutating func accept(_ observed: Reservation) -> Bool {
         var expected = reservation
         if !knowsExpireTime {
-            guard told.expireTime >= earliestExpiry else { return false }
-            expected.expireTime = told.expireTime
+            guard observed.expireTime >= earliestExpiry else { return false }
+            expected.expireTime = observed.expireTime
         }
         if !knowsMaxExpireTime {
-            guard told.maxExpireTime >= told.expireTime else { return false }
-            expected.maxExpireTime = told.maxExpireTime
+            guard observed.maxExpireTime >= observed.expireTime else { return false }
+            expected.maxExpireTime = observed.maxExpireTime
         }
-        guard expected == told else { return false }
-        reservation = told
-        if !knowsExpireTime, isHeld { earliestExpiry = told.expireTime }
+        guard expected == observed else { return false }
+        reservation = observed
+        if !knowsExpireTime, isHeld { earliestExpiry = observed.expireTime }
         knowsExpireTime = true
         knowsMaxExpireTime = true
         return true

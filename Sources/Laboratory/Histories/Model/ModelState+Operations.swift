@@ -24,37 +24,37 @@ extension ModelState {
             guard let identity = operation.identity else { return false }
             let owner = identities[identity.slot.index]
             return owner != nil && owner != identity.command
-        case .command(let command, let told):
+        case .command(let command, let observed):
             guard let identity = operation.identity else {
-                return execute(command, told, number, moment)
+                return execute(command, observed, number, moment)
             }
             guard identities[identity.slot.index] == nil else { return false }
             set(identity: identity.command, at: identity.slot)
-            if execute(command, told, number, moment) { return true }
+            if execute(command, observed, number, moment) { return true }
             // Refused and never told: the id is taken all the same.
-            return told == nil
+            return observed == nil
         }
     }
 
     private func execute(
         _ command: ModelCommand,
-        _ told: Outcome?,
+        _ observed: Outcome?,
         _ number: Int,
         _ moment: ModelMoment
     ) -> Bool {
         switch command {
         case .unmodelled: return false
         case .malformed(let violation):
-            return agrees(.refused(.malformed(violation)), told)
+            return agrees(.refused(.malformed(violation)), observed)
         case .upsertItem(let slot, let command, let levels):
-            return agrees(upsert(command, at: slot, levels: levels, by: number), told)
+            return agrees(upsert(command, at: slot, levels: levels, by: number), observed)
         case .upsertLocation(let slot, let command, let levels):
-            return agrees(upsert(command, at: slot, levels: levels, by: number), told)
-        case .receive(let lines): return agrees(move(lines, sign: 1, for: .bring), told)
+            return agrees(upsert(command, at: slot, levels: levels, by: number), observed)
+        case .receive(let lines): return agrees(move(lines, sign: 1, for: .bring), observed)
         case .adjust(let lines, let hasReason):
-            guard hasReason else { return agrees(.refused(.reasonRequired), told) }
-            return agrees(move(lines, sign: 1, for: .correct), told)
-        case .sell(let lines): return agrees(move(lines, sign: -1, for: .take), told)
+            guard hasReason else { return agrees(.refused(.reasonRequired), observed) }
+            return agrees(move(lines, sign: 1, for: .correct), observed)
+        case .sell(let lines): return agrees(move(lines, sign: -1, for: .take), observed)
         case .reserve(let slot, let command, let lines, let replaces, let movesKeptLines):
             let outcome = reserve(
                 command,
@@ -66,39 +66,39 @@ extension ModelState {
                 earliestLogTime: moment.earliest,
                 by: number
             )
-            return agrees(outcome, told)
-        case .extend(let slot, let command): return extend(command, at: slot, told, moment)
+            return agrees(outcome, observed)
+        case .extend(let slot, let command): return extend(command, at: slot, observed, moment)
         case .confirm(let slot, let command, let places):
             let result = confirm(command, at: slot, places: places, by: number)
-            return keep(result, at: slot, told)
+            return keep(result, at: slot, observed)
         case .fulfill(let slot, let command):
             let result = settle(command.reservation, at: slot, command.lines, handedOver: true)
-            return keep(result, at: slot, told)
+            return keep(result, at: slot, observed)
         case .release(let slot, let command):
             let result = settle(command.reservation, at: slot, command.lines, handedOver: false)
-            return keep(result, at: slot, told)
+            return keep(result, at: slot, observed)
         }
     }
 
-    private func agrees(_ outcome: Outcome, _ told: Outcome?) -> Bool {
-        guard let told else {
+    private func agrees(_ outcome: Outcome, _ observed: Outcome?) -> Bool {
+        guard let observed else {
             if case .refused = outcome { return false }
             return true
         }
-        return outcome == told
+        return outcome == observed
     }
 
     /// Stores what became of a reservation, if that is what was told.
     private func keep(
         _ result: Result<ModelReservation, ModelRefusal>,
         at slot: Slot,
-        _ told: Outcome?
+        _ observed: Outcome?
     ) -> Bool {
         switch result {
-        case .failure(let refused): return agrees(.refused(refused.refusal), told)
+        case .failure(let refused): return agrees(.refused(refused.refusal), observed)
         case .success(var changed):
-            if let told {
-                guard case .reservation(let reservation) = told, changed.accept(reservation)
+            if let observed {
+                guard case .reservation(let reservation) = observed, changed.accept(reservation)
                 else { return false }
             }
             set(changed, at: slot)
@@ -109,15 +109,15 @@ extension ModelState {
     private func extend(
         _ command: Extend,
         at slot: Slot,
-        _ told: Outcome?,
+        _ observed: Outcome?,
         _ moment: ModelMoment
     ) -> Bool {
         if let refusal = refusalToExtend(command.reservation, at: slot) {
-            return agrees(.refused(refusal), told)
+            return agrees(.refused(refusal), observed)
         }
         guard var held = reservations[slot.index] else { return false }
         let earliest = (moment.logTime ?? moment.earliest).advanced(by: command.ttl)
-        if case .refused(.maxTTLReached(command.reservation, let latest))? = told {
+        if case .refused(.maxTTLReached(command.reservation, let latest))? = observed {
             guard let expiry = moment.logTime?.advanced(by: command.ttl), expiry > latest
             else { return false }
             return !held.knowsMaxExpireTime || held.reservation.maxExpireTime == latest
@@ -128,6 +128,6 @@ extension ModelState {
         held.reservation.expireTime = held.knowsExpireTime ? earliest : LogTime(microseconds: 0)
         held.earliestExpiry = earliest
         held.reservation.version += 1
-        return keep(.success(held), at: slot, told)
+        return keep(.success(held), at: slot, observed)
     }
 }

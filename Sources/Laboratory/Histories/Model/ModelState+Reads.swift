@@ -5,29 +5,29 @@ extension ModelState {
     /// Whether a read would find now what it found; takes over what the answer knows better.
     func accepts(_ read: ModelRead) -> Bool {
         switch read {
-        case .level(let place, let told):
-            guard standing(place.itemStanding) != .absent,
-                standing(place.locationStanding) != .absent
-            else { return told == nil }
-            return told == levels[place.level.index]
-        case .item(let slot, let named, let told, let toldLevels):
+        case .level(let place, let observed):
+            guard standing(place.itemStatus) != .absent,
+                standing(place.locationStatus) != .absent
+            else { return observed == nil }
+            return observed == levels[place.level.index]
+        case .item(let slot, let named, let observed, let observedLevels):
             let item = items[slot.index]?.item
-            return item == told && (item == nil ? [] : views(of: named)) == toldLevels
-        case .location(let slot, let told):
-            return locations[slot.index]?.location == told
-        case .reservation(let slot, let told):
-            return accepts(told, at: slot)
+            return item == observed && (item == nil ? [] : views(of: named)) == observedLevels
+        case .location(let slot, let observed):
+            return locations[slot.index]?.location == observed
+        case .reservation(let slot, let observed):
+            return accepts(observed, at: slot)
         case .availability(let items):
             return items.allSatisfy(accepts)
         }
     }
 
-    private func accepts(_ told: Reservation?, at slot: Slot) -> Bool {
-        guard let told, var known = reservations[slot.index] else {
-            return told == nil && reservations[slot.index] == nil
+    private func accepts(_ observed: Reservation?, at slot: Slot) -> Bool {
+        guard let observed, var known = reservations[slot.index] else {
+            return observed == nil && reservations[slot.index] == nil
         }
         let knewAll = known.knowsExpireTime && known.knowsMaxExpireTime
-        guard known.accept(told) else { return false }
+        guard known.accept(observed) else { return false }
         if !knewAll { set(known, at: slot) }
         return true
     }
@@ -39,7 +39,7 @@ extension ModelState {
             .map { LevelView(sku: $0.sku, location: $0.location, level: levels[$0.slot.index]) }
     }
 
-    private func whole(_ location: Standing<Location?>) -> Location? {
+    private func whole(_ location: CatalogueLookup<Location?>) -> Location? {
         switch location {
         case .certain(let location): location
         case .lookedUp(let slot): locations[slot.index]?.location
@@ -47,9 +47,9 @@ extension ModelState {
     }
 
     private func accepts(_ availability: ModelAvailability) -> Bool {
-        let told = availability.told
+        let observed = availability.observed
         guard let item = items[availability.item.index]?.item, item.state == .active else {
-            return told.status == .unknownItem && told.available == 0
+            return observed.status == .unknownItem && observed.available == 0
         }
         var units: Quantity = 0
         var version = item.version
@@ -63,11 +63,11 @@ extension ModelState {
             units += max(level.onHand - level.reserved - level.allotted, 0)
         }
         return AvailabilityReport(
-            sku: told.sku,
+            sku: observed.sku,
             status: AvailabilityReport.Status(units: units),
             available: min(units, AvailabilityReport.shownMax),
             price: item.price,
             version: version
-        ).agrees(with: told)
+        ).agrees(with: observed)
     }
 }

@@ -84,7 +84,7 @@ extension ModelState {
     func confirm(
         _ command: Confirm,
         at slot: Slot,
-        places: [ModelPlace],
+        places: [ModelLevel],
         by operation: Int
     ) -> Result<ModelReservation, ModelRefusal> {
         let id = command.reservation
@@ -107,7 +107,7 @@ extension ModelState {
         return .success(confirmed)
     }
 
-    private func retake(_ expired: ModelReservation, _ places: [ModelPlace]) -> Bool {
+    private func retake(_ expired: ModelReservation, _ places: [ModelLevel]) -> Bool {
         var lines: [ModelLine] = []
         for (line, level) in zip(expired.reservation.lines, expired.levels) where line.open > 0 {
             guard let place = places.first(where: { $0.level == level }) else {
@@ -236,10 +236,10 @@ extension Reservation {
     }
 
     /// What lines ask of each line here; a line that isn't here is open by 0.
-    fileprivate func quantities(of asked: [StockLine]) -> Result<[Quantity], ModelRefusal> {
-        guard !asked.isEmpty else { return .success(lines.map(\.open)) }
+    fileprivate func quantities(of requested: [StockLine]) -> Result<[Quantity], ModelRefusal> {
+        guard !requested.isEmpty else { return .success(lines.map(\.open)) }
         var sums = lines.map { Shortage($0, open: $0.open) }
-        for line in asked {
+        for line in requested {
             let index = sums.firstIndex { $0.sku == line.sku && $0.location == line.location }
             if let index {
                 sums[index].requested += line.quantity

@@ -111,11 +111,11 @@ extension ModelState {
     }
 
     /// Why the catalogue does not allow it, by the first place that is wrong.
-    func refusal(of places: [ModelPlace], for purpose: ModelPurpose) -> Refusal? {
+    func refusal(of places: [ModelLevel], for purpose: ModelPurpose) -> Refusal? {
         for place in places {
-            let location = standing(place.locationStanding)
+            let location = standing(place.locationStatus)
             if location == .absent { return .locationNotFound(place.location) }
-            let item = standing(place.itemStanding)
+            let item = standing(place.itemStatus)
             if item == .absent { return .itemNotFound(place.sku) }
             if location == .closed
                 || location == .draining && (purpose == .bring || purpose == .promise)
@@ -127,26 +127,26 @@ extension ModelState {
         return nil
     }
 
-    func standing(_ standing: Standing<ItemStanding>) -> ItemStanding {
+    func standing(_ standing: CatalogueLookup<ItemStatus>) -> ItemStatus {
         switch standing {
         case .certain(let value): return value
         case .lookedUp(let slot):
             guard let item = items[slot.index]?.item else { return .absent }
-            return ItemStanding(item.state)
+            return ItemStatus(item.state)
         }
     }
 
-    func standing(_ standing: Standing<LocationStanding>) -> LocationStanding {
+    func standing(_ standing: CatalogueLookup<LocationStatus>) -> LocationStatus {
         switch standing {
         case .certain(let value): return value
         case .lookedUp(let slot):
             guard let location = locations[slot.index]?.location else { return .absent }
-            return LocationStanding(location.state)
+            return LocationStatus(location.state)
         }
     }
 }
 
-extension ItemStanding {
+extension ItemStatus {
     init(_ state: Item.State) {
         self =
             switch state {
@@ -156,7 +156,7 @@ extension ItemStanding {
     }
 }
 
-extension LocationStanding {
+extension LocationStatus {
     init(_ state: Location.State) {
         self =
             switch state {

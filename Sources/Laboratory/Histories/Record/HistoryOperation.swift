@@ -25,7 +25,7 @@ package enum ReadPromise: Equatable, Sendable {
     /// A prefix of the log, however old.
     case stale
     /// No older than so many nanoseconds.
-    case bounded(maxAge: UInt64)
+    case bounded(maxStaleness: UInt64)
     /// Includes everything up to a position.
     case session(minPosition: Position)
     /// Includes everything acknowledged before the read began.

@@ -7,12 +7,12 @@ package struct ReadReport: Equatable, Sendable {
     /// Everything up to here is in it, and nothing after; nil when it was not told, as in an error.
     package var position: Position?
     /// The upper bound on its age that was claimed, in nanoseconds; nil when it was said to be unknown.
-    package var claimedAge: UInt64?
+    package var claimedStaleness: UInt64?
 
-    package init(value: ReadValue, position: Position?, claimedAge: UInt64?) {
+    package init(value: ReadValue, position: Position?, claimedStaleness: UInt64?) {
         self.value = value
         self.position = position
-        self.claimedAge = claimedAge
+        self.claimedStaleness = claimedStaleness
     }
 }
 
@@ -32,11 +32,13 @@ package enum ReadValue: Equatable, Sendable {
 
 extension ReadValue {
     /// Whether it is what was told, as far as everything was told.
-    func agrees(with told: ReadValue) -> Bool {
-        guard case .availability(let found) = self, case .availability(let told) = told else {
-            return self == told
+    func agrees(with observed: ReadValue) -> Bool {
+        guard case .availability(let found) = self, case .availability(let observed) = observed
+        else {
+            return self == observed
         }
-        return found.count == told.count && zip(found, told).allSatisfy { $0.agrees(with: $1) }
+        return found.count == observed.count
+            && zip(found, observed).allSatisfy { $0.agrees(with: $1) }
     }
 }
 
@@ -78,13 +80,13 @@ package struct AvailabilityReport: Equatable, Sendable {
 
 extension AvailabilityReport {
     /// Whether it is what was told; of what there isn't, price and version say nothing.
-    func agrees(with told: AvailabilityReport) -> Bool {
-        guard sku == told.sku, status == told.status, available == told.available else {
+    func agrees(with observed: AvailabilityReport) -> Bool {
+        guard sku == observed.sku, status == observed.status, available == observed.available else {
             return false
         }
         guard status != .unknownItem else { return true }
-        return (told.price == nil || told.price == price)
-            && (told.version == nil || told.version == version)
+        return (observed.price == nil || observed.price == price)
+            && (observed.version == nil || observed.version == version)
     }
 
     /// More than this is told to nobody outside.

@@ -93,7 +93,7 @@ final class Configuration {
         open.close(index, ends: operation.end != nil)
         order.append(.operation(index))
         doneFingerprint.toggle(Fingerprint.Fact(.done, index))
-        return leavesRoom(since: start)
+        return leavesLogSpace(since: start)
     }
 
     /// Lets a hold expire, by an entry that no client sees, before the deadline; false, and nothing has
@@ -105,12 +105,12 @@ final class Configuration {
         let start = mark
         state.expire(slot)
         order.append(.expiry(slot))
-        return leavesRoom(since: start)
+        return leavesLogSpace(since: start)
     }
 
     /// Whether everything that is open can still come, as far as versions tell; if not, takes back what
     /// was done since.
-    private func leavesRoom(since start: Mark) -> Bool {
+    private func leavesLogSpace(since start: Mark) -> Bool {
         for slot in state.changed(since: start.changeCount) {
             guard let max = open.versionMax(of: slot), state.version(of: slot) > max else {
                 continue

@@ -3,7 +3,7 @@ import Ledger
 /// Whether some order of all operations, in which each takes effect between its call and its return,
 /// gives every client the answers that it got.
 struct LinearizabilityCheck {
-    let evidence: Evidence
+    let indexed: IndexedHistory
     let problem: SearchProblem
     let options: HistoryOptions
 
@@ -27,7 +27,7 @@ struct LinearizabilityCheck {
     /// The model does not count the open holds of an owner; more than that quota can't be judged.
     private func limitFault() -> HistoryFault? {
         var holds: [Owner: Int] = [:]
-        for request in evidence.requests {
+        for request in indexed.requests {
             guard case .reserve(let reserve) = request.command else { continue }
             holds[reserve.owner, default: 0] += 1
             guard holds[reserve.owner] == LedgerLimits.openHoldsPerOwnerMax else { continue }
@@ -42,12 +42,12 @@ struct LinearizabilityCheck {
 
     /// Without a model of every command nothing can be said of any order.
     private func modelFault() -> HistoryFault? {
-        guard let request = evidence.requests.first(where: { !$0.command.isModelled }) else {
+        guard let request = indexed.requests.first(where: { !$0.command.isModelled }) else {
             return nil
         }
         return HistoryFault(
             .undecided,
-            "the search has no model of \(evidence.words(for: request.calls))",
+            "the search has no model of \(indexed.summary(for: request.calls))",
             calls: request.calls
         )
     }
@@ -60,7 +60,7 @@ struct LinearizabilityCheck {
         let why =
             kind == .undecided
             ? "the search gave up; the longest order found" : "no order explains it; the longest"
-        let state = replay(end.order).words(
+        let state = replay(end.order).summary(
             for: problem.operations[end.returning].footprint,
             problem.variables
         )
@@ -72,8 +72,8 @@ struct LinearizabilityCheck {
         return HistoryFault(
             kind,
             "\(why) has \(placed.count) of \(end.total) operations and then, with \(state), "
-                + "must find a place for \(evidence.words(for: [call])). The last of that order: "
-                + evidence.words(for: latest),
+                + "must find a place for \(indexed.summary(for: [call])). The last of that order: "
+                + indexed.summary(for: latest),
             calls: [call]
         )
     }
@@ -96,16 +96,16 @@ struct LinearizabilityCheck {
 
 extension ModelState {
     /// What these variables hold, for people.
-    fileprivate func words(for slots: [Slot], _ table: VariableTable) -> String {
-        slots.map { words(for: $0, table.variables[$0.index]) }.joined(separator: "; ")
+    fileprivate func summary(for slots: [Slot], _ table: VariableTable) -> String {
+        slots.map { summary(for: $0, table.variables[$0.index]) }.joined(separator: "; ")
     }
 
-    private func words(for slot: Slot, _ variable: Variable) -> String {
+    private func summary(for slot: Slot, _ variable: Variable) -> String {
         switch variable {
         case .level(let sku, let location):
-            "\(sku) at \(location): \(levels[slot.index].words)"
+            "\(sku) at \(location): \(levels[slot.index].summary)"
         case .reservation(let id):
-            "\(id): " + (reservations[slot.index]?.reservation.words ?? "none")
+            "\(id): " + (reservations[slot.index]?.reservation.summary ?? "none")
         case .item(let sku): "\(sku): version \(items[slot.index]?.item.version ?? 0)"
         case .location(let id): "\(id): version \(locations[slot.index]?.location.version ?? 0)"
         case .identity(let id):

@@ -21,13 +21,13 @@ struct LogTimeFacts: Sendable {
     /// Whether entries may end holds by small portions.
     let isPaced: Bool
 
-    init(_ evidence: Evidence, _ options: HistoryOptions) {
+    init(_ indexed: IndexedHistory, _ options: HistoryOptions) {
         (latest, isPaced) = (options.latestLogTime, options.pacesExpiry)
-        var entries = evidence.requests.compactMap { request -> Entry? in
+        var entries = indexed.requests.compactMap { request -> Entry? in
             guard let answer = request.answer, let end = request.end else { return nil }
             return Entry(logTime: answer.logTime, begin: request.begin, end: end)
         }
-        entries += evidence.reuses.map {
+        entries += indexed.reuses.map {
             Entry(logTime: $0.answer.logTime, begin: $0.begin, end: $0.end)
         }
         for entry in entries.sorted(by: { $0.begin > $1.begin }) {
@@ -37,7 +37,7 @@ struct LogTimeFacts: Sendable {
         for entry in entries.sorted(by: { $0.end < $1.end }) {
             ends.append((entry.end, max(ends.last?.greatest ?? entry.logTime, entry.logTime)))
         }
-        findClear(entries.map(\.logTime).sorted(), evidence)
+        findClear(entries.map(\.logTime).sorted(), indexed)
     }
 
     private struct Entry {
@@ -46,13 +46,13 @@ struct LogTimeFacts: Sendable {
         let end: HistoryInstant
     }
 
-    private mutating func findClear(_ logTimes: [LogTime], _ evidence: Evidence) {
+    private mutating func findClear(_ logTimes: [LogTime], _ indexed: IndexedHistory) {
         var due: [LogTime] = []
         var unknown = 0
         var linesMax = 1
-        for request in evidence.requests {
-            if case .reserve(let asked) = request.command {
-                linesMax = max(linesMax, asked.lines.count)
+        for request in indexed.requests {
+            if case .reserve(let requested) = request.command {
+                linesMax = max(linesMax, requested.lines.count)
             }
             switch (request.command, request.answer?.outcome) {
             case (.reserve, .reservation(let held)), (.extend, .reservation(let held)):

@@ -9,12 +9,12 @@ struct OpenMinima<Key: Comparable> {
 
     private var columns: [Column]
     /// By operation: where its entries are.
-    private var places: [[(slot: Slot, rank: Int)]]
+    private var cells: [[(slot: Slot, rank: Int)]]
 
     /// No operation has a number yet.
     init(variables: Int, operations: Int) {
         columns = Array(repeating: Column(), count: variables)
-        places = Array(repeating: [], count: operations)
+        cells = Array(repeating: [], count: operations)
     }
 
     /// Gives an operation a number; all are given before they are sorted.
@@ -27,7 +27,7 @@ struct OpenMinima<Key: Comparable> {
         for index in columns.indices {
             columns[index].entries.sort { ($0.key, $0.operation) < ($1.key, $1.operation) }
             for (rank, entry) in columns[index].entries.enumerated() {
-                places[entry.operation].append((Slot(index: index), rank))
+                cells[entry.operation].append((Slot(index: index), rank))
             }
         }
     }
@@ -43,8 +43,8 @@ struct OpenMinima<Key: Comparable> {
 
     /// An operation is open again.
     mutating func reopen(_ operation: Int) {
-        for place in places[operation] {
-            columns[place.slot.index].cursor = min(columns[place.slot.index].cursor, place.rank)
+        for cell in cells[operation] {
+            columns[cell.slot.index].cursor = min(columns[cell.slot.index].cursor, cell.rank)
         }
     }
 }

@@ -3,11 +3,11 @@ import Ledger
 /// What each kind of operation touches.
 extension OperationCompiler {
     mutating func command(
-        _ request: RequestEvidence,
+        _ request: ObservedRequest,
         _ interval: Interval,
         _ footprint: inout Footprint
     ) -> ModelCommand {
-        if let violation = request.asked.validate().first { return .malformed(violation) }
+        if let violation = request.requested.validate().first { return .malformed(violation) }
         guard request.command.isModelled else { return .unmodelled }
         switch request.command {
         case .upsertItem(let command):
@@ -28,12 +28,12 @@ extension OperationCompiler {
             return .adjust(lines, hasReason: command.reason != nil)
         case .sell(let command): return .sell(lines(command.lines, interval, &footprint))
         case .reserve(let command):
-            return reserve(command, request.asked.movesKeptLines, interval, &footprint)
+            return reserve(command, request.requested.movesKeptLines, interval, &footprint)
         case .extend(let command):
             return .extend(reservation(command.reservation, &footprint), command)
         case .confirm(let command):
             let slot = reservation(command.reservation, &footprint)
-            var places: [ModelPlace] = []
+            var places: [ModelLevel] = []
             for place in self.places(of: command.reservation) {
                 places.append(self.place(place, interval, &footprint))
             }
@@ -71,13 +71,13 @@ extension OperationCompiler {
     }
 
     mutating func read(
-        _ read: ReadEvidence,
+        _ read: ObservedRead,
         _ interval: Interval,
         _ footprint: inout Footprint
     ) -> ModelRead {
         switch (read.subject, read.report.value) {
         case (.level(let sku, let location), .level(let level)):
-            let place = Place(sku: sku, location: location)
+            let place = LevelID(sku: sku, location: location)
             return .level(self.place(place, interval, &footprint), level)
         case (.item(let sku), .item(let item, let levels)):
             let slot = slot(.item(sku), &footprint)
@@ -106,14 +106,14 @@ extension OperationCompiler {
     ) -> ModelAvailability {
         let item = slot(.item(report.sku), &footprint)
         let levels = levels(of: report.sku, &footprint)
-        var locations: [Standing<Location?>] = []
+        var locations: [CatalogueLookup<Location?>] = []
         for level in levels { locations.append(whole(level.location, interval, &footprint)) }
         return ModelAvailability(
             item: item,
             levels: levels,
             locations: locations,
             only: location,
-            told: report
+            observed: report
         )
     }
 

@@ -3,16 +3,16 @@ import Ledger
 /// Prepares the operations of a history: names become slots, lines of the same level are merged, and
 /// what the catalogue certainly says is looked up once and for all.
 struct OperationCompiler {
-    let evidence: Evidence
+    let indexed: IndexedHistory
     var variables = VariableTable()
-    private var items: [SKU: CatalogueCertainty<ItemStanding>] = [:]
-    private var locations: [LocationID: CatalogueCertainty<LocationStanding>] = [:]
+    private var items: [SKU: CatalogueCertainty<ItemStatus>] = [:]
+    private var locations: [LocationID: CatalogueCertainty<LocationStatus>] = [:]
     private var wholeLocations: [LocationID: CatalogueCertainty<Location?>] = [:]
     /// By reservation: every level that a command to take it names, in order.
-    private var levelsOfReservation: [ReservationID: [Place]] = [:]
+    private var levelsOfReservation: [ReservationID: [LevelID]] = [:]
     private var sharedIDs: [RequestID: [Command]] = [:]
 
-    struct Place: Hashable {
+    struct LevelID: Hashable {
         let sku: SKU
         let location: LocationID
     }
@@ -23,16 +23,16 @@ struct OperationCompiler {
         let end: HistoryInstant?
     }
 
-    init(_ evidence: Evidence) {
-        self.evidence = evidence
-        for request in evidence.requests { learnCatalogue(request) }
-        for request in evidence.requests { learnNames(request) }
-        for read in evidence.reads { learnNames(read) }
+    init(_ indexed: IndexedHistory) {
+        self.indexed = indexed
+        for request in indexed.requests { learnCatalogue(request) }
+        for request in indexed.requests { learnNames(request) }
+        for read in indexed.reads { learnNames(read) }
         var commands: [RequestID: [Command]] = [:]
-        for request in evidence.requests {
+        for request in indexed.requests {
             commands[request.id, default: []].append(request.command)
         }
-        for reuse in evidence.reuses { commands[reuse.id, default: []].append(reuse.command) }
+        for reuse in indexed.reuses { commands[reuse.id, default: []].append(reuse.command) }
         sharedIDs = commands.filter { entry in
             entry.value.contains { $0 != entry.value[0] } || entry.value.count > 1
         }
@@ -41,27 +41,27 @@ struct OperationCompiler {
     /// All operations, by the moment when they begin.
     mutating func operations() -> [ModelOperation] {
         var operations: [ModelOperation] = []
-        for request in evidence.requests { operations.append(operation(request)) }
-        for reuse in evidence.reuses { operations.append(operation(reuse)) }
-        for read in evidence.reads { operations.append(operation(read)) }
+        for request in indexed.requests { operations.append(operation(request)) }
+        for reuse in indexed.reuses { operations.append(operation(reuse)) }
+        for read in indexed.reads { operations.append(operation(read)) }
         return operations.sorted { ($0.begin, $0.call) < ($1.begin, $1.call) }
     }
 
     // MARK: - What the history knows
 
-    private mutating func learnCatalogue(_ request: RequestEvidence) {
+    private mutating func learnCatalogue(_ request: ObservedRequest) {
         if case .refused? = request.answer?.outcome { return }
         learnLocation(request)
         switch request.command {
         case .upsertItem(let command):
             items[command.sku, default: CatalogueCertainty(absent: .absent)].add(
-                ItemStanding(command.state),
+                ItemStatus(command.state),
                 begin: request.begin,
                 end: request.end
             )
         case .upsertLocation(let command):
             locations[command.id, default: CatalogueCertainty(absent: .absent)].add(
-                LocationStanding(command.state),
+                LocationStatus(command.state),
                 begin: request.begin,
                 end: request.end
             )
@@ -70,10 +70,10 @@ struct OperationCompiler {
     }
 
     /// The location as it is from an upsert on, if its version was told.
-    private mutating func learnLocation(_ request: RequestEvidence) {
+    private mutating func learnLocation(_ request: ObservedRequest) {
         guard case .upsertLocation(let command) = request.command else { return }
         var version: UInt64 = 0
-        if case .version(let told)? = request.answer?.outcome { version = told }
+        if case .version(let observed)? = request.answer?.outcome { version = observed }
         wholeLocations[command.id, default: CatalogueCertainty(absent: nil)].add(
             Location(command, version: version),
             begin: request.begin,
@@ -82,19 +82,19 @@ struct OperationCompiler {
     }
 
     /// Levels are numbered before the operations that touch all levels of an item.
-    private mutating func learnNames(_ request: RequestEvidence) {
+    private mutating func learnNames(_ request: ObservedRequest) {
         for line in request.command.lines {
             _ = variables.slot(.level(line.sku, line.location))
         }
         guard case .reserve(let reserve) = request.command else { return }
         for line in reserve.lines {
-            let place = Place(sku: line.sku, location: line.location)
+            let place = LevelID(sku: line.sku, location: line.location)
             if levelsOfReservation[reserve.reservation]?.contains(place) ?? false { continue }
             levelsOfReservation[reserve.reservation, default: []].append(place)
         }
     }
 
-    private mutating func learnNames(_ read: ReadEvidence) {
+    private mutating func learnNames(_ read: ObservedRead) {
         switch read.report.value {
         case .item(_, let levels):
             for view in levels { _ = variables.slot(.level(view.sku, view.location)) }
@@ -107,7 +107,7 @@ struct OperationCompiler {
 
     // MARK: - Operations
 
-    private mutating func operation(_ request: RequestEvidence) -> ModelOperation {
+    private mutating func operation(_ request: ObservedRequest) -> ModelOperation {
         let interval = Interval(begin: request.begin, end: request.end)
         let identity = identity(request.id, request.command)
         var footprint = Footprint()
@@ -119,13 +119,13 @@ struct OperationCompiler {
             end: request.end,
             logTime: request.answer?.logTime,
             hint: request.answer.map { $0.position.rawValue &* 2 } ?? .max,
-            action: .command(command, told: request.answer?.outcome),
+            action: .command(command, observed: request.answer?.outcome),
             identity: identity,
             footprint: footprint.slots
         )
     }
 
-    private mutating func operation(_ reuse: ReuseEvidence) -> ModelOperation {
+    private mutating func operation(_ reuse: ObservedReuse) -> ModelOperation {
         let identity = identity(reuse.id, reuse.command)
         return ModelOperation(
             call: reuse.call,
@@ -139,7 +139,7 @@ struct OperationCompiler {
         )
     }
 
-    private mutating func operation(_ read: ReadEvidence) -> ModelOperation {
+    private mutating func operation(_ read: ObservedRead) -> ModelOperation {
         // A state that is complete as of an instant is one that the ledger had at that instant or
         // later, so the read takes effect between that and its return.
         let begin = read.completeAsOf ?? HistoryInstant(nanoseconds: 0)
@@ -176,26 +176,26 @@ struct OperationCompiler {
     }
 
     /// The levels that a reservation may have lines at.
-    func places(of reservation: ReservationID) -> [Place] {
+    func places(of reservation: ReservationID) -> [LevelID] {
         levelsOfReservation[reservation] ?? []
     }
 
     mutating func place(
-        _ place: Place,
+        _ place: LevelID,
         _ interval: Interval,
         _ footprint: inout Footprint
-    ) -> ModelPlace {
+    ) -> ModelLevel {
         let item = items[place.sku] ?? CatalogueCertainty(absent: .absent)
         let location = locations[place.location] ?? CatalogueCertainty(absent: .absent)
-        let itemStanding = item.value(from: interval.begin, to: interval.end)
-        let locationStanding = location.value(from: interval.begin, to: interval.end)
-        return ModelPlace(
+        let itemStatus = item.value(from: interval.begin, to: interval.end)
+        let locationStatus = location.value(from: interval.begin, to: interval.end)
+        return ModelLevel(
             sku: place.sku,
             location: place.location,
             level: slot(.level(place.sku, place.location), &footprint),
-            itemStanding: itemStanding.map { .certain($0) }
+            itemStatus: itemStatus.map { .certain($0) }
                 ?? .lookedUp(slot(.item(place.sku), &footprint)),
-            locationStanding: locationStanding.map { .certain($0) }
+            locationStatus: locationStatus.map { .certain($0) }
                 ?? .lookedUp(slot(.location(place.location), &footprint))
         )
     }
@@ -205,7 +205,7 @@ struct OperationCompiler {
         _ id: LocationID,
         _ interval: Interval,
         _ footprint: inout Footprint
-    ) -> Standing<Location?> {
+    ) -> CatalogueLookup<Location?> {
         let certainty = wholeLocations[id] ?? CatalogueCertainty(absent: nil)
         return certainty.value(from: interval.begin, to: interval.end).map { .certain($0) }
             ?? .lookedUp(slot(.location(id), &footprint))
@@ -217,10 +217,10 @@ struct OperationCompiler {
         _ interval: Interval,
         _ footprint: inout Footprint
     ) -> [ModelLine] {
-        var merged: [(place: Place, quantity: Quantity)] = []
-        var index: [Place: Int] = [:]
+        var merged: [(place: LevelID, quantity: Quantity)] = []
+        var index: [LevelID: Int] = [:]
         for line in lines {
-            let place = Place(sku: line.sku, location: line.location)
+            let place = LevelID(sku: line.sku, location: line.location)
             if let known = index[place] {
                 merged[known].quantity += line.quantity
             } else {

@@ -27,12 +27,12 @@ final class SearchProblem: Sendable {
     /// one object, so the parts are the connected components of the variables.
     let parts: [[Int]]
 
-    init(_ evidence: Evidence, _ options: HistoryOptions) {
-        var compiler = OperationCompiler(evidence)
+    init(_ indexed: IndexedHistory, _ options: HistoryOptions) {
+        var compiler = OperationCompiler(indexed)
         let operations = compiler.operations()
         self.operations = operations
         variables = compiler.variables
-        let facts = LogTimeFacts(evidence, options)
+        let facts = LogTimeFacts(indexed, options)
         logTimes = facts
         earliestLogTimes = operations.map { facts.least(from: $0.begin) }
         begins = operations.map(\.begin)

@@ -13,7 +13,7 @@ struct AgentPlan: Sendable {
         case lostDisk
         case secondAgent
         case revocation
-        case centreRestored
+        case clusterRestored
     }
 
     var stores: Int
@@ -79,7 +79,7 @@ struct AgentPlan: Sendable {
         adminEvery = 20 * tillEvery
         faultEvery = 24 * tillEvery
         // A ledger that is restored a dozen times a minute would never get anywhere.
-        faults.removeAll { $0 == .centreRestored }
+        faults.removeAll { $0 == .clusterRestored }
         feedsEvery = scale / 4
         settings.heartbeatInterval = Milliseconds(120_000)
         settings.reviewEvery = Milliseconds(600_000)

@@ -20,12 +20,12 @@ package struct AgentStatistics: Equatable, Sendable {
     package var lostDisks = 0
     package var secondAgents = 0
     package var revocations = 0
-    package var centreRestores = 0
+    package var clusterRestores = 0
     package var reprovisions = 0
     package var forks = 0
-    package var oldCopies = 0
+    package var outdatedDatabases = 0
     package var grants = 0
-    package var copies = 0
+    package var resyncs = 0
     package var redials = 0
     /// Recalls on demand, the requests that were done after one, and those that timed out.
     package var recalls = 0
@@ -55,12 +55,12 @@ package struct AgentStatistics: Equatable, Sendable {
         lostDisks += other.lostDisks
         secondAgents += other.secondAgents
         revocations += other.revocations
-        centreRestores += other.centreRestores
+        clusterRestores += other.clusterRestores
         reprovisions += other.reprovisions
         forks += other.forks
-        oldCopies += other.oldCopies
+        outdatedDatabases += other.outdatedDatabases
         grants += other.grants
-        copies += other.copies
+        resyncs += other.resyncs
         redials += other.redials
         recalls += other.recalls
         doneAfterRecall += other.doneAfterRecall
@@ -75,13 +75,13 @@ package struct AgentStatistics: Equatable, Sendable {
             "facts      \(facts) taken in, \(overdrawn) overdrawn, \(conflicts) conflicts, "
                 + "\(cures) holds released",
             "stores     \(cutOffs) cut off, \(kills) killed, \(clockJumps) clocks jumped, "
-                + "\(redials) redials, \(copies) copies, \(grants) grants asked for",
+                + "\(redials) redials, \(resyncs) copies, \(grants) grants asked for",
             "databases  \(clones) cloned, \(restores) restored, \(lostDisks) lost, "
                 + "\(secondAgents) seconds, \(reprovisions) set up anew; \(forks) forks and "
-                + "\(oldCopies) old copies flagged",
+                + "\(outdatedDatabases) old copies flagged",
             "recalls    \(recalls) sent, \(doneAfterRecall) requests done after one, \(recallTimeouts) timed out",
             "counts     \(lateCounts) overtook a store's sales and opened a conflict",
-            "centre     \(revocations) revocations, \(centreRestores) times restored",
+            "centre     \(revocations) revocations, \(clusterRestores) times restored",
         ]
     }
 }

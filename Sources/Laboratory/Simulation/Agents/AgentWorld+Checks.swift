@@ -13,7 +13,7 @@ extension AgentWorld {
         guard chance.once(in: 8), let agent = agents.isEmpty ? nil : chance.pick(agents) else {
             return
         }
-        try checkRights(of: agent)
+        try checkAllotments(of: agent)
     }
 
     /// Nothing that a store sold within its rights was anybody else's.
@@ -34,32 +34,32 @@ extension AgentWorld {
     }
 
     /// What an agent may still sell, and what it has sold and not told, is allotted to it.
-    func checkRights(of agent: SimulatedAgent) throws(Violation) {
+    func checkAllotments(of agent: SimulatedAgent) throws(Violation) {
         guard var core = agent.core, core.head.frozen == nil, !agent.isDuplicated,
-            core.head.allotmentsUnknownThrough == nil, !agent.isCentreRestored,
-            let place = cluster.state.locationKey(agent.location),
-            case .agent(let known)? = cluster.state.storeRecord(.agent(place)),
+            core.head.allotmentsUnknownThrough == nil, !agent.isClusterRestored,
+            let locationKey = cluster.state.locationKey(agent.location),
+            case .agent(let known)? = cluster.state.storeRecord(.agent(locationKey)),
             known.instance == core.head.instance, known.epoch == core.head.epoch,
             known.state == .active
         else { return }
-        var untold: [SKU: Quantity] = [:]
+        var unreported: [SKU: Quantity] = [:]
         for row in agent.rows.facts(after: known.lastSequence, limit: 100_000) {
             guard let fact = EntryFactCodec().decode(row.fact, at: agent.location),
                 fact.rightsEpoch == known.epoch
             else { continue }
-            for (sku, right) in fact.usedRights { untold[sku, default: 0] += right }
+            for (sku, units) in fact.usedAllotments { unreported[sku, default: 0] += units }
         }
         for index in 0..<plan.items {
             let sku = SimulatedCluster.sku(index)
             guard let item = cluster.state.itemKey(sku), let stock = core.stock(sku) else {
                 continue
             }
-            let key = StoreRecordKey.allotment(LevelKey(location: place, item: item))
+            let key = StoreRecordKey.allotment(LevelKey(location: locationKey, item: item))
             var open: Quantity = 0
             if case .allotment(let allotment)? = cluster.state.storeRecord(key) {
                 open = allotment.rolled(to: known.epoch).open
             }
-            let claimed = stock.usableAllotment + (untold[sku] ?? 0)
+            let claimed = stock.usableAllotment + (unreported[sku] ?? 0)
             guard claimed <= open else {
                 throw Violation(
                     .ledger,
@@ -73,7 +73,7 @@ extension AgentWorld {
     // MARK: - At the end
 
     func judge() throws(Violation) {
-        for agent in agents { try checkRights(of: agent) }
+        for agent in agents { try checkAllotments(of: agent) }
         let found = LedgerAudit.check(cluster.state)
         guard found.isEmpty else { throw Violation(.ledger, "\(found.prefix(3))") }
         let taken = try takenFacts()
@@ -82,7 +82,7 @@ extension AgentWorld {
             try judge(agent, taken)
             if let counts = agent.core?.counts {
                 statistics.grants += Int(counts.grants)
-                statistics.copies += Int(counts.resyncs)
+                statistics.resyncs += Int(counts.resyncs)
             }
         }
     }
@@ -128,7 +128,8 @@ extension AgentWorld {
         guard let head = agent.head else { return }
         let mustBeKnown =
             !agent.isGone && head.frozen == nil && !agent.isDuplicated && head.epoch > 0
-        for (sequence, told) in agent.told.sorted(by: { $0.key < $1.key }) {
+        for (sequence, acknowledgedFacts) in agent.acknowledgedFacts.sorted(by: { $0.key < $1.key })
+        {
             let name = FactName(
                 location: agent.location,
                 instance: head.instance,
@@ -149,32 +150,32 @@ extension AgentWorld {
                 guard let sku = cluster.state.item(movement.key.item)?.sku else { continue }
                 moved[sku, default: 0] += movement.onHand
             }
-            guard moved == told.changes.filter({ $0.value != 0 }) else {
+            guard moved == acknowledgedFacts.changes.filter({ $0.value != 0 }) else {
                 throw Violation(
                     .answers,
                     "\(agent.location)#\(agent.index): fact \(sequence) moved \(moved), "
-                        + "the till was told \(told.changes)"
+                        + "the till was told \(acknowledgedFacts.changes)"
                 )
             }
         }
-        if mustBeKnown { try judgeBook(of: agent) }
+        if mustBeKnown { try checkBookStock(of: agent) }
     }
 
     /// An agent that has told everything has the ledger's book.
-    private func judgeBook(of agent: SimulatedAgent) throws(Violation) {
-        guard var core = agent.core, let place = cluster.state.locationKey(agent.location),
-            let copy = core.head.mirror,
-            copy.position >= cluster.lastPosition(at: agent.location)
+    private func checkBookStock(of agent: SimulatedAgent) throws(Violation) {
+        guard var core = agent.core, let locationKey = cluster.state.locationKey(agent.location),
+            let mirror = core.head.mirror,
+            mirror.position >= cluster.lastPosition(at: agent.location)
         else { return }
         for index in 0..<plan.items {
             let sku = SimulatedCluster.sku(index)
             guard let item = cluster.state.itemKey(sku), let stock = core.stock(sku) else {
                 continue
             }
-            let key = LevelKey(location: place, item: item)
-            let isAsked = core.rows.record(AgentKey(.stale, sku.text)) != nil
+            let key = LevelKey(location: locationKey, item: item)
+            let isStale = core.rows.record(AgentKey(.stale, sku.text)) != nil
             let offer = core.rows.record(AgentKey(.offer, sku.text))
-            guard isAsked || stock.item == cluster.state.item(item),
+            guard isStale || stock.item == cluster.state.item(item),
                 offer == cluster.state.offer(key).map(AgentRecord.offer)
             else {
                 throw Violation(
@@ -198,7 +199,7 @@ extension AgentWorld {
 
 extension Fact {
     /// The rights that it used up by item; those gained are below zero.
-    fileprivate var usedRights: [(SKU, Quantity)] {
+    fileprivate var usedAllotments: [(SKU, Quantity)] {
         if case .returnAllotment(let command) = command {
             return command.lines.map { ($0.sku, $0.quantity) }
         }

@@ -17,7 +17,7 @@ extension AgentWorld {
         guard let known = cluster.agent(at: location), let key = cluster.key(sku, at: location),
             let agent = agents.first(where: { $0.instance == known.instance }),
             let head = agent.head,
-            !agent.isDuplicated, !agent.isCentreRestored
+            !agent.isDuplicated, !agent.isClusterRestored
         else { return }
         let unsent = agent.rows.facts(after: known.lastSequence, limit: 100_000)
             .compactMap { EntryFactCodec().decode($0.fact, at: location) }

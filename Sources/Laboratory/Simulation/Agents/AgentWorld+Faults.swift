@@ -4,7 +4,7 @@ import Ledger
 /// What befalls stores, and what operators do about it.
 extension AgentWorld {
     func strike() throws(Violation) {
-        guard !isMending else { return }
+        guard !isHealing else { return }
         schedule(.fault, after: chance.span(about: plan.faultEvery))
         let living = agents.filter { !$0.isGone }
         guard !living.isEmpty else { return }
@@ -28,7 +28,7 @@ extension AgentWorld {
             note("\(agent.location) SECOND AGENT")
             addAgent(at: agent.location, takesOver: false, isSecond: true)
         case .revocation: revoke(at: agent.location)
-        case .centreRestored: restoreCentre()
+        case .clusterRestored: restoreCluster()
         }
     }
 
@@ -84,8 +84,8 @@ extension AgentWorld {
 
     /// What was told and is in no database any more.
     private func forget(_ agent: SimulatedAgent, after sequence: UInt64) {
-        for key in agent.told.keys.sorted() where key > sequence {
-            agent.told[key] = nil
+        for key in agent.acknowledgedFacts.keys.sorted() where key > sequence {
+            agent.acknowledgedFacts[key] = nil
         }
         agent.sales = []
     }
@@ -138,18 +138,18 @@ extension AgentWorld {
     }
 
     /// The ledger is lost, and begins again with what a backup had.
-    private func restoreCentre() {
+    private func restoreCluster() {
         defer { backup = cluster }
         guard let backup, chance.once(in: 3) else { return }
-        statistics.centreRestores += 1
+        statistics.clusterRestores += 1
         keepsPromises = false
         note("THE LEDGER IS RESTORED to \(backup.state.header.position)")
         cluster = backup
         (recalling, lateCounts) = ([], [])
-        cluster.identity = Reference(unchecked: "cluster-\(statistics.centreRestores)")
+        cluster.identity = Reference(unchecked: "cluster-\(statistics.clusterRestores)")
         cluster.setTime(now)
         for agent in agents {
-            agent.isCentreRestored = true
+            agent.isClusterRestored = true
             agent.feedAfter = nil
             guard agent.core != nil, agent.isReachable else { continue }
             agent.isReachable = false
@@ -165,11 +165,11 @@ extension AgentWorld {
         note("\(agent.location)#\(agent.index) FROZEN: \(frozen)")
         switch frozen {
         case .forked, .storeFrozen: statistics.forks += 1
-        case .oldCopy: statistics.oldCopies += 1
+        case .oldCopy: statistics.outdatedDatabases += 1
         case .taken, .ledgerLost: break
         }
         let isExpected =
-            agent.isDuplicated || agent.isSecond || agent.isCentreRestored
+            agent.isDuplicated || agent.isSecond || agent.isClusterRestored
             || agents.contains {
                 $0.location == agent.location && ($0.isDuplicated || $0.takesOver)
             }

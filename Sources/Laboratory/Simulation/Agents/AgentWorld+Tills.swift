@@ -5,7 +5,7 @@ import Ledger
 /// What tills ask for, what they are told, and what others do with the ledger meanwhile.
 extension AgentWorld {
     func comeToTill() throws(Violation) {
-        guard requestsLeft > 0, step < 1_500_000 else { return try mend() }
+        guard requestsLeft > 0, step < 1_500_000 else { return try healFaults() }
         requestsLeft -= 1
         schedule(.till, after: chance.span(about: plan.tillEvery))
         let open = agents.filter { $0.core != nil }
@@ -13,12 +13,12 @@ extension AgentWorld {
         let agent = chance.pick(open)
         lastRequest += 1
         let request = request(at: agent)
-        try ask(request, at: agent)
+        try submit(request, at: agent)
         // A till that is impatient asks twice.
-        if chance.once(in: 20) { try ask(request, at: agent) }
+        if chance.once(in: 20) { try submit(request, at: agent) }
     }
 
-    func ask(_ request: TillRequest, at agent: SimulatedAgent) throws(Violation) {
+    func submit(_ request: TillRequest, at agent: SimulatedAgent) throws(Violation) {
         agent.lastTicket += 1
         let ticket = agent.lastTicket
         agent.open[ticket] = request
@@ -83,7 +83,8 @@ extension AgentWorld {
     }
 
     /// A till is told: from now on it holds, whatever happens to the agent.
-    func hear(_ answer: TillAnswer, _ ticket: UInt64, _ agent: SimulatedAgent) throws(Violation) {
+    func receive(_ answer: TillAnswer, _ ticket: UInt64, _ agent: SimulatedAgent) throws(Violation)
+    {
         guard let request = agent.open.removeValue(forKey: ticket) else {
             throw Violation(.answers, "a till is answered twice: \(answer)")
         }
@@ -93,14 +94,20 @@ extension AgentWorld {
         case .done(let receipt):
             statistics.done += 1
             guard receipt.sequence > 0 else { return }
-            let told = SimulatedAgent.Told(changes: changes(of: request, at: agent, receipt))
-            if let before = agent.told[receipt.sequence], before.changes != told.changes {
+            let acknowledgedFacts = SimulatedAgent.AcknowledgedFact(
+                changes: changes(of: request, at: agent, receipt)
+            )
+            if let before = agent.acknowledgedFacts[receipt.sequence],
+                before.changes != acknowledgedFacts.changes
+            {
                 throw Violation(
                     .answers,
                     "\(agent.location)#\(agent.index) told two things as fact \(receipt.sequence)"
                 )
             }
-            if agent.told[receipt.sequence] == nil { agent.told[receipt.sequence] = told }
+            if agent.acknowledgedFacts[receipt.sequence] == nil {
+                agent.acknowledgedFacts[receipt.sequence] = acknowledgedFacts
+            }
             if let sale = receipt.sale, let line = receipt.lines.first {
                 agent.sales.append((sale, line.sku, line.quantity))
             }
@@ -124,7 +131,7 @@ extension AgentWorld {
     // MARK: - Others
 
     func orderOnline() throws(Violation) {
-        guard !isMending else { return }
+        guard !isHealing else { return }
         schedule(.online, after: chance.span(about: plan.onlineEvery))
         let sku = SimulatedCluster.sku(chance.below(plan.items))
         let location = Self.store(chance.below(plan.stores))
@@ -159,7 +166,7 @@ extension AgentWorld {
     }
 
     func administer() throws(Violation) {
-        guard !isMending else { return }
+        guard !isHealing else { return }
         schedule(.admin, after: chance.span(about: plan.adminEvery))
         let sku = SimulatedCluster.sku(chance.below(plan.items))
         let location = Self.store(chance.below(plan.stores))

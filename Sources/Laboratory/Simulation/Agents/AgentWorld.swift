@@ -27,7 +27,7 @@ final class AgentWorld {
         case reprovision(agent: Int)
         case feeds
         case recallTimeout(RequestID)
-        case look
+        case checkIdle
     }
 
     let plan: AgentPlan
@@ -35,10 +35,10 @@ final class AgentWorld {
     var now = WorldTime.zero
     var queue = TimedQueue<Event>()
     var step = 0
-    var isMending = false
-    var mendedAt = WorldTime.zero
+    var isHealing = false
+    var healedAt = WorldTime.zero
     /// Where the log was when it was last looked whether all is at rest.
-    private var lookedAt = Position(.max)
+    private var checkedAt = Position(.max)
 
     var cluster: SimulatedCluster
     var agents: [SimulatedAgent] = []
@@ -102,8 +102,8 @@ final class AgentWorld {
             step += 1
             fingerprint.add(now.nanoseconds)
             cluster.setTime(now)
-            if case .look = event {
-                if try look() { break }
+            if case .checkIdle = event {
+                if try checkIdle() { break }
                 continue
             }
             try take(event)
@@ -119,7 +119,7 @@ final class AgentWorld {
 
     private func take(_ event: Event) throws(Violation) {
         switch event {
-        case .payload(let agent, let life, let call): try ask(call, agents[agent], life)
+        case .payload(let agent, let life, let call): try submit(call, agents[agent], life)
         case .answer(let agent, let life, let call, let answer):
             guard agents[agent].lives(life), agents[agent].isReachable else { return }
             try handle([.answered(call: call, answer)], agents[agent])
@@ -141,7 +141,7 @@ final class AgentWorld {
         case .feeds:
             feed(agents)
             if let span = plan.feedsEvery { schedule(.feeds, after: span) }
-        case .look: break
+        case .checkIdle: break
         }
     }
 
@@ -163,9 +163,9 @@ final class AgentWorld {
     // MARK: - The end
 
     /// Faults have ended: everything is reachable from now on.
-    func mend() throws(Violation) {
-        isMending = true
-        mendedAt = now
+    func healFaults() throws(Violation) {
+        isHealing = true
+        healedAt = now
         note("-- FAULTS HAVE ENDED")
         for agent in agents where !agent.isGone {
             if agent.core == nil {
@@ -177,23 +177,23 @@ final class AgentWorld {
                 try connect(agent, agent.life)
             }
         }
-        schedule(.look, after: Span.seconds(60))
+        schedule(.checkIdle, after: Span.seconds(60))
     }
 
     /// Whether everything has come to rest; it must within a bounded time.
-    private func look() throws(Violation) -> Bool {
-        let busy = agents.filter { !$0.isGone && !isAtRest($0) }
-        lookedAt = cluster.state.header.position
+    private func checkIdle() throws(Violation) -> Bool {
+        let busy = agents.filter { !$0.isGone && !isIdle($0) }
+        checkedAt = cluster.state.header.position
         if busy.isEmpty, recalling.isEmpty {
             guard !hasReservedShelves else { return true }
             try reserveShelves()
-        } else if busy.isEmpty, now >= mendedAt.advanced(by: Span.seconds(3_600)) {
+        } else if busy.isEmpty, now >= healedAt.advanced(by: Span.seconds(3_600)) {
             throw Violation(
                 .shelf,
                 "shown online, but never returned by the store: \(recalling[0].levels)"
             )
         }
-        guard now < mendedAt.advanced(by: Span.seconds(4 * 3_600)) else {
+        guard now < healedAt.advanced(by: Span.seconds(4 * 3_600)) else {
             let depths = busy.map { agent in
                 "\(agent.location)#\(agent.index): \(agent.core?.head.outboxDepth ?? 0) to tell, "
                     + "copy \(String(describing: agent.core?.head.mirror)), "
@@ -204,7 +204,7 @@ final class AgentWorld {
             }
             throw Violation(.liveness, "outboxes don't drain: \(depths)")
         }
-        schedule(.look, after: Span.seconds(60))
+        schedule(.checkIdle, after: Span.seconds(60))
         return false
     }
 
@@ -221,18 +221,19 @@ final class AgentWorld {
         return known.instance != instance
     }
 
-    private func isAtRest(_ agent: SimulatedAgent) -> Bool {
+    private func isIdle(_ agent: SimulatedAgent) -> Bool {
         guard let core = agent.core else { return false }
         if core.head.frozen != nil { return true }
         // An agent that never held the store, since another was there first, has nothing to tell.
         if core.head.epoch == 0 { return isAnothers(agent.location, than: core.head.instance) }
-        guard core.head.outboxDepth == 0, let copy = core.head.mirror, isLedgers(core.head, agent),
+        guard core.head.outboxDepth == 0, let mirror = core.head.mirror,
+            isLedgers(core.head, agent),
             core.head.cluster == cluster.identity, !core.head.isRestored,
             core.head.allotmentsUnknownThrough == nil,
-            copy.position <= cluster.state.header.position,
+            mirror.position <= cluster.state.header.position,
             cluster.agent(at: agent.location)?.link.isConnected == true
         else { return false }
         // Where many are at it, something is always on its way.
-        return copy.position >= min(lookedAt, cluster.lastPosition(at: agent.location))
+        return mirror.position >= min(checkedAt, cluster.lastPosition(at: agent.location))
     }
 }

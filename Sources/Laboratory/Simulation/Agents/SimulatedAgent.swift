@@ -6,8 +6,8 @@ import Ledger
 final class SimulatedAgent {
     typealias Core = AgentCore<InMemoryAgentRows, EntryFactCodec>
 
-    /// A fact that a till was told of.
-    struct Told {
+    /// A fact for which a till has received a receipt.
+    struct AcknowledgedFact {
         /// What moved on hand, by item.
         var changes: [SKU: Quantity]
         /// Whether the database that had it was lost before the ledger had it.
@@ -42,11 +42,11 @@ final class SimulatedAgent {
     /// Whether it was noticed that it is frozen.
     var isFrozenSeen = false
     /// Whether the ledger went back to an old state in its time.
-    var isCentreRestored = false
+    var isClusterRestored = false
     /// It is never started again.
     var isGone = false
     /// What tills were told, by the sequence of the fact.
-    var told: [UInt64: Told] = [:]
+    var acknowledgedFacts: [UInt64: AcknowledgedFact] = [:]
     /// Tills that wait, by ticket: the request, to be repeated after a crash.
     var open: [UInt64: TillRequest] = [:]
     var lastTicket: UInt64 = 0

@@ -2,8 +2,9 @@ import AgentCore
 import Doubles
 import Ledger
 
-/// The ledger as agents see it: the rules over rows in memory, its journal as a feed, its books in
-/// pages; a value, so that a copy is a backup.
+/// A stand-in for the cluster that applies the ledger's rules in memory, and serves agents a feed and pages.
+///
+/// It is a value, so that a copy serves as a backup.
 struct SimulatedCluster {
     static let warehouse = LocationID(unchecked: "warehouse")
     private static let base: UInt64 = 1_700_000_000_000_000
@@ -153,15 +154,15 @@ struct SimulatedCluster {
     // MARK: - Feed and books
 
     func key(_ sku: SKU, at location: LocationID) -> LevelKey? {
-        guard let item = state.itemKey(sku), let place = state.locationKey(location) else {
+        guard let item = state.itemKey(sku), let locationKey = state.locationKey(location) else {
             return nil
         }
-        return LevelKey(location: place, item: item)
+        return LevelKey(location: locationKey, item: item)
     }
 
     func agent(at location: LocationID) -> StoreAgent? {
-        guard let place = state.locationKey(location),
-            case .agent(let agent)? = state.storeRecord(.agent(place))
+        guard let locationKey = state.locationKey(location),
+            case .agent(let agent)? = state.storeRecord(.agent(locationKey))
         else { return nil }
         return agent
     }
@@ -205,9 +206,9 @@ struct SimulatedCluster {
     }
 
     private func name(_ key: LevelKey) -> (sku: SKU, location: LocationID)? {
-        guard let item = state.item(key.item), let place = state.location(key.location) else {
+        guard let item = state.item(key.item), let locationKey = state.location(key.location) else {
             return nil
         }
-        return (item.sku, place.id)
+        return (item.sku, locationKey.id)
     }
 }

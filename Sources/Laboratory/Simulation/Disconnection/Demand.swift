@@ -61,14 +61,14 @@ package struct DisconnectionOutcome: Equatable, Sendable {
 
     package init() {}
 
-    static func += (left: inout Self, right: Self) {
-        left.wanted += right.wanted
-        left.soldAtStore += right.soldAtStore
-        left.soldOnline += right.soldOnline
-        left.lostAtStore += right.lostAtStore
-        left.lostOnline += right.lostOnline
-        left.oversold += right.oversold
-        left.orders += right.orders
-        left.cancelledOrders += right.cancelledOrders
+    static func += (left: inout Self, units: Self) {
+        left.wanted += units.wanted
+        left.soldAtStore += units.soldAtStore
+        left.soldOnline += units.soldOnline
+        left.lostAtStore += units.lostAtStore
+        left.lostOnline += units.lostOnline
+        left.oversold += units.oversold
+        left.orders += units.orders
+        left.cancelledOrders += units.cancelledOrders
     }
 }

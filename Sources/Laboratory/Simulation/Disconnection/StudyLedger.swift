@@ -49,18 +49,18 @@ struct StudyLedger {
     }
 
     func level(_ sku: SKU) -> StockLevel {
-        guard let item = state.itemKey(sku), let place = state.locationKey(Self.store) else {
+        guard let item = state.itemKey(sku), let locationKey = state.locationKey(Self.store) else {
             return StockLevel()
         }
-        return state.level(LevelKey(location: place, item: item))
+        return state.level(LevelKey(location: locationKey, item: item))
     }
 
     /// The rights that the store's agent may use.
-    func rights(_ sku: SKU) -> Quantity {
-        guard let item = state.itemKey(sku), let place = state.locationKey(Self.store) else {
+    func allotment(_ sku: SKU) -> Quantity {
+        guard let item = state.itemKey(sku), let locationKey = state.locationKey(Self.store) else {
             return 0
         }
-        let key = StoreRecordKey.allotment(LevelKey(location: place, item: item))
+        let key = StoreRecordKey.allotment(LevelKey(location: locationKey, item: item))
         guard case .allotment(let allotment)? = state.storeRecord(key) else { return 0 }
         return allotment.open
     }
@@ -78,12 +78,12 @@ struct StudyLedger {
                 )
             )
         }
-        return rights(sku)
+        return allotment(sku)
     }
 
     /// Tells what was sold at the store with which rights, as its agent does.
-    mutating func tell(sales: [(sku: SKU, quantity: Quantity, rights: Quantity)]) {
-        tell(
+    mutating func report(sales: [(sku: SKU, quantity: Quantity, allotment: Quantity)]) {
+        report(
             sales.enumerated().map { index, sale in
                 let line = StockLine(
                     sku: sale.sku,
@@ -94,15 +94,15 @@ struct StudyLedger {
                 return Fact(
                     command: .sell(Sell(lines: [line], sale: id)),
                     rightsEpoch: 1,
-                    rights: [sale.rights]
+                    rights: [sale.allotment]
                 )
             }
         )
     }
 
-    mutating func giveBack(_ rights: [(sku: SKU, quantity: Quantity)]) {
-        tell(
-            rights.filter { $0.quantity > 0 }.map { sku, quantity in
+    mutating func giveBack(_ allotment: [(sku: SKU, quantity: Quantity)]) {
+        report(
+            allotment.filter { $0.quantity > 0 }.map { sku, quantity in
                 let line = StockLine(sku: sku, location: Self.store, quantity: quantity)
                 return Fact(
                     command: .returnAllotment(ReturnAllotment(lines: [line])),
@@ -112,7 +112,7 @@ struct StudyLedger {
         )
     }
 
-    private mutating func tell(_ all: [Fact]) {
+    private mutating func report(_ all: [Fact]) {
         for start in stride(from: 0, to: all.count, by: LedgerLimits.factsMax) {
             let (first, previous) = (sequence + 1, link)
             let facts = all[start..<min(start + LedgerLimits.factsMax, all.count)].map { fact in

@@ -16,9 +16,9 @@ struct StudyWeek {
     private var ledger: StudyLedger
     /// What stands on the shelf, whatever anybody believes.
     private var shelf: [SKU: Quantity]
-    private var rights: [SKU: Quantity] = [:]
+    private var allotment: [SKU: Quantity] = [:]
     /// Sold while cut off, to be told.
-    private var outbox: [(sku: SKU, quantity: Quantity, rights: Quantity)] = []
+    private var outbox: [(sku: SKU, quantity: Quantity, allotment: Quantity)] = []
     /// Promised and not handed over.
     private var open: [Order] = []
     private var lastOrder = 0
@@ -73,15 +73,15 @@ struct StudyWeek {
     private mutating func disconnect() {
         isCutOff = true
         guard strategy.isAllotted else { return }
-        for sku in shelf.keys.sorted() { rights[sku] = ledger.grant(sku, shelf[sku] ?? 0) }
+        for sku in shelf.keys.sorted() { allotment[sku] = ledger.grant(sku, shelf[sku] ?? 0) }
     }
 
     private mutating func reconnect() {
         isCutOff = false
-        ledger.tell(sales: outbox)
-        ledger.giveBack(rights.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
+        ledger.report(sales: outbox)
+        ledger.giveBack(allotment.sorted { $0.key < $1.key }.map { ($0.key, $0.value) })
         outbox = []
-        rights = [:]
+        allotment = [:]
         // What a person has to do: the newest orders of what isn't there any more are cancelled.
         for index in open.indices.reversed() where ledger.level(open[index].sku).isOversold {
             let order = open[index]
@@ -110,13 +110,13 @@ struct StudyWeek {
             return
         }
         if isCutOff {
-            let held = rights[sku] ?? 0
+            let held = allotment[sku] ?? 0
             guard strategy != .allotments || held >= quantity else {
                 outcome.lostAtStore += quantity
                 return
             }
             let used = min(held, quantity)
-            rights[sku] = held - used
+            allotment[sku] = held - used
             outbox.append((sku, quantity, used))
         } else {
             let line = StockLine(sku: sku, location: StudyLedger.store, quantity: quantity)

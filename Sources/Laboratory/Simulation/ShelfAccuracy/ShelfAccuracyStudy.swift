@@ -67,7 +67,8 @@ package struct ShelfAccuracyStudy: Sendable {
                 var store = SyncedStore(day, shelves: shelves)
                 shelves = store.play()
             } else {
-                shelves = AgentStore(day, shelves: shelves, usesRecalls: policy == .recalls).play()
+                shelves = ConnectedStore(day, shelves: shelves, usesRecalls: policy == .recalls)
+                    .play()
             }
             precondition(shelves.unpicked.isEmpty, "every order reaches its store by the day's end")
             total = shelves.accuracy

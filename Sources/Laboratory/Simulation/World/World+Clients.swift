@@ -13,9 +13,9 @@ extension World {
             if operation.outstanding.isEmpty { attempt(by: number) }
             return
         }
-        guard !waitsForOpening(number), !waitsForCrowd(number) else { return }
-        guard let wish = nextWish(of: number) else {
-            if stage == .breaking, desk.begun >= options.operations { beginMending() }
+        guard !waitsForOpening(number), !waitsForBurst(number) else { return }
+        guard let wish = nextIntent(of: number) else {
+            if stage == .breaking, desk.begun >= options.operations { beginHealing() }
             moveOnWhenIdle()
             return
         }
@@ -54,23 +54,23 @@ extension World {
         return true
     }
 
-    private func nextWish(of number: Int) -> ClientWish? {
+    private func nextIntent(of number: Int) -> ClientIntent? {
         switch stage {
         case .breaking:
-            if let wish = crowdWish(of: number) { return wish }
+            if let wish = burstIntent(of: number) { return wish }
             guard desk.begun < options.operations else { return nil }
             desk.begun += 1
-            return randomWish(of: number)
-        case .asking, .reading: return desk.toAsk.popLast()
+            return randomIntent(of: number)
+        case .asking, .reading: return desk.pendingIntents.popLast()
         case .mending, .settling, .done: return nil
         }
     }
 
-    private func randomWish(of number: Int) -> ClientWish {
-        if let command = desk.opening.popLast() { return newWish(command, of: number) }
+    private func randomIntent(of number: Int) -> ClientIntent {
+        if let command = desk.opening.popLast() { return newIntent(command, of: number) }
         if desk.chance.permille(plan.clients.readPermille) {
             let question = desk.source.question(clients[number], &desk.chance)
-            return ClientWish(question, askedAt: now)
+            return ClientIntent(question, askedAt: now)
         }
         if !clients[number].answered.isEmpty, desk.chance.permille(plan.clients.repeatPermille) {
             return desk.chance.pick(clients[number].answered)
@@ -79,13 +79,13 @@ extension World {
             var entry: [UInt8] = []
             let content = LedgerEntry.Content.boundary(token: desk.chance.bits())
             LedgerEntry(stamp: LogTime(microseconds: 0), content: content).encode(into: &entry)
-            return ClientWish(.boundary(entry: entry), askedAt: now)
+            return ClientIntent(.boundary(entry: entry), askedAt: now)
         }
         clients[number].lastRequest += 1
-        return newWish(desk.source.command(&clients[number], &desk.chance), of: number)
+        return newIntent(desk.source.command(&clients[number], &desk.chance), of: number)
     }
 
-    func newWish(_ command: Command, of number: Int) -> ClientWish {
+    func newIntent(_ command: Command, of number: Int) -> ClientIntent {
         clients[number].lastRequest += 1
         var request = Request(
             id: RequestID(unchecked: "q-\(number)-\(clients[number].lastRequest)"),
@@ -94,7 +94,7 @@ extension World {
         )
         // A log has both kinds, since nodes mark these only once they know the cluster's level.
         request.movesKeptLines = command.replacesHold && number.isMultiple(of: 2)
-        return ClientWish(request, askedAt: now)
+        return ClientIntent(request, askedAt: now)
     }
 
     // MARK: - Attempts
@@ -192,7 +192,7 @@ extension World {
             desk.history.complete(call, outcome, at: instant)
         }
         note(operation, outcome)
-        let isAtEase = stage == .breaking && !isCrowdGathering
+        let isAtEase = stage == .breaking && !isBurstBuilding
         let pause = isAtEase ? desk.chance.span(about: plan.clients.pauseBetween) : 1
         schedule(.nextOperation(client: number), after: pause)
     }

@@ -13,10 +13,10 @@ extension World {
     }
 
     /// The faults end: from here on the cluster has no excuse.
-    func beginMending() {
+    func beginHealing() {
         guard stage == .breaking else { return }
         enter(.mending)
-        mendedAt = now
+        healedAt = now
         faults.endAll(&network, nodes)
         network.heal()
         desk.isCalm = true
@@ -41,13 +41,13 @@ extension World {
         switch stage {
         case .mending:
             enter(.asking)
-            desk.toAsk = desk.unknown.reversed()
+            desk.pendingIntents = desk.unknown.reversed()
             wakeClients()
-        case .asking where desk.toAsk.isEmpty:
+        case .asking where desk.pendingIntents.isEmpty:
             enter(.reading)
-            desk.toAsk = lastQuestions().reversed()
+            desk.pendingIntents = finalReads().reversed()
             wakeClients()
-        case .reading where desk.toAsk.isEmpty:
+        case .reading where desk.pendingIntents.isEmpty:
             enter(.settling)
             schedule(.inspection, after: Span.milliseconds(20))
         default: break
@@ -59,21 +59,21 @@ extension World {
     }
 
     /// All levels, and some reservations.
-    private func lastQuestions() -> [ClientWish] {
+    private func finalReads() -> [ClientIntent] {
         var subjects: [ReadSubject] = []
         for sku in desk.source.skus {
             for place in desk.source.places { subjects.append(.level(sku, place)) }
         }
         for client in clients { subjects += client.reservations.map { .reservation($0) } }
-        return subjects.map { ClientWish(.read($0, .linearizable), askedAt: now) }
+        return subjects.map { ClientIntent(.read($0, .linearizable), askedAt: now) }
     }
 
-    func checkPatience() throws(Violation) {
+    func checkSettlingTimeout() throws(Violation) {
         if stage == .breaking {
-            if step >= options.steps { beginMending() }
+            if step >= options.steps { beginHealing() }
             return
         }
-        guard now > mendedAt.advanced(by: patience) else { return }
+        guard now > healedAt.advanced(by: patience) else { return }
         if isHopeless {
             statistics.hopelessClusters += 1
             enter(.done)
@@ -107,7 +107,7 @@ extension World {
             schedule(.inspection, after: Span.milliseconds(20))
             return
         }
-        let isWaiting = try checks.holds.isWaiting(for: leader.state, mendedAt: mendedAt, at: now)
+        let isWaiting = try checks.holds.isWaiting(for: leader.state, healedAt: healedAt, at: now)
         guard !isWaiting else {
             schedule(.inspection, after: Span.milliseconds(20))
             return

@@ -32,7 +32,7 @@ extension World {
         case .slowDisk, .slowState, .fullDisk: slowDown(kind)
         case .bitRot: rot()
         case .stateRot: rotState(of: anyNode())
-        case .rewind: copyDisk(of: anyNode())
+        case .rewind: captureDiskImage(of: anyNode())
         case .stop: stopInOrder()
         case .clockJump: setClocks()
         }
@@ -55,7 +55,7 @@ extension World {
         return faults.chance.pick(live)
     }
 
-    private func endLater(_ kind: FaultKind, _ fault: FaultDesk.Active) {
+    private func endLater(_ kind: FaultKind, _ fault: FaultSchedule.Active) {
         let number = faults.begin(kind, fault)
         schedule(
             .faultEnds(number: number),

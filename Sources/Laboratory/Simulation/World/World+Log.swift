@@ -41,7 +41,7 @@ extension World {
         case .persist(let batch):
             if let install = batch.install {
                 tempt(node)
-                try exchangeFiles(install, node)
+                try installFiles(install, node)
             }
             node.nextCommand = try log.appendGroup(
                 of: node.commands,

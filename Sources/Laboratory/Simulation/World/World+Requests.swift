@@ -6,7 +6,7 @@ import Raft
 /// A node's side of clients: what production's loop does with requests and reads.
 extension World {
     /// An attempt reaches its node, or finds nobody there.
-    func arrive(_ attempt: Attempt, _ wish: ClientWish) throws(Violation) {
+    func arrive(_ attempt: Attempt, _ wish: ClientIntent) throws(Violation) {
         let node = nodes[Int(attempt.slot)]
         guard node.core != nil else {
             // A machine that is up refuses the connection, one without power is silent.
@@ -48,8 +48,8 @@ extension World {
         switch promise {
         case .stale:
             try answerRead(call, node)
-        case .bounded(let maxAge):
-            if let age = age(of: node), age <= maxAge {
+        case .bounded(let maxStaleness):
+            if let age = age(of: node), age <= maxStaleness {
                 try answerRead(call, node)
             } else {
                 tell(.readRefused, call.attempt)
@@ -143,7 +143,7 @@ extension World {
         let report = ReadReport(
             value: core.state.value(of: subject),
             position: position,
-            claimedAge: age(of: node)
+            claimedStaleness: age(of: node)
         )
         tell(.read(report), call.attempt)
     }

@@ -8,7 +8,7 @@ import RaftLog
 /// States on their way between nodes, with production's code for copies and incoming files.
 extension World {
     func moveStates(_ node: SimulatedNode) {
-        for peer in node.effects.takeSnapshots { takeCopy(node, for: peer) }
+        for peer in node.effects.takeSnapshots { takeSnapshot(node, for: peer) }
         for piece in node.effects.readChunks {
             schedule(.chunkRead(node.life, piece), after: fileTime(node))
         }
@@ -34,11 +34,14 @@ extension World {
     // MARK: - The side that has it
 
     /// A copy is offered that is young enough, or one is made.
-    private func takeCopy(_ node: SimulatedNode, for peer: NodeID) {
+    private func takeSnapshot(_ node: SimulatedNode, for peer: NodeID) {
         guard let base = node.core?.oldestCopy(for: peer) else { return }
         let reading = node.clock.reading(at: now)
-        if let copy = node.shelf.offer(after: base, now: reading, plan.snapshots.limits) {
-            stepCore(node, .snapshotTaken(peer: peer, copy.description.last, copy.configuration))
+        if let snapshot = node.shelf.offer(after: base, now: reading, plan.snapshots.limits) {
+            stepCore(
+                node,
+                .snapshotTaken(peer: peer, snapshot.description.last, snapshot.configuration)
+            )
             return
         }
         guard !node.shelf.join(peer), node.shelf.mayBegin(now: reading, plan.snapshots.limits)
@@ -78,7 +81,7 @@ extension World {
 
     /// Writes a copy's file; nil if the disk can't take it.
     private func write(
-        _ point: StoredPoint,
+        _ point: PersistedPoint,
         to path: String,
         _ node: SimulatedNode
     ) throws(Violation) -> SnapshotDescription? {
@@ -107,12 +110,12 @@ extension World {
     func chunkRead(_ life: Life, _ piece: PieceRead) {
         guard let node = node(life) else { return }
         var chunk: SnapshotChunk?
-        if let copy = node.shelf.use(at: piece.position, now: node.clock.reading(at: now)),
-            let file = try? node.disk.open(copy.path, create: false)
+        if let snapshot = node.shelf.use(at: piece.position, now: node.clock.reading(at: now)),
+            let file = try? node.disk.open(snapshot.path, create: false)
         {
             chunk = SnapshotChunk.read(
                 file,
-                of: copy.description,
+                of: snapshot.description,
                 from: piece.offset,
                 bytesMax: piece.bytesMax
             )

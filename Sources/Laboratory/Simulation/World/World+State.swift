@@ -40,9 +40,9 @@ extension World {
 
     /// Looks once a tick whether the state machine's disk takes anything.
     func watchState(_ node: SimulatedNode) {
-        guard node.isStateStuck != node.isToldStuck else { return }
-        node.isToldStuck.toggle()
-        stepCore(node, .diskBlocked(node.isToldStuck))
+        guard node.isStateStuck != node.isReportedStuck else { return }
+        node.isReportedStuck.toggle()
+        stepCore(node, .diskBlocked(node.isReportedStuck))
         writeState(node)
     }
 

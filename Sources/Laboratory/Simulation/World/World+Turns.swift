@@ -28,7 +28,7 @@ extension World {
         patrol(node)
         keepMarks(node)
         try turn(node)
-        rewindIfDue(node)
+        rollBackDiskIfDue(node)
     }
 
     func takeTurn(_ life: Life) throws(Violation) {
@@ -192,7 +192,7 @@ extension World {
             try checks.holds.expired(hold, at: now)
         }
         if status.role == .leader, node.core?.state.hasLeftDueHolds == true {
-            statistics.turnsAmidCrowds += 1
+            statistics.turnsDuringBursts += 1
         }
     }
 

@@ -30,24 +30,24 @@ final class World {
 
     let options: SimulationOptions
     let plan: SwarmPlan
-    let founding: Configuration
+    let bootstrapConfiguration: Configuration
 
     var now = WorldTime.zero
     var queue = EventQueue()
     /// Counts events.
     var step = 0
     var stage = Stage.breaking
-    var mendedAt = WorldTime.zero
+    var healedAt = WorldTime.zero
 
     var nodes: [SimulatedNode] = []
     var slots: [NodeID: Int] = [:]
     var network: SimulatedNetwork
     var clients: [SimulatedClient] = []
-    var desk: ClientDesk
-    var faults: FaultDesk
+    var desk: ClientPool
+    var faults: FaultSchedule
     var humans = Operator()
     /// Nil until its first hold.
-    var crowd: Crowd?
+    var crowd: HoldBurst?
     /// By how much the wall clocks of all nodes were set, at once.
     var commonStepMicroseconds: Int64 = 0
 
@@ -72,15 +72,18 @@ final class World {
         self.options = options
         self.plan = plan
         let ids = (1...plan.nodes).map { NodeID(stringLiteral: "n\($0)") }
-        founding =
+        bootstrapConfiguration =
             Configuration(
                 voters: ids,
                 addresses: ids.compactMap { MemberAddress(id: $0, text: "\($0):7000") }
             ) ?? .empty
-        checks = Checks(founding: founding, driftPPM: plan.clock.driftPPM)
+        checks = Checks(
+            bootstrapConfiguration: bootstrapConfiguration,
+            driftPPM: plan.clock.driftPPM
+        )
         network = SimulatedNetwork(plan: plan.network, nodes: plan.nodes, chance: chance.fork())
-        desk = ClientDesk(plan: plan, chance: chance.fork())
-        faults = FaultDesk(kinds: plan.faults, chance: chance.fork())
+        desk = ClientPool(plan: plan, chance: chance.fork())
+        faults = FaultSchedule(kinds: plan.faults, chance: chance.fork())
         trace = Trace(sink: options.trace)
         trace.names = ids
         for (slot, id) in ids.enumerated() {
@@ -117,7 +120,7 @@ final class World {
         if let crowd = plan.crowd {
             queue.schedule(.levelWanted, at: after(chance.span(about: crowd.raiseEvery)))
         }
-        if !plan.faults.isEmpty, !plan.opensInPeace {
+        if !plan.faults.isEmpty, !plan.opensWithoutFaults {
             queue.schedule(.fault, at: after(chance.span(about: plan.faultEvery)))
         }
     }
@@ -134,7 +137,7 @@ final class World {
             step += 1
             note(event)
             try take(event)
-            try checkPatience()
+            try checkSettlingTimeout()
         }
         statistics.simulatedNanoseconds = now.nanoseconds
     }
@@ -173,8 +176,8 @@ final class World {
         case .faultEnds(let number): endFault(number)
         case .operatorActs: act()
         case .levelWanted: raiseLevel()
-        case .crowdRunsOut: stallForCrowd()
-        case .faultAmidCrowd: try breakSomething()
+        case .burstExpires: stallForBurst()
+        case .faultDuringBurst: try breakSomething()
         case .inspection: try inspect()
         }
     }

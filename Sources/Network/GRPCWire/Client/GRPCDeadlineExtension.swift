@@ -1,9 +1,9 @@
 package import NIOCore
 
-/// How long a client waits beyond a call's deadline while its connection brings bytes.
+/// How long a client keeps waiting after a call's deadline while its connection is still receiving bytes.
 ///
-/// A server that lives ends each call by its deadline, so what is late then is on its way. Asked for again,
-/// it would take as long, behind the rest of itself.
+/// A live server ends each call by its deadline, so a late response is already in flight. A retry would only queue
+/// behind that response.
 package struct GRPCDeadlineExtension: Sendable {
     /// It is over when nothing has come for so long.
     var silenceMax: TimeAmount

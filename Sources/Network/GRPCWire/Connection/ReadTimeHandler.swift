@@ -1,8 +1,8 @@
 import NIOCore
 
-/// Notes when a client's socket has bytes.
+/// Records when a client's socket last received bytes.
 ///
-/// It stands before TLS, which tells nothing of a record until it is whole: on a slow line that takes seconds.
+/// The handler sits before TLS, which delivers nothing until a record is complete. On a slow link that takes seconds.
 final class ReadTimeHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 

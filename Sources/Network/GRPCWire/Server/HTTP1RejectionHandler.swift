@@ -1,8 +1,9 @@
 import NIOCore
 
-/// Tells browsers and curl where they are, who have come to a port for gRPC.
+/// Answers an HTTP/1 request on a gRPC port with an error that points to the HTTP address.
 ///
-/// What the server says first waits for the client's first bytes: HTTP/1 has no place for it. Then this handler is gone.
+/// The server's HTTP/2 preface would corrupt that response, so it is held back until the client's first bytes arrive.
+/// The handler removes itself if they are not HTTP/1.
 final class HTTP1RejectionHandler: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer

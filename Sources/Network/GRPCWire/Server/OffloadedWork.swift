@@ -1,9 +1,10 @@
 import NIOPosix
 import Synchronization
 
-/// A piece of a call's work that waits for the one thread beside the event loops.
+/// Work of a call that runs on a background thread instead of the event loop.
 ///
-/// One thread, so that what long messages unfold into is in memory once, and processors are left for the loops.
+/// There is only one such thread, so that one long message is decoded at a time. That bounds memory and leaves the
+/// other processors to the event loops.
 final class OffloadedWork: Sendable {
     private static let thread = {
         let pool = NIOThreadPool(numberOfThreads: 1)

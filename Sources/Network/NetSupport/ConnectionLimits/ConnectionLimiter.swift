@@ -1,9 +1,9 @@
 package import NIOCore
 import Synchronization
 
-/// The places of a server's connections; when all are taken, the one that has been idle for longest gives way.
+/// Limits the number of a server's connections, and evicts the one that has been idle longest to admit a new one.
 ///
-/// Else one program that opens connections and forgets them would keep everybody out, at one node after another.
+/// Without eviction, one program that leaks connections would lock all clients out of one node after another.
 package final class ConnectionLimiter: Sendable {
     private struct Slot {
         let idleSince: TrackedConnection.IdleSince

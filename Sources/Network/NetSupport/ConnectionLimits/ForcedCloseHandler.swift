@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Closes from below TLS, which would keep everything for seconds while it waits for the peer's goodbye.
+/// Closes a channel below TLS, which would otherwise keep its buffers for seconds while it waits for `close_notify`.
 final class ForcedCloseHandler: ChannelOutboundHandler {
     typealias OutboundIn = NIOAny
 

@@ -1,9 +1,11 @@
 package import NIOCore
 import Synchronization
 
-/// A connection as ``ConnectionLimiter`` sees it: at work, or idle since some time; confined to its event loop.
+/// Tracks for the ``ConnectionLimiter`` whether a connection is busy or idle.
+///
+/// It is confined to the connection's event loop.
 package final class TrackedConnection {
-    /// Since when it is idle, for any thread to read.
+    /// The time since which a connection has been idle, readable from any thread.
     final class IdleSince: Sendable {
         private let nanoseconds = Atomic<UInt64>(0)
 

@@ -1,7 +1,7 @@
-/// Whether a quorum does well without a leader's disk: then, and only then, another leader is worth an election.
+/// Detects that a quorum keeps committing without the leader's disk, which makes a leadership transfer worthwhile.
 ///
-/// Being ahead shows too little. Disks that are shared stall together and come back nearly so, and of equally slow ones
-/// now this is ahead and now that. And who are too few to commit can elect nobody, since a vote needs a disk too.
+/// It is not enough that the followers are ahead. Shared disks stall and recover together, and equally slow disks take
+/// turns being ahead. Nodes that are too few to commit cannot elect a leader either, because a vote needs a disk write.
 struct SlowDiskDetector: Sendable {
     private var commit: LogIndex = 0
     /// For so long entries have waited and none was committed.

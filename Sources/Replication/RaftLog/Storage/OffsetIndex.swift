@@ -5,7 +5,7 @@ import Raft
 /// Invariant: the segments rise in number; each one's entries follow those of the one before, so
 /// that `firstIndex + entries.count` is the next one's `firstIndex`. A segment may have none left.
 struct OffsetIndex: Sendable {
-    /// Where in its segment an entry's record is.
+    /// The location of an entry's record in its segment.
     struct RecordLocation: Hashable, Sendable {
         var offset: UInt32
         var byteCount: UInt32
@@ -94,7 +94,7 @@ extension OffsetIndex {
         return (base, segments[droppable.endIndex].number)
     }
 
-    /// A stretch of a segment to be read at once, with the entries to be taken out of it.
+    /// A byte range of a segment that is read in one call, with the entries that it contains.
     struct ReadSpan: Sendable {
         let segment: UInt64
         let file: any LogFile

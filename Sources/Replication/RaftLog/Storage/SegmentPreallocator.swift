@@ -1,8 +1,8 @@
 import Threads
 
-/// Makes the next segment before it is needed, so that writers don't wait for megabytes of zeros.
+/// Allocates the next segment before it is needed, so that the writer does not wait for megabytes of zeros.
 ///
-/// Without a background thread (in a simulation) a segment is made when it is taken.
+/// Without a background thread, as in the simulator, a segment is allocated on demand.
 final class SegmentPreallocator: Sendable {
     private enum State: Sendable {
         case idle

@@ -1,14 +1,14 @@
 import Bytes
 
-/// The file `synced`: how far the log was known to be durable, kept beside it.
+/// The file `synced`, which records how far the log is known to be durable.
 ///
-/// The last frame of a log looks the same whether a crash tore it or the disk rotted it. The mark
-/// decides: what it names had been synced, so if it is missing, that is damage. It is written
-/// after each sync of the log and synced when the log is idle, begins a segment or closes. Killing the process loses
-/// none of it; a power cut may take it back by the seconds that the kernel keeps a page. So a
-/// flipped bit in the last frame goes unnoticed only if it happens together with a power cut.
+/// The last frame of a log looks the same whether a crash tore it or the disk corrupted it. The watermark tells the
+/// two apart: a missing frame that the watermark covers is damage. The watermark is written after each sync of the
+/// log, and is synced itself when the log is idle, begins a segment or closes. It survives a killed process, but a
+/// power cut can lose its last few seconds. A flipped bit in the last frame therefore goes unnoticed only if it
+/// coincides with a power cut.
 ///
-/// Two slots, written in turn, so that a torn write leaves the other one.
+/// The file has two slots that are written alternately, so that a torn write leaves one of them intact.
 struct SyncWatermark {
     private let file: any LogFile
     private let salt: LogSalt

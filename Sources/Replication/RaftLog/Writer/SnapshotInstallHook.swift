@@ -1,13 +1,13 @@
 package import Raft
 
-/// What becomes of the state machine's files when a snapshot is installed.
+/// Replaces the state machine's files when a snapshot is installed.
 ///
-/// The log's writer calls it in the order of the batches, on its own thread:
+/// The log writer calls the hook on its own thread, in the order of the batches:
 ///
-///     exchange ─▶ the log begins after the snapshot, durably ─▶ settle ─▶ the batch is reported
+///     replaceFiles ─▶ the log durably restarts after the snapshot ─▶ settle ─▶ the batch is reported
 ///
-/// The log and those files can't be changed in one write. So `installHook` first leaves something from
-/// which a start after a crash completes both, and `settle` takes that away.
+/// The log and the files cannot be changed atomically. `replaceFiles` therefore first writes a record from which
+/// recovery can complete both changes, and `settle` removes that record.
 package protocol SnapshotInstallHook: Sendable {
     /// Puts the snapshot's files in the place of the present ones, durably.
     ///

@@ -2,7 +2,7 @@
 ///
 /// Ticks are counted and no clock is read, so activity costs nothing per frame.
 struct Liveness {
-    /// What a tick asks for.
+    /// What a connection must do after a tick.
     enum Action: Equatable {
         case nothing
         case sendKeepAlive

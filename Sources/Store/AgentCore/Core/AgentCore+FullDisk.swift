@@ -74,7 +74,7 @@ struct FullDisk: Sendable {
     let nextRetry: Milliseconds
 }
 
-/// What a turn began with, and what it may not have come to an end with.
+/// The state at the start of a turn, to which the agent returns if the turn's commit finds the disk full.
 struct TurnStart: Sendable {
     let waiting: [WaitingSale]
     let counts: AgentCounts

@@ -1,6 +1,6 @@
 package import Ledger
 
-/// A read of more rows than a sale should wait for: it is made in steps, and tills are answered between them.
+/// A long read that runs in steps, so that tills are answered between the steps.
 package struct AgentScan<Value: Sendable>: Sendable {
     /// What the steps so far have found.
     package fileprivate(set) var value: Value

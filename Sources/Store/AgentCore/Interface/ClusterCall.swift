@@ -1,6 +1,6 @@
 package import Ledger
 
-/// Something that the agent asks of the cluster; whoever carries it answers it once, or not at all.
+/// A request from the agent to the cluster, which the driver answers at most once.
 package struct ClusterCall: Equatable, Sendable {
     package enum Payload: Equatable, Sendable {
         /// A command, to be sent with this one id until there is an answer.
@@ -90,7 +90,7 @@ extension OutboxSubmission {
     }
 }
 
-/// What a call gave.
+/// The result of a ``ClusterCall``.
 package enum ClusterAnswer: Equatable, Sendable {
     /// The ledger's answer to a command or to facts, a refusal too; to facts with how many of them may
     /// be under way from now on, if it says.
@@ -102,7 +102,7 @@ package enum ClusterAnswer: Equatable, Sendable {
     case failed
 }
 
-/// The books of a location of which the agent has a copy.
+/// The ledger's tables that an agent mirrors for its location.
 package enum MirrorTable: UInt8, CaseIterable, Sendable {
     case items = 1
     case offers = 2
@@ -114,7 +114,7 @@ package enum MirrorTable: UInt8, CaseIterable, Sendable {
     case transfers = 6
 }
 
-/// A page of one of the books.
+/// One page of a ``MirrorTable``.
 package struct MirrorPage: Equatable, Sendable {
     /// The rows of one of the books.
     package enum Rows: Equatable, Sendable {

@@ -36,7 +36,7 @@ extension MirrorPage {
     }
 }
 
-/// The books of one location.
+/// Collects the rows of each ``MirrorTable`` for one location.
 private struct LocationTables: LedgerVisitor {
     let location: LocationID
     var items: [Item] = []

@@ -29,7 +29,7 @@ package struct AgentHead: Equatable, Sendable {
         }
     }
 
-    /// The copy of the location, complete as of a position of the log.
+    /// How far the mirror, the agent's local copy of its location's rows, has followed the log.
     package struct Mirror: Equatable, Sendable {
         /// Everything up to it is in the copy.
         package var position: Position

@@ -72,7 +72,7 @@ package enum TillAnswer: Equatable, Sendable {
     case unavailable(AgentUnavailability)
 }
 
-/// Why the agent can do nothing just now.
+/// Why the agent cannot accept a till's request at the moment.
 package enum AgentUnavailability: Equatable, Sendable {
     /// It has no copy of its location yet.
     case notReady

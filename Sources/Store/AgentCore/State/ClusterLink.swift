@@ -1,6 +1,6 @@
 import Ledger
 
-/// What the agent has under way with the cluster; nothing of it outlives a run.
+/// The agent's connection state and its calls in flight, none of which survives a restart.
 struct ClusterLink: Sendable {
     /// What a call is for.
     enum Purpose: Equatable, Sendable {
@@ -88,7 +88,7 @@ struct ClusterLink: Sendable {
     }
 }
 
-/// A copy of the location that is being made.
+/// The progress of a full download of the mirror.
 struct MirrorSync: Sendable {
     /// Where the feed begins: the position of the agent's registration.
     let base: Position

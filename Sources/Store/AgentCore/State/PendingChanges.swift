@@ -90,10 +90,10 @@ extension FactEffect.Line {
     }
 }
 
-/// The agent's own facts that aren't in its copy of the ledger's books yet, added up.
+/// The summed effect of the agent's own facts that are not in its mirror yet.
 ///
-/// `the ledger's level + these = the store's own book`, so that nothing counts twice: a fact leaves
-/// in the same step in which the level that includes it comes.
+/// The store's stock is the mirrored level plus these changes. A fact is removed in the same step that applies the
+/// level that includes it, so that nothing is counted twice.
 struct PendingChanges: Sendable {
     private struct DocumentLine: Hashable {
         let document: FactEffect.Document

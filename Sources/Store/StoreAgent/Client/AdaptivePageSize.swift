@@ -2,7 +2,7 @@ import LedgerAPI
 import LedgerClient
 import Synchronization
 
-/// How many rows an agent asks for at once: facts and tills wait behind them for as long as they take the line.
+/// Adapts the number of rows in a request to the link's bandwidth, because facts and grants queue behind the response.
 final class AdaptivePageSize: Sendable {
     private let portion: Mutex<Portion>
 

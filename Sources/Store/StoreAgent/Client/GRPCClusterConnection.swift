@@ -4,7 +4,7 @@ import LedgerAPI
 package import LedgerClient
 import Synchronization
 
-/// The cluster behind a client of its own, which is made anew when the connection is torn down.
+/// Reaches the cluster through an `EstoqueClient`, which is replaced when the agent redials.
 package final class GRPCClusterConnection: ClusterConnection {
     private static let feedSilenceTimeout = Duration.seconds(30)
     private let makeClient: @Sendable () -> EstoqueClient

@@ -3,11 +3,11 @@ import Ledger
 import LedgerDatabase
 import RaftLog
 
-/// The last fact that a database has had on the disk, written down beside it.
+/// A file beside the agent's database that records the last committed fact.
 ///
-/// For SQLite a damaged write-ahead log ends where the damage is, without a word, though tills were told of what
-/// is behind it. The mark is written after each commit and never synced: after a power cut it may be older than
-/// the database, and is never newer.
+/// SQLite silently ends a write-ahead log at the first damaged frame, although tills may have receipts for later
+/// facts. The watermark detects that loss. It is written after each commit and never synced, so after a power cut it
+/// may be behind the database, but never ahead of it.
 struct FactWatermark: Sendable {
     private let file: any LogFile
 

@@ -3,7 +3,7 @@ package import Ledger
 package import LedgerDatabase
 import RaftLog
 
-/// An agent's directory in the hands of this process, until it is given back or the process is gone.
+/// An agent's directory that this process has locked until it releases the lock or exits.
 package struct LockedAgentDirectory: Sendable {
     private let directory: AgentDirectory
     private let lock: any FileLock

@@ -1,6 +1,6 @@
 package import LedgerDatabase
 
-/// Why an agent's thread has ended.
+/// Why the agent's thread has exited.
 package enum AgentExit: Error, Equatable, Sendable, CustomStringConvertible {
     /// It was asked to.
     case stopped

@@ -9,7 +9,7 @@ import Threads
 final class AgentLoop<Codec: FactCodec>: Sendable {
     typealias Core = AgentCore<SQLiteAgentRows, Codec>
 
-    /// A look at the core, or the news that there is none any more.
+    /// A read that runs on the core between two commits, or fails if the agent has stopped.
     struct Query: Sendable {
         let run: @Sendable (inout Core) throws(DatabaseError) -> Void
         let fail: @Sendable (AgentExit) -> Void

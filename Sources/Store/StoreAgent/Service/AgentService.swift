@@ -214,7 +214,7 @@ package final class AgentService<Codec: FactCodec>: Sendable {
     }
 }
 
-/// Tills that wait for their answers.
+/// The reply callbacks of till requests that are in flight, by ticket.
 private final class PendingTillReplies: Sendable {
     typealias Waiter = @Sendable (Result<TillAnswer, AgentExit>) -> Void
 

@@ -2,7 +2,7 @@ package import AgentCore
 package import Ledger
 import LedgerDatabase
 
-/// An agent's service, as tills and people see it over HTTP and gRPC.
+/// Adapts an ``AgentService`` to the `TillService` protocol of the HTTP and gRPC servers.
 package struct AgentTillService<Codec: FactCodec>: TillService {
     private let service: AgentService<Codec>
     /// How the agent behaves.

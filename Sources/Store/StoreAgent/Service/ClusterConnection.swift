@@ -1,7 +1,7 @@
 package import AgentCore
 package import Ledger
 
-/// The cluster, as the driver of an agent reaches it.
+/// The interface through which an agent's driver reaches the cluster.
 package protocol ClusterConnection: Sendable {
     /// Why the last call failed, for people; nil once one is answered.
     var lastFailure: String? { get }

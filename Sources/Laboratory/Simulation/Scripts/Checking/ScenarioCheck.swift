@@ -32,7 +32,7 @@ struct ScenarioCheck {
         return found.sorted { $0.line < $1.line }
     }
 
-    private mutating func complain(_ message: String, _ line: Int) {
+    private mutating func reportError(_ message: String, _ line: Int) {
         found.append(ScriptError(file: file, line: line, message: message))
     }
 
@@ -40,7 +40,7 @@ struct ScenarioCheck {
         let names: [NodeID]
         switch setup {
         case .nodes(let voters, let learners):
-            if hasNodes { complain("the nodes are named already", line.number) }
+            if hasNodes { reportError("the nodes are named already", line.number) }
             hasNodes = true
             names = voters + learners
         case .spare(let spares):
@@ -49,13 +49,13 @@ struct ScenarioCheck {
             return
         }
         let known = foundation.names
-        for (place, name) in names.enumerated()
-        where known.contains(name) || names[..<place].contains(name) {
-            complain("there are two nodes \"\(name)\"", line.number)
+        for (slot, name) in names.enumerated()
+        where known.contains(name) || names[..<slot].contains(name) {
+            reportError("there are two nodes \"\(name)\"", line.number)
         }
         foundation.take(setup)
         if foundation.names.count > limits.nodesMax {
-            complain("a scenario has at most \(limits.nodesMax) nodes", line.number)
+            reportError("a scenario has at most \(limits.nodesMax) nodes", line.number)
         }
     }
 
@@ -73,9 +73,11 @@ struct ScenarioCheck {
     }
 
     private mutating func check(_ setup: ScriptSetup, _ line: Int) {
-        if hasStepped { complain("the set-up comes before the first step", line) }
+        if hasStepped { reportError("the set-up comes before the first step", line) }
         let mentions = setup.mentions
-        if mentions.nodes.contains(.leader) { complain("nobody leads before the first step", line) }
+        if mentions.nodes.contains(.leader) {
+            reportError("nobody leads before the first step", line)
+        }
         checkNames(mentions, line)
         switch setup {
         case .nodes, .spare: return
@@ -90,15 +92,15 @@ struct ScenarioCheck {
 
     private mutating func check(_ mentions: ScriptMentions, _ line: Int) {
         guard hasNodes else {
-            complain("no nodes are named in this scenario", line)
+            reportError("no nodes are named in this scenario", line)
             return
         }
         checkNames(mentions, line)
         if let label = mentions.proposal, !proposals.contains(label) {
-            complain("unknown proposal \"\(label)\"", line)
+            reportError("unknown proposal \"\(label)\"", line)
         }
         if let label = mentions.read, !reads.contains(label) {
-            complain("unknown read \"\(label)\"", line)
+            reportError("unknown read \"\(label)\"", line)
         }
         if let label = mentions.newProposal { proposals.insert(label) }
         if let label = mentions.newRead { reads.insert(label) }
@@ -107,15 +109,15 @@ struct ScenarioCheck {
     private mutating func checkNames(_ mentions: ScriptMentions, _ line: Int) {
         let known = foundation.names
         for name in mentions.names where !known.contains(name) {
-            complain("unknown node \"\(name)\"", line)
+            reportError("unknown node \"\(name)\"", line)
         }
     }
 
     private mutating func checkDisks() {
-        if let fault = foundation.fault, let line = saidAt[nil] { complain(fault, line) }
+        if let fault = foundation.fault, let line = saidAt[nil] { reportError(fault, line) }
         for name in foundation.names {
             guard let fault = foundation.fault(of: name), let line = saidAt[name] else { continue }
-            complain(fault, line)
+            reportError(fault, line)
         }
     }
 }

@@ -6,8 +6,8 @@ extension ScriptCluster {
         var turns = 0
         while turns < turnsMax {
             turns += 1
-            for place in nodes.indices where nodes[place].isRunning {
-                input(place, .tick)
+            for slot in nodes.indices where nodes[slot].isRunning {
+                input(slot, .tick)
                 guard stabilize() else { throw ScriptFault.restless }
             }
             if invariants.violation != nil || disagreement() == nil { return }
@@ -19,20 +19,20 @@ extension ScriptCluster {
     /// Why the nodes do not agree; nil if they do.
     ///
     /// Only those named are looked at; if nil, all that run and all of the leader's configuration.
-    func disagreement(among places: [Int]? = nil) -> String? {
-        let leaders = (places ?? Array(nodes.indices)).filter { nodes[$0].isLeader }
+    func disagreement(among slots: [Int]? = nil) -> String? {
+        let leaders = (slots ?? Array(nodes.indices)).filter { nodes[$0].isLeader }
         guard leaders.count <= 1 else {
             return leaders.map { names[$0].name }.joined(separator: " and ") + " lead"
         }
-        guard let leader = leaders.first ?? (places == nil ? nil : self.leader) else {
+        guard let leader = leaders.first ?? (slots == nil ? nil : self.leader) else {
             return "nobody leads"
         }
         let status = nodes[leader].status
         let configuration = status.configuration.configuration
         guard !configuration.isJoint else { return "the configuration is joint" }
-        let members = configuration.members.compactMap(place)
-        for place in [leader] + (places ?? members) {
-            let node = nodes[place]
+        let members = configuration.members.compactMap(slot)
+        for slot in [leader] + (slots ?? members) {
+            let node = nodes[slot]
             guard node.isRunning else { return "\(node.id) does not run" }
             let other = node.status
             guard other.term == status.term else { return "\(node.id) is in term \(other.term)" }

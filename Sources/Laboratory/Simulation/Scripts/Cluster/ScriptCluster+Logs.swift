@@ -2,7 +2,7 @@ import Raft
 
 extension ScriptCluster {
     /// Looks at logs and how far they are settled; of a node that is down, at what is durable.
-    func lookAtLogs(
+    func checkLogs(
         _ expectation: ScriptExpectation
     ) throws(ScriptFault) -> ScriptVerdict {
         switch expectation {
@@ -19,16 +19,16 @@ extension ScriptCluster {
         case .log(let nodes, let after, let terms):
             return try each(nodes) {
                 let holds = $0.status.snapshot == after && $0.logTerms == terms
-                return ScriptVerdict(holds, $0.logWords)
+                return ScriptVerdict(holds, $0.logText)
             }
         case .last(let nodes, let position):
             return try each(nodes) {
                 ScriptVerdict($0.status.last == position, "\($0.status.last)")
             }
         case .entry(let nodes, let index, let text):
-            return try each(nodes) { $0.look(at: index, text) }
+            return try each(nodes) { $0.check(at: index, text) }
         case .sameLog(let nodes):
-            return lookForSameLog(try places(nodes))
+            return checkSameLog(try slots(nodes))
         case .config(let nodes, let members):
             let wanted = try configuration(members)
             return try each(nodes) {
@@ -41,10 +41,10 @@ extension ScriptCluster {
     }
 
     /// Logs are the same if they end alike and agree wherever both have entries.
-    private func lookForSameLog(_ places: [Int]) -> ScriptVerdict {
-        let found = places.map { "\(names[$0]) \(nodes[$0].logWords)" }.joined(separator: ", ")
-        guard let first = places.first.map({ nodes[$0] }) else { return ScriptVerdict(true, found) }
-        for other in places.dropFirst().map({ nodes[$0] }) {
+    private func checkSameLog(_ slots: [Int]) -> ScriptVerdict {
+        let found = slots.map { "\(names[$0]) \(nodes[$0].logText)" }.joined(separator: ", ")
+        guard let first = slots.first.map({ nodes[$0] }) else { return ScriptVerdict(true, found) }
+        for other in slots.dropFirst().map({ nodes[$0] }) {
             guard first.status.last == other.status.last else { return ScriptVerdict(false, found) }
             let low = max(first.status.snapshot.index, other.status.snapshot.index).next
             for index in low..<max(low, first.status.last.index.next)
@@ -95,14 +95,14 @@ extension MemberLists: CustomStringConvertible {
 
 extension ScriptNode {
     /// The log as a script writes it.
-    var logWords: String {
+    var logText: String {
         let snapshot = status.snapshot
         let start = snapshot == .zero ? ["log"] : ["log after \(snapshot)"]
         return (start + logTerms.map(\.description)).joined(separator: " ")
     }
 
     /// A text is a command's; nil is a no-op.
-    func look(at index: LogIndex, _ text: String?) -> ScriptVerdict {
+    func check(at index: LogIndex, _ text: String?) -> ScriptVerdict {
         guard index > status.snapshot.index, index <= status.last.index,
             let entry = entry(at: index)
         else { return ScriptVerdict(false, "has no entry \(index)") }

@@ -3,39 +3,39 @@ import Raft
 /// From what a script names to the places of nodes and links.
 extension ScriptCluster {
     /// The nodes meant, each once, in the order of the set-up.
-    func places(_ nodes: [ScriptNodes]) throws(ScriptFault) -> [Int] {
+    func slots(_ nodes: [ScriptNodes]) throws(ScriptFault) -> [Int] {
         var found: Set<Int> = []
         for item in nodes {
             if case .all = item {
                 found.formUnion(self.nodes.indices)
             } else {
-                found.insert(try place(of: item))
+                found.insert(try slot(of: item))
             }
         }
         return found.sorted()
     }
 
     /// The one node meant.
-    func place(of node: ScriptNodes) throws(ScriptFault) -> Int {
+    func slot(of node: ScriptNodes) throws(ScriptFault) -> Int {
         switch node {
         case .all: throw ScriptFault("all are more than one node")
-        case .leader: try leadingPlace()
-        case .named(let name): try place(named: name)
+        case .leader: try leaderSlot()
+        case .named(let name): try slot(named: name)
         }
     }
 
-    func name(of node: ScriptNodes) throws(ScriptFault) -> NodeID { names[try place(of: node)] }
+    func name(of node: ScriptNodes) throws(ScriptFault) -> NodeID { names[try slot(of: node)] }
 
     func names(of nodes: [ScriptNodes]) throws(ScriptFault) -> [NodeID] {
-        try places(nodes).map { names[$0] }
+        try slots(nodes).map { names[$0] }
     }
 
-    private func place(named name: NodeID) throws(ScriptFault) -> Int {
-        guard let place = place(of: name) else { throw ScriptFault("there is no node \(name)") }
-        return place
+    private func slot(named name: NodeID) throws(ScriptFault) -> Int {
+        guard let slot = slot(of: name) else { throw ScriptFault("there is no node \(name)") }
+        return slot
     }
 
-    private func leadingPlace() throws(ScriptFault) -> Int {
+    private func leaderSlot() throws(ScriptFault) -> Int {
         guard let leader else { throw ScriptFault("nobody leads") }
         return leader
     }
@@ -58,8 +58,8 @@ extension ScriptCluster {
     private func ends(_ endpoint: ScriptEndpoint) throws(ScriptFault) -> [Int] {
         switch endpoint {
         case .any: Array(nodes.indices)
-        case .leader: [try leadingPlace()]
-        case .named(let name): [try place(named: name)]
+        case .leader: [try leaderSlot()]
+        case .named(let name): [try slot(named: name)]
         }
     }
 }

@@ -1,3 +1,4 @@
+import Bytes
 import Raft
 
 extension ScriptCluster {
@@ -29,7 +30,7 @@ extension ScriptCluster {
         case .cut(let links):
             for link in try self.links(links) { network.setCut(link, true) }
         case .isolate(let nodes):
-            setCut(true, around: try places(nodes))
+            setCut(true, around: try slots(nodes))
         case .partition(let groups):
             try partition(groups)
         case .heal(let links, let nodes):
@@ -37,7 +38,7 @@ extension ScriptCluster {
             if !links.isEmpty {
                 for link in try self.links(links) { network.setCut(link, false) }
             }
-            setCut(false, around: try places(nodes))
+            setCut(false, around: try slots(nodes))
         default:
             throw ScriptFault("no command of the network")
         }
@@ -48,16 +49,16 @@ extension ScriptCluster {
         var random = SplitMix64(seed: seed)
         for link in links {
             network.rearrange(link) { queue in
-                for place in queue.indices.reversed() where place > 0 {
-                    queue.swapAt(place, Int(random.next() % UInt64(place + 1)))
+                for slot in queue.indices.reversed() where slot > 0 {
+                    queue.swapAt(slot, Int(random.next() % UInt64(slot + 1)))
                 }
             }
         }
     }
 
     /// Cuts or heals every link of some nodes.
-    private mutating func setCut(_ value: Bool, around places: [Int]) {
-        for link in network.links where places.contains(link.from) || places.contains(link.to) {
+    private mutating func setCut(_ value: Bool, around slots: [Int]) {
+        for link in network.links where slots.contains(link.from) || slots.contains(link.to) {
             network.setCut(link, value)
         }
     }
@@ -66,11 +67,11 @@ extension ScriptCluster {
     private mutating func partition(_ groups: [[ScriptNodes]]) throws(ScriptFault) {
         var groupOf = Array(repeating: -1, count: names.count)
         for (number, group) in groups.enumerated() {
-            for place in try places(group) {
-                guard groupOf[place] == -1 else {
-                    throw ScriptFault("\(names[place]) is in two groups")
+            for slot in try slots(group) {
+                guard groupOf[slot] == -1 else {
+                    throw ScriptFault("\(names[slot]) is in two groups")
                 }
-                groupOf[place] = number
+                groupOf[slot] = number
             }
         }
         for link in network.links {

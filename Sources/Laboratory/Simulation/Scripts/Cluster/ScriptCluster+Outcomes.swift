@@ -2,7 +2,7 @@ import Raft
 
 extension ScriptCluster {
     /// Looks at what nodes answered.
-    func lookAtOutcomes(
+    func checkOutcomes(
         _ expectation: ScriptExpectation
     ) throws(ScriptFault) -> ScriptVerdict {
         switch expectation {
@@ -17,18 +17,18 @@ extension ScriptCluster {
             guard let proposal = requests.proposals[label] else {
                 throw ScriptFault("there is no proposal \(label)")
             }
-            return look(at: proposal, wanted)
+            return check(at: proposal, wanted)
         case .read(let label, let wanted):
             guard let read = requests.reads[label] else {
                 throw ScriptFault("there is no read \(label)")
             }
-            return look(at: read, wanted)
+            return check(at: read, wanted)
         default:
             throw ScriptFault("no expectation of an outcome")
         }
     }
 
-    private func look(
+    private func check(
         at proposal: ScriptRequests.Proposal,
         _ wanted: ScriptExpectation.ProposalState
     ) -> ScriptVerdict {
@@ -56,7 +56,7 @@ extension ScriptCluster {
         return .committed
     }
 
-    private func look(
+    private func check(
         at read: ScriptRequests.Read,
         _ wanted: ScriptExpectation.ReadState
     ) -> ScriptVerdict {

@@ -2,36 +2,36 @@ import Raft
 
 extension ScriptCluster {
     /// Asks a node; one that does not run refuses everything.
-    mutating func ask(_ place: Int, _ request: ScriptRequest) throws(ScriptFault) {
+    mutating func submit(_ slot: Int, _ request: ScriptRequest) throws(ScriptFault) {
         let token = requests.nextToken()
-        let input = try self.input(for: request, token: token, place)
-        guard nodes[place].isRunning else {
+        let input = try self.input(for: request, token: token, slot)
+        guard nodes[slot].isRunning else {
             requests.refuse(proposal: ProposalToken(rawValue: token))
             requests.refuse(read: ReadToken(rawValue: token))
-            requests.answer(.refused("\(names[place]) does not run"))
+            requests.answer(.refused("\(names[slot]) does not run"))
             return
         }
         requests.begin()
-        move(place) { $0.run([input], &$1) }
+        move(slot) { $0.run([input], &$1) }
         requests.end()
     }
 
     private mutating func input(
         for request: ScriptRequest,
         token: UInt64,
-        _ place: Int
+        _ slot: Int
     ) throws(ScriptFault) -> Input {
         switch request {
         case .propose(let text, let label):
             let token = ProposalToken(rawValue: token)
             if let label {
-                requests.expect(token, label: label, node: place, start: nodes[place].starts)
+                requests.expect(token, label: label, node: slot, start: nodes[slot].starts)
             }
             return .propose(Proposal(token: token, payloads: [Array(text.utf8)]))
         case .read(let label):
             let token = ReadToken(rawValue: token)
             if let label {
-                requests.expect(token, label: label, node: place, start: nodes[place].starts)
+                requests.expect(token, label: label, node: slot, start: nodes[slot].starts)
             }
             return .read(token)
         case .transfer(let target):

@@ -22,7 +22,7 @@ struct ScriptCluster {
         trace = isTraced ? [] : nil
     }
 
-    func place(of name: NodeID) -> Int? { names.firstIndex(of: name) }
+    func slot(of name: NodeID) -> Int? { names.firstIndex(of: name) }
 
     /// The place of the running leader of the highest term.
     var leader: Int? {
@@ -34,28 +34,28 @@ struct ScriptCluster {
 
     /// Lets a node do something, then sends what it says and checks what it is.
     mutating func move(
-        _ place: Int,
+        _ slot: Int,
         _ body: (inout ScriptNode, inout ScriptNodeReport) -> Void
     ) {
         // Once a promise is broken the scenario has failed, and everything stays as it is.
         guard invariants.violation == nil else { return }
-        let before = nodes[place].status
+        let before = nodes[slot].status
         var report = ScriptNodeReport()
         report.trace = trace.map { _ in [] }
-        body(&nodes[place], &report)
+        body(&nodes[slot], &report)
         if let lines = report.trace { trace?.append(contentsOf: lines) }
-        for packet in report.packets { post(packet, from: place) }
-        requests.note(report, of: nodes[place], at: place)
-        invariants.check(before, nodes[place], report, in: nodes)
+        for packet in report.packets { post(packet, from: slot) }
+        requests.note(report, of: nodes[slot], at: slot)
+        invariants.check(before, nodes[slot], report, in: nodes)
     }
 
-    mutating func input(_ place: Int, _ input: Input) {
-        move(place) { $0.run([input], &$1) }
+    mutating func input(_ slot: Int, _ input: Input) {
+        move(slot) { $0.run([input], &$1) }
     }
 
-    private mutating func post(_ packet: ScriptPacket, from place: Int) {
-        guard let to = self.place(of: packet.envelope.to), to != place else { return }
-        network.send(packet, over: ScriptNetwork.Link(from: place, to: to))
+    private mutating func post(_ packet: ScriptPacket, from slot: Int) {
+        guard let to = self.slot(of: packet.envelope.to), to != slot else { return }
+        network.send(packet, over: ScriptNetwork.Link(from: slot, to: to))
     }
 
     // MARK: - Messages
@@ -81,24 +81,24 @@ struct ScriptCluster {
     }
 
     /// Hands a node a message that nobody sent.
-    mutating func inject(_ packet: ScriptPacket, to place: Int) {
+    mutating func inject(_ packet: ScriptPacket, to slot: Int) {
         invariants.believe(packet.envelope.message)
-        move(place) { $0.receive(packet, &$1) }
+        move(slot) { $0.receive(packet, &$1) }
     }
 
     // MARK: - Lives
 
-    mutating func crash(_ place: Int) {
-        guard nodes[place].life != .down else { return }
-        nodes[place].crash()
-        network.lose(to: place)
-        trace?.append("\(names[place]) crashes")
+    mutating func crash(_ slot: Int) {
+        guard nodes[slot].life != .down else { return }
+        nodes[slot].crash()
+        network.lose(to: slot)
+        trace?.append("\(names[slot]) crashes")
     }
 
-    mutating func restart(_ place: Int, applied index: LogIndex?) throws(ScriptFault) {
-        crash(place)
-        try nodes[place].restart(applied: index)
-        invariants.checkStart(nodes[place])
-        trace?.append("\(names[place]) starts")
+    mutating func restart(_ slot: Int, applied index: LogIndex?) throws(ScriptFault) {
+        crash(slot)
+        try nodes[slot].restart(applied: index)
+        invariants.checkStart(nodes[slot])
+        trace?.append("\(names[slot]) starts")
     }
 }

@@ -97,8 +97,8 @@ struct ScriptFoundation {
 
     func makeNode(_ name: NodeID) throws(RestoreError) -> ScriptNode {
         let disk = disks[name] ?? Disk()
-        let entries = disk.terms.enumerated().map { place, term in
-            let index = disk.snapshot.index.next.advanced(by: place)
+        let entries = disk.terms.enumerated().map { slot, term in
+            let index = disk.snapshot.index.next.advanced(by: slot)
             return Self.entry(LogPosition(index: index, term: term))
         }
         let term = disk.term ?? disk.terms.last ?? disk.snapshot.term

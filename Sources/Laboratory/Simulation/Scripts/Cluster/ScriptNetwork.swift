@@ -30,28 +30,28 @@ struct ScriptNetwork {
 
     var isQuiet: Bool { queues.allSatisfy(\.isEmpty) }
 
-    func queue(_ link: Link) -> [ScriptPacket] { queues[place(link)] }
+    func queue(_ link: Link) -> [ScriptPacket] { queues[slot(link)] }
 
     mutating func send(_ packet: ScriptPacket, over link: Link) {
-        sent[place(link)][MessageView(packet.envelope), default: 0] += 1
-        guard !isCut[place(link)] else { return }
-        queues[place(link)].append(packet)
+        sent[slot(link)][MessageView(packet.envelope), default: 0] += 1
+        guard !isCut[slot(link)] else { return }
+        queues[slot(link)].append(packet)
     }
 
     func sentCount(over link: Link, _ pattern: ScriptMessagePattern) -> Int {
-        sent[place(link)].reduce(0) { $0 + (pattern.matches($1.key) ? $1.value : 0) }
+        sent[slot(link)].reduce(0) { $0 + (pattern.matches($1.key) ? $1.value : 0) }
     }
 
     /// Takes the first messages out of a queue.
     mutating func take(_ limit: Int, from link: Link) -> [ScriptPacket] {
-        let taken = Array(queues[place(link)].prefix(limit))
-        queues[place(link)].removeFirst(taken.count)
+        let taken = Array(queues[slot(link)].prefix(limit))
+        queues[slot(link)].removeFirst(taken.count)
         return taken
     }
 
     /// Moves, repeats or loses queued messages.
     mutating func rearrange(_ link: Link, _ body: (inout [ScriptPacket]) -> Void) {
-        body(&queues[place(link)])
+        body(&queues[slot(link)])
     }
 
     /// What is on its way to a node is lost.
@@ -59,7 +59,7 @@ struct ScriptNetwork {
         for from in 0..<count { queues[from * count + node] = [] }
     }
 
-    mutating func setCut(_ link: Link, _ value: Bool) { isCut[place(link)] = value }
+    mutating func setCut(_ link: Link, _ value: Bool) { isCut[slot(link)] = value }
 
-    private func place(_ link: Link) -> Int { link.from * count + link.to }
+    private func slot(_ link: Link) -> Int { link.from * count + link.to }
 }

@@ -36,7 +36,7 @@ struct ScriptNode {
     /// The state to which a crash falls back while an exchange is not durable.
     private var fallback: ScriptMachine?
     /// So far the state machine is stored, which is no further than the log (rule 29).
-    private var stored: LogIndex
+    private var persisted: LogIndex
 
     init(
         _ settings: RaftConfiguration,
@@ -52,7 +52,7 @@ struct ScriptNode {
         )
         machine = ScriptMachine(base: state.snapshot, configuration: state.configuration)
         for entry in state.tail where entry.index <= state.appliedIndex { machine.apply(entry) }
-        stored = machine.position.index
+        persisted = machine.position.index
     }
 
     var isRunning: Bool { life == .running }
@@ -86,7 +86,7 @@ struct ScriptNode {
             report.trace?.append(contentsOf: ScriptTrace.lines(id, queue, effects))
             queue = act(on: effects, &report)
             if !isInstalling {
-                stored = max(stored, min(machine.position.index, core.durableIndex))
+                persisted = max(persisted, min(machine.position.index, core.durableIndex))
             }
         }
     }
@@ -131,7 +131,7 @@ struct ScriptNode {
 
     /// Drops the log up to an index that is stored.
     mutating func compact(through index: LogIndex, _ report: inout ScriptNodeReport) {
-        let through = min(index, stored)
+        let through = min(index, persisted)
         guard isRunning, !isInstalling, through > disk.snapshot.index else { return }
         disk.compact(through: through)
         run([.compacted(through: through)], &report)
@@ -147,7 +147,7 @@ struct ScriptNode {
         unapplied = []
         offered = [:]
         machine = fallback ?? machine
-        machine = machine.rewound(to: stored) ?? machine
+        machine = machine.rewound(to: persisted) ?? machine
         fallback = nil
         // What it would start from is there to be looked at; if it could not start, that is told
         // when it shall.
@@ -164,7 +164,7 @@ struct ScriptNode {
                 )
             }
             machine = moved
-            stored = index
+            persisted = index
         }
         do throws(RestoreError) {
             try restore()

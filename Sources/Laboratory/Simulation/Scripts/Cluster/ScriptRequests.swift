@@ -41,7 +41,7 @@ struct ScriptRequests {
 
     private(set) var last: Last?
     /// Whether the last request is being made: only what is answered now is answered at once.
-    private var isAsking = false
+    private var isRequesting = false
     private(set) var proposals: [String: Proposal] = [:]
     private(set) var reads: [String: Read] = [:]
     private var proposalLabels: [ProposalToken: String] = [:]
@@ -56,10 +56,10 @@ struct ScriptRequests {
     /// A request begins, accepted unless the node says otherwise before it ends.
     mutating func begin() {
         last = .accepted
-        isAsking = true
+        isRequesting = true
     }
 
-    mutating func end() { isAsking = false }
+    mutating func end() { isRequesting = false }
 
     mutating func answer(_ outcome: Last) { last = outcome }
 
@@ -88,7 +88,7 @@ struct ScriptRequests {
 
     // MARK: - What nodes answer
 
-    mutating func note(_ report: ScriptNodeReport, of node: ScriptNode, at place: Int) {
+    mutating func note(_ report: ScriptNodeReport, of node: ScriptNode, at slot: Int) {
         for outcome in report.proposals { note(outcome) }
         for outcome in report.reads { note(outcome) }
         for outcome in report.transfers {
@@ -103,14 +103,14 @@ struct ScriptRequests {
             case .refused(let reason): answer(.refused("\(reason)"))
             }
         }
-        settle(report.events, node, place)
-        settleReads(node, place)
+        settle(report.events, node, slot)
+        settleReads(node, slot)
     }
 
     /// A read is served by a state that has applied what was confirmed.
-    private mutating func settleReads(_ node: ScriptNode, _ place: Int) {
+    private mutating func settleReads(_ node: ScriptNode, _ slot: Int) {
         for label in reads.keys {
-            guard let read = reads[label], read.outcome == .pending, read.node == place,
+            guard let read = reads[label], read.outcome == .pending, read.node == slot,
                 read.start == node.starts, let index = read.index, node.isRunning,
                 node.status.appliedIndex >= index
             else { continue }
@@ -137,13 +137,13 @@ struct ScriptRequests {
             if let label { reads[label]?.index = index }
         case .failed(let reason):
             // A read that fails later was accepted all the same.
-            if isAsking { answer(.refused("\(reason)")) }
+            if isRequesting { answer(.refused("\(reason)")) }
             if let label { reads[label]?.outcome = .failed }
         }
     }
 
     /// A leader answers what has committed; one that loses its place says that the rest is unknown.
-    private mutating func settle(_ events: [Event], _ node: ScriptNode, _ place: Int) {
+    private mutating func settle(_ events: [Event], _ node: ScriptNode, _ slot: Int) {
         let loss = events.lazy.compactMap { event in
             if case .leadershipLost(_, let reason) = event { reason } else { nil }
         }.first
@@ -151,7 +151,7 @@ struct ScriptRequests {
         let learns = loss == nil || loss == .removed
         for label in proposals.keys {
             guard let proposal = proposals[label], proposal.outcome == .pending,
-                proposal.node == place, proposal.start == node.starts,
+                proposal.node == slot, proposal.start == node.starts,
                 let position = proposal.position
             else { continue }
             if learns, node.status.commitIndex >= position.index,

@@ -49,13 +49,13 @@ enum ScriptTrace {
         found += effects.transferOutcomes.map { "transfer \($0)" }
         found += effects.membershipOutcomes.map { "change \($0.result)" }
         found += effects.events.map { "event \(words($0))" }
-        if let halt = effects.halt { found.append("halt \(halt.scriptWord)") }
+        if let halt = effects.halt { found.append("halt \(halt.keyword)") }
         return found
     }
 
     private static func words(_ event: Event) -> String {
         switch event {
-        case .roleChanged(let role, let term): "role=\(role.scriptWord) term=\(term)"
+        case .roleChanged(let role, let term): "role=\(role.keyword) term=\(term)"
         case .leaderChanged(let leader, let term): "leader=\(leader?.name ?? "none") term=\(term)"
         case .leadershipLost(let term, let reason): "leadership-lost term=\(term) \(reason)"
         case .peerModeChanged(let peer, let mode): "peer=\(peer) mode=\(mode)"
@@ -91,7 +91,7 @@ enum ScriptTrace {
 
 extension FatalViolation {
     /// Why a node stopped, in one word.
-    var scriptWord: String {
+    var keyword: String {
         switch self {
         case .storageFailed: "storage-failed"
         case .truncationBelowCommit: "truncation-below-commit"

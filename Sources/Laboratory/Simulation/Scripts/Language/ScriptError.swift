@@ -11,8 +11,8 @@ package struct ScriptError: Error, Hashable, Sendable, CustomStringConvertible {
     package var description: String { "\(file):\(line): \(message)" }
 }
 
-/// What is wrong with a line, before it is known which line it is.
-struct ScriptComplaint: Error, Hashable {
+/// An error in a line of a script, before the line number is attached.
+struct ScriptLineError: Error, Hashable {
     let message: String
 
     init(_ message: String) { self.message = message }

@@ -55,7 +55,7 @@ enum ScriptExpectation {
 
 extension Role {
     /// The role as scripts call it.
-    var scriptWord: String {
+    var keyword: String {
         switch self {
         case .follower: "follower"
         case .preCandidate: "pre-candidate"
@@ -64,9 +64,9 @@ extension Role {
         }
     }
 
-    init?(scriptWord: String) {
+    init?(keyword: String) {
         let roles: [Role] = [.follower, .preCandidate, .candidate, .leader]
-        guard let role = roles.first(where: { $0.scriptWord == scriptWord }) else { return nil }
+        guard let role = roles.first(where: { $0.keyword == keyword }) else { return nil }
         self = role
     }
 }

@@ -1,7 +1,7 @@
 /// Cuts a line into tokens; spaces, and everything after a `#` outside strings, mean nothing.
 struct ScriptLexer {
     private let bytes: [UInt8]
-    private var place = 0
+    private var slot = 0
     /// Where the comment starts, or the line ends.
     private(set) var end: Int
 
@@ -10,18 +10,18 @@ struct ScriptLexer {
         end = bytes.count
     }
 
-    mutating func tokens() throws(ScriptComplaint) -> [ScriptToken] {
+    mutating func tokens() throws(ScriptLineError) -> [ScriptToken] {
         var found: [ScriptToken] = []
         while let token = try next() { found.append(token) }
         return found
     }
 
-    private mutating func next() throws(ScriptComplaint) -> ScriptToken? {
-        while place < end, Self.isSpace(bytes[place]) { place += 1 }
-        guard place < end else { return nil }
-        let byte = bytes[place]
+    private mutating func next() throws(ScriptLineError) -> ScriptToken? {
+        while slot < end, Self.isSpace(bytes[slot]) { slot += 1 }
+        guard slot < end else { return nil }
+        let byte = bytes[slot]
         if byte == UInt8(ascii: "#") {
-            end = place
+            end = slot
             return nil
         }
         if byte == UInt8(ascii: "\"") { return .string(try string()) }
@@ -30,69 +30,69 @@ struct ScriptLexer {
         return .sign(try sign())
     }
 
-    private mutating func string() throws(ScriptComplaint) -> String {
+    private mutating func string() throws(ScriptLineError) -> String {
         var content: [UInt8] = []
-        place += 1
-        while place < end {
-            let byte = bytes[place]
-            place += 1
+        slot += 1
+        while slot < end {
+            let byte = bytes[slot]
+            slot += 1
             switch byte {
             case UInt8(ascii: "\""):
                 guard let text = String(validating: content, as: UTF8.self) else {
-                    throw ScriptComplaint("a string that is not UTF-8")
+                    throw ScriptLineError("a string that is not UTF-8")
                 }
                 return text
             case UInt8(ascii: "\\"):
-                guard place < end, [UInt8(ascii: "\""), UInt8(ascii: "\\")].contains(bytes[place])
+                guard slot < end, [UInt8(ascii: "\""), UInt8(ascii: "\\")].contains(bytes[slot])
                 else {
-                    throw ScriptComplaint(#"in a string, only \" and \\ may follow a backslash"#)
+                    throw ScriptLineError(#"in a string, only \" and \\ may follow a backslash"#)
                 }
-                content.append(bytes[place])
-                place += 1
+                content.append(bytes[slot])
+                slot += 1
             default:
                 content.append(byte)
             }
         }
-        throw ScriptComplaint("a string without an end")
+        throw ScriptLineError("a string without an end")
     }
 
-    private mutating func number() throws(ScriptComplaint) -> UInt64 {
+    private mutating func number() throws(ScriptLineError) -> UInt64 {
         var value: UInt64 = 0
-        while place < end, Self.isDigit(bytes[place]) {
-            let digit = UInt64(bytes[place] - UInt8(ascii: "0"))
+        while slot < end, Self.isDigit(bytes[slot]) {
+            let digit = UInt64(bytes[slot] - UInt8(ascii: "0"))
             let (tens, overflowed) = value.multipliedReportingOverflow(by: 10)
             let (sum, overflowedToo) = tens.addingReportingOverflow(digit)
-            guard !overflowed, !overflowedToo else { throw ScriptComplaint("a number too large") }
+            guard !overflowed, !overflowedToo else { throw ScriptLineError("a number too large") }
             value = sum
-            place += 1
+            slot += 1
         }
-        guard place == end || !Self.isLetter(bytes[place]) else {
-            throw ScriptComplaint("letters right after a number")
+        guard slot == end || !Self.isLetter(bytes[slot]) else {
+            throw ScriptLineError("letters right after a number")
         }
         return value
     }
 
     private mutating func word() -> String {
-        let start = place
-        while place < end, isInWord(at: place) { place += 1 }
-        return String(decoding: bytes[start..<place], as: UTF8.self)
+        let start = slot
+        while slot < end, isInWord(at: slot) { slot += 1 }
+        return String(decoding: bytes[start..<slot], as: UTF8.self)
     }
 
     /// A `-` belongs to a word, but not the one of an arrow.
-    private func isInWord(at place: Int) -> Bool {
-        let byte = bytes[place]
+    private func isInWord(at slot: Int) -> Bool {
+        let byte = bytes[slot]
         guard byte == UInt8(ascii: "-") else { return Self.isLetter(byte) || Self.isDigit(byte) }
-        return place + 1 == end || bytes[place + 1] != UInt8(ascii: ">")
+        return slot + 1 == end || bytes[slot + 1] != UInt8(ascii: ">")
     }
 
-    private mutating func sign() throws(ScriptComplaint) -> ScriptToken.Sign {
-        for length in [3, 2, 1] where place + length <= end {
-            let text = String(decoding: bytes[place..<place + length], as: UTF8.self)
+    private mutating func sign() throws(ScriptLineError) -> ScriptToken.Sign {
+        for length in [3, 2, 1] where slot + length <= end {
+            let text = String(decoding: bytes[slot..<slot + length], as: UTF8.self)
             guard let sign = ScriptToken.Sign(rawValue: text) else { continue }
-            place += length
+            slot += length
             return sign
         }
-        throw ScriptComplaint("unexpected character \(Self.describe(bytes[place]))")
+        throw ScriptLineError("unexpected character \(Self.describe(bytes[slot]))")
     }
 
     private static func describe(_ byte: UInt8) -> String {

@@ -5,10 +5,10 @@ enum ScriptTable {
     /// What is committed, given what each voter holds.
     case commit(voters: [UInt64], joint: [UInt64], match: [UInt64?], UInt64)
     /// How an election stands, given each voter's answer.
-    case vote(voters: [UInt64], joint: [UInt64], votes: [Bool?], ElectionWord)
+    case vote(voters: [UInt64], joint: [UInt64], votes: [Bool?], ElectionKeyword)
     case change(Configuration, Change, [ConfigurationEdit], MembersOrError)
 
-    enum ElectionWord: String {
+    enum ElectionKeyword: String {
         case won = "won"
         case lost = "lost"
         case pending = "pending"

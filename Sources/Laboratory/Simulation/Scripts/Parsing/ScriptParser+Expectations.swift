@@ -3,25 +3,25 @@ import Raft
 extension ScriptParser {
     static func expectation(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptExpectation {
+    ) throws(ScriptLineError) -> ScriptExpectation {
         let word = try reader.word("an expectation")
         if let found = try ofRoles(word, &reader) { return found }
         if let found = try ofLogs(word, &reader) { return found }
         if let found = try ofMessages(word, &reader) { return found }
         if let found = try ofOutcomes(word, &reader) { return found }
-        throw ScriptComplaint("unknown expectation \"\(word)\"")
+        throw ScriptLineError("unknown expectation \"\(word)\"")
     }
 
     private static func ofRoles(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptExpectation? {
+    ) throws(ScriptLineError) -> ScriptExpectation? {
         switch word {
         case "role":
             let nodes = try reader.nodesBeforeLastWord()
             let word = try reader.word("a role")
-            guard let role = Role(scriptWord: word) else {
-                throw ScriptComplaint("unknown role \"\(word)\"")
+            guard let role = Role(keyword: word) else {
+                throw ScriptLineError("unknown role \"\(word)\"")
             }
             return .role(nodes, role)
         case "leader":
@@ -45,7 +45,7 @@ extension ScriptParser {
     private static func ofLogs(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptExpectation? {
+    ) throws(ScriptLineError) -> ScriptExpectation? {
         switch word {
         case "term": return .term(try reader.someNodes(), try reader.expectedNumber("a term"))
         case "commit": return .commit(try reader.someNodes(), try reader.expectedNumber("an index"))
@@ -74,7 +74,7 @@ extension ScriptParser {
 
     private static func members(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptExpectation {
+    ) throws(ScriptLineError) -> ScriptExpectation {
         let parts = ["voters", "outgoing", "learners", "next"]
         let nodes = try reader.someNodes(before: parts)
         var members = ScriptExpectation.Members()
@@ -82,8 +82,8 @@ extension ScriptParser {
         var seen: Set<String> = []
         while !reader.isAtEnd {
             let part = try reader.word("\"outgoing\", \"learners\" or \"next\"")
-            guard parts.contains(part) else { throw ScriptComplaint("unexpected \(part)") }
-            guard seen.insert(part).inserted else { throw ScriptComplaint("\(part) comes twice") }
+            guard parts.contains(part) else { throw ScriptLineError("unexpected \(part)") }
+            guard seen.insert(part).inserted else { throw ScriptLineError("\(part) comes twice") }
             let named = try reader.nodes(before: "voters", "outgoing", "learners", "next")
             switch part {
             case "voters": members.voters = named
@@ -98,7 +98,7 @@ extension ScriptParser {
     private static func ofMessages(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptExpectation? {
+    ) throws(ScriptLineError) -> ScriptExpectation? {
         switch word {
         case "message":
             let links = try reader.someLinks()
@@ -113,7 +113,7 @@ extension ScriptParser {
 
     private static func pattern(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptMessagePattern {
+    ) throws(ScriptLineError) -> ScriptMessagePattern {
         let kind = try messageKind(&reader)
         var fields: [ScriptFieldMatch] = []
         while isAtField(reader) { fields.append(try fieldMatch(of: kind, &reader)) }
@@ -123,7 +123,7 @@ extension ScriptParser {
     private static func ofOutcomes(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptExpectation? {
+    ) throws(ScriptLineError) -> ScriptExpectation? {
         switch word {
         case "refused": return .refused
         case "accepted": return .accepted
@@ -139,7 +139,7 @@ extension ScriptParser {
 
     private static func proposalState(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptExpectation.ProposalState {
+    ) throws(ScriptLineError) -> ScriptExpectation.ProposalState {
         let word = try reader.word("an outcome")
         switch word {
         case "pending": return .pending
@@ -147,20 +147,20 @@ extension ScriptParser {
         case "unknown": return .unknown
         case "committed":
             return .committed(at: reader.take("at") ? try reader.position("a position") : nil)
-        default: throw ScriptComplaint("unknown outcome of a proposal \"\(word)\"")
+        default: throw ScriptLineError("unknown outcome of a proposal \"\(word)\"")
         }
     }
 
     private static func readState(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptExpectation.ReadState {
+    ) throws(ScriptLineError) -> ScriptExpectation.ReadState {
         let word = try reader.word("an outcome")
         switch word {
         case "pending": return .pending
         case "failed": return .failed
         case "served":
             return .served(at: reader.take("at") ? try reader.expectedNumber("an index") : nil)
-        default: throw ScriptComplaint("unknown outcome of a read \"\(word)\"")
+        default: throw ScriptLineError("unknown outcome of a read \"\(word)\"")
         }
     }
 }

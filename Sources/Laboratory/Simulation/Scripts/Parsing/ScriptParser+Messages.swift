@@ -3,10 +3,10 @@ import Raft
 extension ScriptParser {
     static func messageKind(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptMessageKind {
+    ) throws(ScriptLineError) -> ScriptMessageKind {
         let word = try reader.word("a kind of message")
         guard let kind = ScriptMessageKind(rawValue: word) else {
-            throw ScriptComplaint("unknown kind of message \"\(word)\"")
+            throw ScriptLineError("unknown kind of message \"\(word)\"")
         }
         return kind
     }
@@ -23,13 +23,13 @@ extension ScriptParser {
     static func fieldMatch(
         of kind: ScriptMessageKind,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptFieldMatch {
+    ) throws(ScriptLineError) -> ScriptFieldMatch {
         let word = try reader.word("a field")
         guard let field = ScriptField(rawValue: word) else {
-            throw ScriptComplaint("unknown field \"\(word)\"")
+            throw ScriptLineError("unknown field \"\(word)\"")
         }
         guard kind.fields.contains(field) else {
-            throw ScriptComplaint("a message of kind \(kind.rawValue) has no field \"\(word)\"")
+            throw ScriptLineError("a message of kind \(kind.rawValue) has no field \"\(word)\"")
         }
         let isEqual = reader.take(.equals)
         guard isEqual || [.sign(.atLeast), .sign(.atMost)].contains(reader.peek()) else {
@@ -44,7 +44,7 @@ extension ScriptParser {
                 value: .number(number.value)
             )
         case .last, .prev, .entries, .granted, .ok, .forced:
-            guard isEqual else { throw ScriptComplaint("\(word) is no number") }
+            guard isEqual else { throw ScriptLineError("\(word) is no number") }
             let value = try value(of: field, &reader)
             return ScriptFieldMatch(field: field, bound: .exactly, value: value)
         }
@@ -53,12 +53,12 @@ extension ScriptParser {
     private static func value(
         of field: ScriptField,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptValue {
+    ) throws(ScriptLineError) -> ScriptValue {
         switch field {
         case .last, .prev:
             return .position(try reader.position("a position such as 5@2"))
         case .entries:
-            let terms = try reader.set { (item) throws(ScriptComplaint) in
+            let terms = try reader.set { (item) throws(ScriptLineError) in
                 Term(try item.number("a term"))
             }
             return .terms(terms)

@@ -5,7 +5,7 @@ extension ScriptParser {
     static func request(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptStep? {
+    ) throws(ScriptLineError) -> ScriptStep? {
         switch word {
         case "propose":
             let node = try reader.node()
@@ -27,13 +27,13 @@ extension ScriptParser {
         }
     }
 
-    private static func label(_ reader: inout TokenReader) throws(ScriptComplaint) -> String? {
+    private static func label(_ reader: inout TokenReader) throws(ScriptLineError) -> String? {
         reader.take("as") ? try reader.name("a label").name : nil
     }
 
     private static func change(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptChange {
+    ) throws(ScriptLineError) -> ScriptChange {
         let word = try reader.word("a change")
         switch word {
         case "add": return .add(try reader.node())
@@ -49,24 +49,24 @@ extension ScriptParser {
             let learners = reader.take("learners") ? try reader.someNodes() : []
             return .exactly(voters: voters, learners: learners)
         default:
-            throw ScriptComplaint("unknown change \"\(word)\"")
+            throw ScriptLineError("unknown change \"\(word)\"")
         }
     }
 
-    private static func inject(_ reader: inout TokenReader) throws(ScriptComplaint) -> ScriptStep {
+    private static func inject(_ reader: inout TokenReader) throws(ScriptLineError) -> ScriptStep {
         let link = try reader.link()
         guard !link.isBothWays, let from = node(link.from), let to = node(link.to) else {
-            throw ScriptComplaint("a made-up message goes from one node to one other")
+            throw ScriptLineError("a made-up message goes from one node to one other")
         }
         let kind = try messageKind(&reader)
         var values: [ScriptField: ScriptValue] = [:]
         while !reader.isAtEnd {
             let match = try fieldMatch(of: kind, &reader)
             guard match.bound == .exactly else {
-                throw ScriptComplaint("a made-up message has values, not bounds")
+                throw ScriptLineError("a made-up message has values, not bounds")
             }
             guard values.updateValue(match.value, forKey: match.field) == nil else {
-                throw ScriptComplaint("\(match.field.rawValue) is given twice")
+                throw ScriptLineError("\(match.field.rawValue) is given twice")
             }
         }
         return .inject(from: from, to: to, ScriptMadeUp(kind: kind, values: values))

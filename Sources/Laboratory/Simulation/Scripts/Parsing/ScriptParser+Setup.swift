@@ -5,7 +5,7 @@ extension ScriptParser {
     static func setup(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptSetup? {
+    ) throws(ScriptLineError) -> ScriptSetup? {
         switch word {
         case "nodes":
             let voters = try names(&reader, before: "learners")
@@ -41,7 +41,7 @@ extension ScriptParser {
     /// `TERM…`, or `after 5@2 TERM…`.
     static func logContent(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> (after: LogPosition, terms: [Term]) {
+    ) throws(ScriptLineError) -> (after: LogPosition, terms: [Term]) {
         let after = reader.take("after") ? try reader.position("a position") : .zero
         return (after, try reader.numbers("a term").map { Term($0) })
     }
@@ -49,7 +49,7 @@ extension ScriptParser {
     private static func names(
         _ reader: inout TokenReader,
         before stop: String? = nil
-    ) throws(ScriptComplaint) -> [NodeID] {
+    ) throws(ScriptLineError) -> [NodeID] {
         var found: [NodeID] = []
         while case .word(let text)? = reader.peek(), text != stop {
             found.append(try reader.name("a node"))
@@ -59,14 +59,14 @@ extension ScriptParser {
 
     private static func setting(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptSetup {
+    ) throws(ScriptLineError) -> ScriptSetup {
         let word = try reader.word("a setting")
         guard let setting = ScriptSetup.Setting(rawValue: word) else {
-            throw ScriptComplaint("unknown setting \"\(word)\"")
+            throw ScriptLineError("unknown setting \"\(word)\"")
         }
         let max: UInt64? = setting == .election || setting == .heartbeat ? 100_000 : nil
         let value = try reader.number("its value", max: max)
-        guard value > 0 else { throw ScriptComplaint("a setting is at least 1") }
+        guard value > 0 else { throw ScriptLineError("a setting is at least 1") }
         return .set(setting, Int(value))
     }
 }

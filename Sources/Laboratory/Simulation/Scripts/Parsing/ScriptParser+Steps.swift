@@ -5,7 +5,7 @@ extension ScriptParser {
     static func step(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptStep? {
+    ) throws(ScriptLineError) -> ScriptStep? {
         if let step = try time(word, &reader) { return step }
         if let step = try network(word, &reader) { return step }
         if let step = try disk(word, &reader) { return step }
@@ -15,7 +15,7 @@ extension ScriptParser {
     private static func time(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptStep? {
+    ) throws(ScriptLineError) -> ScriptStep? {
         switch word {
         case "tick":
             let nodes = try reader.someNodes()
@@ -32,7 +32,7 @@ extension ScriptParser {
     private static func network(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptStep? {
+    ) throws(ScriptLineError) -> ScriptStep? {
         switch word {
         case "deliver":
             return .deliver(try reader.links(), limit: try reader.count("a number of messages"))
@@ -59,17 +59,17 @@ extension ScriptParser {
 
     private static func partition(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptStep {
+    ) throws(ScriptLineError) -> ScriptStep {
         var groups = [try reader.someNodes()]
         while reader.take(.bar) { groups.append(try reader.someNodes()) }
         let named = groups.flatMap { Set($0) }
         guard Set(named).count == named.count else {
-            throw ScriptComplaint("a node is in two groups")
+            throw ScriptLineError("a node is in two groups")
         }
         return .partition(groups)
     }
 
-    private static func heal(_ reader: inout TokenReader) throws(ScriptComplaint) -> ScriptStep {
+    private static func heal(_ reader: inout TokenReader) throws(ScriptLineError) -> ScriptStep {
         var links: [ScriptLinks] = []
         var nodes: [ScriptNodes] = []
         while !reader.isAtEnd {
@@ -85,7 +85,7 @@ extension ScriptParser {
     private static func disk(
         _ word: String,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptStep? {
+    ) throws(ScriptLineError) -> ScriptStep? {
         switch word {
         case "manual", "auto":
             return try mode(isManual: word == "manual", &reader)
@@ -113,7 +113,7 @@ extension ScriptParser {
     private static func mode(
         isManual: Bool,
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> ScriptStep {
+    ) throws(ScriptLineError) -> ScriptStep {
         if reader.take("deliver") { return .deliverMode(isManual: isManual) }
         let mode: ScriptMode
         if reader.take("persist") {

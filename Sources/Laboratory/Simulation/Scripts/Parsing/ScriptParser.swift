@@ -14,34 +14,34 @@ struct ScriptParser {
 
     mutating func parse(_ bytes: [UInt8]) -> Script {
         guard bytes.count <= limits.fileBytesMax else {
-            complain("a script has at most \(limits.fileBytesMax) bytes", line: 1)
+            reportError("a script has at most \(limits.fileBytesMax) bytes", line: 1)
             return Script(file: file, scenarios: [])
         }
         // Some editors put a mark at the beginning that says nothing.
         let mark: [UInt8] = [0xEF, 0xBB, 0xBF]
         let content = bytes.starts(with: mark) ? bytes[mark.count...] : bytes[...]
         let lines = content.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-        for (place, line) in lines.enumerated() {
-            do throws(ScriptComplaint) {
-                try take(Array(line), number: place + 1)
+        for (slot, line) in lines.enumerated() {
+            do throws(ScriptLineError) {
+                try take(Array(line), number: slot + 1)
             } catch {
-                complain(error.message, line: place + 1)
+                reportError(error.message, line: slot + 1)
             }
         }
         return Script(file: file, scenarios: scenarios)
     }
 
-    private mutating func complain(_ message: String, line: Int) {
+    private mutating func reportError(_ message: String, line: Int) {
         guard errors.count < limits.errorsMax else { return }
         errors.append(ScriptError(file: file, line: line, message: message))
     }
 
-    private mutating func take(_ bytes: [UInt8], number: Int) throws(ScriptComplaint) {
+    private mutating func take(_ bytes: [UInt8], number: Int) throws(ScriptLineError) {
         guard bytes.count <= limits.lineBytesMax else {
-            throw ScriptComplaint("a line has at most \(limits.lineBytesMax) bytes")
+            throw ScriptLineError("a line has at most \(limits.lineBytesMax) bytes")
         }
         guard String(validating: bytes, as: UTF8.self) != nil else {
-            throw ScriptComplaint("not UTF-8")
+            throw ScriptLineError("not UTF-8")
         }
         var lexer = ScriptLexer(bytes)
         var reader = TokenReader(try lexer.tokens(), limits: limits)
@@ -63,7 +63,7 @@ struct ScriptParser {
 
     private static func command(
         _ reader: inout TokenReader
-    ) throws(ScriptComplaint) -> Script.Command {
+    ) throws(ScriptLineError) -> Script.Command {
         let word = try reader.word("a command")
         switch word {
         case "expect":
@@ -78,7 +78,7 @@ struct ScriptParser {
         default:
             if let setup = try setup(word, &reader) { return .setup(setup) }
             if let step = try step(word, &reader) { return .step(step) }
-            throw ScriptComplaint("unknown command \"\(word)\"")
+            throw ScriptLineError("unknown command \"\(word)\"")
         }
     }
 

@@ -3,7 +3,7 @@ import Raft
 /// Takes a line's tokens one after the other.
 struct TokenReader {
     private let tokens: [ScriptToken]
-    private var place = 0
+    private var slot = 0
     let limits: ScriptLimits
 
     init(_ tokens: [ScriptToken], limits: ScriptLimits) {
@@ -11,63 +11,63 @@ struct TokenReader {
         self.limits = limits
     }
 
-    var isAtEnd: Bool { place == tokens.count }
+    var isAtEnd: Bool { slot == tokens.count }
 
     func peek(_ offset: Int = 0) -> ScriptToken? {
-        place + offset < tokens.count ? tokens[place + offset] : nil
+        slot + offset < tokens.count ? tokens[slot + offset] : nil
     }
 
     mutating func next() -> ScriptToken? {
         guard let token = peek() else { return nil }
-        place += 1
+        slot += 1
         return token
     }
 
     /// Ends a command: anything more is too much.
-    func end() throws(ScriptComplaint) {
+    func end() throws(ScriptLineError) {
         guard let token = peek() else { return }
-        throw ScriptComplaint("unexpected \(token)")
+        throw ScriptLineError("unexpected \(token)")
     }
 
     // MARK: - Words and signs
 
-    mutating func word(_ what: String) throws(ScriptComplaint) -> String {
+    mutating func word(_ what: String) throws(ScriptLineError) -> String {
         guard case .word(let text)? = peek() else { throw missing(what) }
-        place += 1
+        slot += 1
         return text
     }
 
     /// Takes the word if it is the next one.
     mutating func take(_ word: String) -> Bool {
         guard peek() == .word(word) else { return false }
-        place += 1
+        slot += 1
         return true
     }
 
     mutating func take(_ sign: ScriptToken.Sign) -> Bool {
         guard peek() == .sign(sign) else { return false }
-        place += 1
+        slot += 1
         return true
     }
 
-    mutating func require(_ word: String) throws(ScriptComplaint) {
+    mutating func require(_ word: String) throws(ScriptLineError) {
         guard take(word) else { throw missing("\"\(word)\"") }
     }
 
-    mutating func require(_ sign: ScriptToken.Sign) throws(ScriptComplaint) {
+    mutating func require(_ sign: ScriptToken.Sign) throws(ScriptLineError) {
         guard take(sign) else { throw missing("\"\(sign.rawValue)\"") }
     }
 
-    mutating func string(_ what: String) throws(ScriptComplaint) -> String {
+    mutating func string(_ what: String) throws(ScriptLineError) -> String {
         guard case .string(let text)? = peek() else { throw missing(what) }
-        place += 1
+        slot += 1
         return text
     }
 
     /// Something else stands where this should.
-    func missing(_ what: String) -> ScriptComplaint {
-        guard let token = peek() else { return ScriptComplaint("expected \(what) at the end") }
-        return ScriptComplaint("expected \(what) instead of \(token)")
+    func missing(_ what: String) -> ScriptLineError {
+        guard let token = peek() else { return ScriptLineError("expected \(what) at the end") }
+        return ScriptLineError("expected \(what) instead of \(token)")
     }
 
     // MARK: - Numbers
@@ -75,19 +75,19 @@ struct TokenReader {
     /// Whether a number comes next.
     var isAtNumber: Bool { if case .number? = peek() { true } else { false } }
 
-    mutating func anyNumber(_ what: String) throws(ScriptComplaint) -> UInt64 {
+    mutating func anyNumber(_ what: String) throws(ScriptLineError) -> UInt64 {
         guard case .number(let value)? = peek() else { throw missing(what) }
-        place += 1
+        slot += 1
         return value
     }
 
     mutating func number(
         _ what: String,
         max: UInt64? = nil
-    ) throws(ScriptComplaint) -> UInt64 {
+    ) throws(ScriptLineError) -> UInt64 {
         let value = try anyNumber(what)
         let max = max ?? limits.numberMax
-        guard value <= max else { throw ScriptComplaint("\(what) is at most \(max)") }
+        guard value <= max else { throw ScriptLineError("\(what) is at most \(max)") }
         return value
     }
 
@@ -96,24 +96,24 @@ struct TokenReader {
         _ what: String,
         max: UInt64? = nil,
         default other: Int = .max
-    ) throws(ScriptComplaint) -> Int {
+    ) throws(ScriptLineError) -> Int {
         isAtEnd ? other : Int(try number(what, max: max))
     }
 
     /// A number that is expected, perhaps as a bound.
-    mutating func expectedNumber(_ what: String) throws(ScriptComplaint) -> ScriptNumber {
+    mutating func expectedNumber(_ what: String) throws(ScriptLineError) -> ScriptNumber {
         let bound: ScriptBound =
             if take(.atLeast) { .atLeast } else if take(.atMost) { .atMost } else { .exactly }
         return ScriptNumber(bound: bound, value: try number(what))
     }
 
-    mutating func numbers(_ what: String) throws(ScriptComplaint) -> [UInt64] {
+    mutating func numbers(_ what: String) throws(ScriptLineError) -> [UInt64] {
         var found: [UInt64] = []
         while isAtNumber { found.append(try number(what)) }
         return found
     }
 
-    mutating func position(_ what: String) throws(ScriptComplaint) -> LogPosition {
+    mutating func position(_ what: String) throws(ScriptLineError) -> LogPosition {
         let index = try number(what)
         try require(.at)
         return LogPosition(index: LogIndex(index), term: Term(try number("a term")))
@@ -121,8 +121,8 @@ struct TokenReader {
 
     /// What stands between parentheses, with commas between.
     mutating func set<Item>(
-        _ item: (inout TokenReader) throws(ScriptComplaint) -> Item
-    ) throws(ScriptComplaint) -> [Item] {
+        _ item: (inout TokenReader) throws(ScriptLineError) -> Item
+    ) throws(ScriptLineError) -> [Item] {
         try require(.open)
         var items: [Item] = []
         if take(.close) { return items }
@@ -134,7 +134,7 @@ struct TokenReader {
     // MARK: - Nodes and links
 
     /// Node by node, as long as the next word points at any; stops before the words given.
-    mutating func nodes(before stops: String...) throws(ScriptComplaint) -> [ScriptNodes] {
+    mutating func nodes(before stops: String...) throws(ScriptLineError) -> [ScriptNodes] {
         var found: [ScriptNodes] = []
         while case .word(let text)? = peek(), !stops.contains(text) {
             found.append(try anyNodes())
@@ -143,7 +143,7 @@ struct TokenReader {
     }
 
     /// One node at least.
-    mutating func someNodes(before stops: [String] = []) throws(ScriptComplaint) -> [ScriptNodes] {
+    mutating func someNodes(before stops: [String] = []) throws(ScriptLineError) -> [ScriptNodes] {
         var found: [ScriptNodes] = []
         while case .word(let text)? = peek(), !stops.contains(text) {
             found.append(try anyNodes())
@@ -153,25 +153,25 @@ struct TokenReader {
     }
 
     /// All nodes up to the line's last word, which is left; one at least.
-    mutating func nodesBeforeLastWord() throws(ScriptComplaint) -> [ScriptNodes] {
+    mutating func nodesBeforeLastWord() throws(ScriptLineError) -> [ScriptNodes] {
         var found: [ScriptNodes] = []
-        while place + 1 < tokens.count { found.append(try anyNodes()) }
+        while slot + 1 < tokens.count { found.append(try anyNodes()) }
         guard !found.isEmpty else { throw missing("a node") }
         return found
     }
 
-    private mutating func anyNodes() throws(ScriptComplaint) -> ScriptNodes {
+    private mutating func anyNodes() throws(ScriptLineError) -> ScriptNodes {
         take("all") ? .all : try node()
     }
 
     /// Exactly one node.
-    mutating func node() throws(ScriptComplaint) -> ScriptNodes {
+    mutating func node() throws(ScriptLineError) -> ScriptNodes {
         take("leader") ? .leader : .named(try name("a node"))
     }
 
-    mutating func name(_ what: String) throws(ScriptComplaint) -> NodeID {
+    mutating func name(_ what: String) throws(ScriptLineError) -> NodeID {
         let text = try word(what)
-        return try ScriptWords.name(text)
+        return try ScriptKeywords.name(text)
     }
 
     /// Whether a link comes next: an arrow follows one token.
@@ -179,30 +179,30 @@ struct TokenReader {
         peek() == .sign(.star) || peek(1) == .sign(.to) || peek(1) == .sign(.both)
     }
 
-    mutating func links() throws(ScriptComplaint) -> [ScriptLinks] {
+    mutating func links() throws(ScriptLineError) -> [ScriptLinks] {
         var found: [ScriptLinks] = []
         while isAtLink { found.append(try link()) }
         return found
     }
 
-    mutating func someLinks() throws(ScriptComplaint) -> [ScriptLinks] {
+    mutating func someLinks() throws(ScriptLineError) -> [ScriptLinks] {
         let found = try links()
         guard !found.isEmpty else { throw missing("a link such as n1->n2") }
         return found
     }
 
-    mutating func link() throws(ScriptComplaint) -> ScriptLinks {
+    mutating func link() throws(ScriptLineError) -> ScriptLinks {
         let from = try endpoint()
         let isBothWays = take(.both)
         if !isBothWays { try require(.to) }
         let to = try endpoint()
         guard from != to || from == .any else {
-            throw ScriptComplaint("a link joins two different nodes")
+            throw ScriptLineError("a link joins two different nodes")
         }
         return ScriptLinks(from: from, to: to, isBothWays: isBothWays)
     }
 
-    private mutating func endpoint() throws(ScriptComplaint) -> ScriptEndpoint {
+    private mutating func endpoint() throws(ScriptLineError) -> ScriptEndpoint {
         if take(.star) { return .any }
         if take("leader") { return .leader }
         return .named(try name("a node"))

@@ -2,27 +2,27 @@ import Raft
 
 extension ScenarioRun {
     /// Looks whether an expectation holds now.
-    func look(
+    func check(
         at expectation: ScriptExpectation,
         in cluster: ScriptCluster
     ) throws(ScriptFault) -> ScriptVerdict {
         switch expectation {
         case .role, .leader, .follows, .term, .vote, .running, .halted:
-            return try cluster.lookAtRoles(expectation)
+            return try cluster.checkRoles(expectation)
         case .commit, .applied, .log, .last, .entry, .sameLog, .config:
-            return try cluster.lookAtLogs(expectation)
+            return try cluster.checkLogs(expectation)
         case .message(let links, let pattern):
-            return try cluster.lookAtQueues(links, pattern)
+            return try cluster.checkQueues(links, pattern)
         case .sent(let links, let pattern, let number):
             let count = try cluster.links(links).reduce(0) {
                 $0 + cluster.network.sentCount(over: $1, pattern)
             }
             return ScriptVerdict(number.isMet(by: UInt64(count)), "\(count)")
         case .refused, .accepted, .proposal, .read:
-            return try cluster.lookAtOutcomes(expectation)
+            return try cluster.checkOutcomes(expectation)
         case .converged(let nodes):
-            let places = nodes.isEmpty ? nil : try cluster.places(nodes)
-            let found = cluster.disagreement(among: places)
+            let slots = nodes.isEmpty ? nil : try cluster.slots(nodes)
+            let found = cluster.disagreement(among: slots)
             return ScriptVerdict(found == nil, found ?? "converged")
         case .safe:
             let violation = cluster.invariants.violation
@@ -37,9 +37,9 @@ extension ScriptCluster {
         _ nodes: [ScriptNodes],
         _ body: (ScriptNode) throws(ScriptFault) -> ScriptVerdict
     ) throws(ScriptFault) -> ScriptVerdict {
-        try ScriptVerdict.all(try places(nodes)) { (place) throws(ScriptFault) in
-            let verdict = try body(self.nodes[place])
-            return ScriptVerdict(verdict.holds, "\(names[place]) \(verdict.found)")
+        try ScriptVerdict.all(try slots(nodes)) { (slot) throws(ScriptFault) in
+            let verdict = try body(self.nodes[slot])
+            return ScriptVerdict(verdict.holds, "\(names[slot]) \(verdict.found)")
         }
     }
 
@@ -49,17 +49,17 @@ extension ScriptCluster {
         _ body: (Status) throws(ScriptFault) -> ScriptVerdict
     ) throws(ScriptFault) -> ScriptVerdict {
         try each(nodes) { (node) throws(ScriptFault) in
-            guard node.isRunning else { return ScriptVerdict(false, node.lifeWord) }
+            guard node.isRunning else { return ScriptVerdict(false, node.lifeKeyword) }
             return try body(node.status)
         }
     }
 
-    func lookAtRoles(
+    func checkRoles(
         _ expectation: ScriptExpectation
     ) throws(ScriptFault) -> ScriptVerdict {
         switch expectation {
         case .role(let nodes, let role):
-            return try eachRunning(nodes) { ScriptVerdict($0.role == role, $0.role.scriptWord) }
+            return try eachRunning(nodes) { ScriptVerdict($0.role == role, $0.role.keyword) }
         case .leader(let wanted):
             let found = leader.map { names[$0] }
             return ScriptVerdict(try isMet(wanted, by: leader), ScriptView.name(found))
@@ -79,11 +79,11 @@ extension ScriptCluster {
                 ScriptVerdict($0.status.vote == wanted, ScriptView.name($0.status.vote))
             }
         case .running(let nodes):
-            return try each(nodes) { ScriptVerdict($0.isRunning, $0.lifeWord) }
+            return try each(nodes) { ScriptVerdict($0.isRunning, $0.lifeKeyword) }
         case .halted(let nodes):
             return try each(nodes) {
-                if case .halted = $0.life { return ScriptVerdict(true, $0.lifeWord) }
-                return ScriptVerdict(false, $0.lifeWord)
+                if case .halted = $0.life { return ScriptVerdict(true, $0.lifeKeyword) }
+                return ScriptVerdict(false, $0.lifeKeyword)
             }
         default:
             throw ScriptFault("no expectation of a role")
@@ -97,7 +97,7 @@ extension ScriptCluster {
         switch wanted {
         case .nobody: leader == nil
         case .anybody: leader != nil
-        case .node(let node): try place(of: node) == leader
+        case .node(let node): try slot(of: node) == leader
         }
     }
 
@@ -106,7 +106,7 @@ extension ScriptCluster {
         return try name(of: node)
     }
 
-    func lookAtQueues(
+    func checkQueues(
         _ links: [ScriptLinks],
         _ pattern: ScriptMessagePattern?
     ) throws(ScriptFault) -> ScriptVerdict {
@@ -121,11 +121,11 @@ extension ScriptCluster {
 
 extension ScriptNode {
     /// Whether it lives, in a word.
-    var lifeWord: String {
+    var lifeKeyword: String {
         switch life {
         case .running: "running"
         case .down: "down"
-        case .halted(let violation): "halted=\(violation.scriptWord)"
+        case .halted(let violation): "halted=\(violation.keyword)"
         }
     }
 }

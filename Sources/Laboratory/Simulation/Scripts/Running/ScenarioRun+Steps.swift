@@ -21,17 +21,17 @@ extension ScenarioRun {
     ) throws(ScriptFault) {
         switch step {
         case .tick(let nodes, let count):
-            try tick(try cluster.places(nodes), count, in: &cluster)
+            try tick(try cluster.slots(nodes), count, in: &cluster)
         case .heartbeat(let nodes):
-            let leaders = try cluster.places(nodes).filter { cluster.nodes[$0].isLeader }
+            let leaders = try cluster.slots(nodes).filter { cluster.nodes[$0].isLeader }
             try tick(leaders, cluster.foundation.heartbeatTicks, in: &cluster)
         case .timeout(let nodes):
-            for place in try cluster.places(nodes) { cluster.timeOut(place) }
+            for slot in try cluster.slots(nodes) { cluster.timeOut(slot) }
         case .campaign(let nodes):
-            for place in try cluster.places(nodes) { cluster.campaign(place) }
+            for slot in try cluster.slots(nodes) { cluster.campaign(slot) }
         case .lapse(let nodes):
-            for place in try cluster.places(nodes) {
-                cluster.input(place, .manual(.leaderContactLapsed))
+            for slot in try cluster.slots(nodes) {
+                cluster.input(slot, .manual(.leaderContactLapsed))
             }
         case .deliverMode(let isManual):
             isDeliveryManual = isManual
@@ -41,10 +41,10 @@ extension ScenarioRun {
         case .mode, .persist, .persistFail, .apply, .crash, .restart, .compact:
             try cluster.performOnDisk(step)
         case .request(let node, let request):
-            try cluster.ask(try cluster.place(of: node), request)
+            try cluster.submit(try cluster.slot(of: node), request)
         case .inject(let from, let to, let madeUp):
             let sender = try cluster.name(of: from)
-            let receiver = try cluster.place(of: to)
+            let receiver = try cluster.slot(of: to)
             guard cluster.names[receiver] != sender else {
                 throw ScriptFault("a node sends nothing to itself")
             }
@@ -56,17 +56,17 @@ extension ScenarioRun {
 extension ScenarioRun {
     /// With automatic delivery each single tick is a step of its own.
     private func tick(
-        _ places: [Int],
+        _ slots: [Int],
         _ count: Int,
         in cluster: inout ScriptCluster
     ) throws(ScriptFault) {
         guard !isDeliveryManual else {
-            cluster.tick(places, count)
+            cluster.tick(slots, count)
             return
         }
         for _ in 0..<count where cluster.invariants.violation == nil {
-            for place in places {
-                cluster.input(place, .tick)
+            for slot in slots {
+                cluster.input(slot, .tick)
                 guard cluster.stabilize() else { throw .restless }
             }
         }
@@ -75,24 +75,24 @@ extension ScenarioRun {
 
 extension ScriptCluster {
     /// Moves the clocks of nodes tick by tick, each node once before any node a second time.
-    mutating func tick(_ places: [Int], _ count: Int) {
+    mutating func tick(_ slots: [Int], _ count: Int) {
         for _ in 0..<count where invariants.violation == nil {
-            for place in places { input(place, .tick) }
+            for slot in slots { input(slot, .tick) }
         }
     }
 
     /// Lets the long timer fire; a leader ticks until it must have noticed that nobody answers.
-    mutating func timeOut(_ place: Int) {
-        if nodes[place].isLeader {
-            tick([place], 2 * foundation.electionTicks)
+    mutating func timeOut(_ slot: Int) {
+        if nodes[slot].isLeader {
+            tick([slot], 2 * foundation.electionTicks)
         } else {
-            input(place, .manual(.electionTimeout))
+            input(slot, .manual(.electionTimeout))
         }
     }
 
     /// Starts a real election; a leader refuses, as it would refuse a request.
-    mutating func campaign(_ place: Int) {
-        if nodes[place].isLeader { requests.answer(.refused("\(names[place]) leads")) }
-        input(place, .manual(.campaign))
+    mutating func campaign(_ slot: Int) {
+        if nodes[slot].isLeader { requests.answer(.refused("\(names[slot]) leads")) }
+        input(slot, .manual(.campaign))
     }
 }

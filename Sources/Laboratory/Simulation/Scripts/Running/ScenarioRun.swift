@@ -27,7 +27,7 @@ struct ScenarioRun {
     /// Runs to the end, or to the first failure.
     mutating func run(file: String) -> ScriptFailure? {
         for line in scenario.lines {
-            if isTraced { emit(.told("\(file):\(line.number): \(line.text)")) }
+            if isTraced { emit(.traceLine("\(file):\(line.number): \(line.text)")) }
             do throws(ScriptFault) {
                 try take(line.command)
             } catch {
@@ -50,7 +50,7 @@ struct ScenarioRun {
         case .expect(let expectation, let isNegated):
             expectations += 1
             try change { (run, cluster) throws(ScriptFault) in
-                let verdict = try run.look(at: expectation, in: cluster)
+                let verdict = try run.check(at: expectation, in: cluster)
                 guard verdict.holds != isNegated else { throw ScriptFault(verdict.found) }
             }
         case .show(let show):
@@ -72,10 +72,10 @@ struct ScenarioRun {
         do throws(ScriptFault) {
             try body(&self, &cluster)
         } catch {
-            tellTrace(&cluster)
+            emitTrace(&cluster)
             throw error
         }
-        tellTrace(&cluster)
+        emitTrace(&cluster)
     }
 
     private mutating func takeCluster() throws(ScriptFault) -> ScriptCluster {
@@ -90,9 +90,9 @@ struct ScenarioRun {
         }
     }
 
-    private func tellTrace(_ cluster: inout ScriptCluster) {
+    private func emitTrace(_ cluster: inout ScriptCluster) {
         guard let lines = cluster.trace, !lines.isEmpty else { return }
-        for line in lines { emit(.told("  " + line)) }
+        for line in lines { emit(.traceLine("  " + line)) }
         cluster.trace = []
     }
 
@@ -102,7 +102,7 @@ struct ScenarioRun {
     ) throws(ScriptFault) -> [String] {
         switch show {
         case .network: ScriptView.network(cluster)
-        case .nodes(let nodes): ScriptView.nodes(cluster, try cluster.places(nodes))
+        case .nodes(let nodes): ScriptView.nodes(cluster, try cluster.slots(nodes))
         }
     }
 }

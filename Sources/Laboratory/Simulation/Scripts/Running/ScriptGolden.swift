@@ -23,12 +23,12 @@ package struct ScriptGolden: Sendable {
 
     /// The first difference, in words; nil if there is none.
     func difference(from shown: [String]) -> String? {
-        for place in 0..<max(lines.count, shown.count) {
-            let wanted = place < lines.count ? String(lines[place]) : nil
-            let found = place < shown.count ? shown[place] : nil
+        for slot in 0..<max(lines.count, shown.count) {
+            let wanted = slot < lines.count ? String(lines[slot]) : nil
+            let found = slot < shown.count ? shown[slot] : nil
             guard wanted != found else { continue }
             return """
-                \(file):\(place + 1): \(wanted ?? "(the end)")
+                \(file):\(slot + 1): \(wanted ?? "(the end)")
                   found: \(found ?? "(the end)")
                 """
         }

@@ -3,5 +3,5 @@ enum ScriptOutput {
     /// Printed by `show`, and compared with the golden file.
     case shown(String)
     /// Printed for people: traces, failures.
-    case told(String)
+    case traceLine(String)
 }

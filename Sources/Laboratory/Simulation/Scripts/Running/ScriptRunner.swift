@@ -33,7 +33,7 @@ package struct ScriptRunner {
                 case .shown(let line):
                     collector.lines.append(line)
                     print(line)
-                case .told(let line):
+                case .traceLine(let line):
                     print(line)
                 }
             }

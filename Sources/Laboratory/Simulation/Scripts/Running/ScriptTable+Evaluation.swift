@@ -11,7 +11,7 @@ extension ScriptTable {
             return found == wanted ? nil : "\(found)"
         case .vote(let voters, let joint, let votes, let wanted):
             let known = Self.values(votes, of: voters, joint)
-            let found: ElectionWord =
+            let found: ElectionKeyword =
                 switch Quorum.election(voters: known.voters, outgoing: known.joint) {
                 case .won: .won
                 case .lost: .lost

@@ -2,8 +2,8 @@ import Raft
 
 /// What `show` prints.
 enum ScriptView {
-    static func nodes(_ cluster: ScriptCluster, _ places: [Int]) -> [String] {
-        places.map { line(cluster.nodes[$0]) }
+    static func nodes(_ cluster: ScriptCluster, _ slots: [Int]) -> [String] {
+        slots.map { line(cluster.nodes[$0]) }
     }
 
     /// One line a message, by sender, then receiver, the oldest first.
@@ -23,13 +23,13 @@ enum ScriptView {
     private static func line(_ node: ScriptNode) -> String {
         switch node.life {
         case .down: return "\(node.id) down"
-        case .halted(let violation): return "\(node.id) halted=\(violation.scriptWord)"
+        case .halted(let violation): return "\(node.id) halted=\(violation.keyword)"
         case .running: break
         }
         let status = node.status
         let configuration = status.configuration.configuration
         var said = [
-            node.id.name, status.role.scriptWord, "term=\(status.term)",
+            node.id.name, status.role.keyword, "term=\(status.term)",
             "vote=\(name(status.vote))", "leader=\(name(status.leader))", "last=\(status.last)",
             "commit=\(status.commitIndex)", "applied=\(status.appliedIndex)",
             "log=\(log(node))", "voters=\(list(configuration.voters))",

@@ -6,7 +6,7 @@ import Raft
 extension Checks {
     /// A client gets an answer: the same as ever, and after all that was known before it asked.
     mutating func answered(
-        _ wish: ClientWish,
+        _ wish: ClientIntent,
         _ answer: Answer,
         at now: WorldTime
     ) throws(Violation) {
@@ -19,7 +19,7 @@ extension Checks {
 
     mutating func reached(
         _ position: Position,
-        _ wish: ClientWish,
+        _ wish: ClientIntent,
         at now: WorldTime
     ) throws(Violation) {
         let earlier = acknowledged.highest(before: wish.askedAt)

@@ -14,15 +14,15 @@ struct Checks {
     private(set) var leaders: [Term: NodeID] = [:]
     var milestones = Milestones()
     private var digests = DigestTable()
-    var answers = AnswerBook()
-    var attempts = AttemptBook()
+    var answers = AnswerTracker()
+    var attempts = AttemptTracker()
     var acknowledged = AckTimeline()
-    var holds: HoldBook
+    var holds: HoldTracker
     var times = AnswerTimes()
 
-    init(founding: Configuration, driftPPM: Int) {
-        committed = CommittedLog(founding: founding)
-        holds = HoldBook(driftPPM: driftPPM)
+    init(bootstrapConfiguration: Configuration, driftPPM: Int) {
+        committed = CommittedLog(bootstrapConfiguration: bootstrapConfiguration)
+        holds = HoldTracker(driftPPM: driftPPM)
     }
 
     // MARK: - What a node writes

@@ -9,12 +9,16 @@ struct CommittedLog: Sendable {
     private var committedIn: [Term] = []
     /// The configurations in it, but for the one that the cluster began with.
     private(set) var configurations: [LoggedConfiguration] = []
-    private let founding: Configuration
+    private let bootstrapConfiguration: Configuration
 
-    init(founding: Configuration) { self.founding = founding }
+    init(bootstrapConfiguration: Configuration) {
+        self.bootstrapConfiguration = bootstrapConfiguration
+    }
 
     /// The latest configuration.
-    var configuration: Configuration { configurations.last?.configuration ?? founding }
+    var configuration: Configuration {
+        configurations.last?.configuration ?? bootstrapConfiguration
+    }
     var configurationIndex: LogIndex { configurations.last?.index ?? 0 }
 
     var pacesExpiry: Bool { configuration.level >= EntryLevel.pacedExpiry.rawValue }
@@ -92,7 +96,7 @@ struct CommittedLog: Sendable {
                 throw Violation(.memberIdentity, "the address of the voter \(voter) changed")
             }
         }
-        for earlier in [founding] + configurations.map(\.configuration) {
+        for earlier in [bootstrapConfiguration] + configurations.map(\.configuration) {
             for voter in earlier.voters where !next.isMember(voter) && !next.retired.contains(voter)
             {
                 throw Violation(.memberIdentity, "the name of the former voter \(voter) is free")
@@ -101,8 +105,8 @@ struct CommittedLog: Sendable {
     }
 
     func entry(at index: LogIndex) -> Entry? {
-        let place = Int(index.rawValue) - 1
-        return entries.indices.contains(place) ? entries[place] : nil
+        let offset = Int(index.rawValue) - 1
+        return entries.indices.contains(offset) ? entries[offset] : nil
     }
 
     /// A new leader must have everything that was committed in earlier terms.

@@ -5,19 +5,19 @@ struct DigestTable: Sendable {
     private var digests: [UInt64?] = []
 
     func digest(at position: Position) -> UInt64? {
-        let place = Int(position.rawValue)
-        return digests.indices.contains(place) ? digests[place] : nil
+        let offset = Int(position.rawValue)
+        return digests.indices.contains(offset) ? digests[offset] : nil
     }
 
     mutating func check(_ mark: DigestMark) throws(Violation) {
-        let place = Int(mark.position.rawValue)
-        while digests.count <= place { digests.append(nil) }
-        guard let known = digests[place] else {
-            digests[place] = mark.digest
+        let offset = Int(mark.position.rawValue)
+        while digests.count <= offset { digests.append(nil) }
+        guard let known = digests[offset] else {
+            digests[offset] = mark.digest
             return
         }
         guard known == mark.digest else {
-            throw Violation(.equalDigests, "two nodes differ at position \(place)")
+            throw Violation(.equalDigests, "two nodes differ at position \(offset)")
         }
     }
 }

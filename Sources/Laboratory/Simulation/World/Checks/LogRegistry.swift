@@ -27,22 +27,22 @@ struct LogRegistry: Sendable {
         hash.add(entry.term.rawValue)
         hash.add(UInt64(entry.kind.rawValue))
         hash.add(entry.payload)
-        let place = Int(entry.index.rawValue) - 1
-        while places.count <= place { places.append([]) }
-        if let known = places[place].first(where: { $0.term == entry.term }) {
+        let offset = Int(entry.index.rawValue) - 1
+        while places.count <= offset { places.append([]) }
+        if let known = places[offset].first(where: { $0.term == entry.term }) {
             guard known.hash == hash.value else {
                 throw Violation(.logsMatch, "two different logs end with \(entry.position)")
             }
             return known.hash
         }
-        places[place].append(Known(term: entry.term, hash: hash.value, entry: entry))
+        places[offset].append(Known(term: entry.term, hash: hash.value, entry: entry))
         return hash.value
     }
 
     /// The entry at an index that ends a log with this hash.
     func entry(at index: LogIndex, hash: UInt64) -> Entry? {
-        let place = Int(index.rawValue) - 1
-        guard places.indices.contains(place) else { return nil }
-        return places[place].first { $0.hash == hash }?.entry
+        let offset = Int(index.rawValue) - 1
+        guard places.indices.contains(offset) else { return nil }
+        return places[offset].first { $0.hash == hash }?.entry
     }
 }

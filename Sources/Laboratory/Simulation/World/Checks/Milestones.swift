@@ -4,29 +4,29 @@ import Raft
 /// Copies of the ledger at some positions, from which any later one is found by applying the
 /// committed log.
 struct Milestones {
-    private var copies: [(position: Position, state: SimulatedLedgerState)] = []
+    private var snapshots: [(position: Position, state: SimulatedLedgerState)] = []
     private let distance: UInt64 = 512
 
-    init() { copies.append((Position(0), SimulatedLedgerState())) }
+    init() { snapshots.append((Position(0), SimulatedLedgerState())) }
 
     /// Whether a state at a position is worth keeping.
     func isWanted(at position: Position) -> Bool {
-        let last = copies.last?.position.rawValue ?? 0
+        let last = snapshots.last?.position.rawValue ?? 0
         return position.rawValue >= last + distance
     }
 
     /// Keeps a copy; costs the owner a real copy with the next change.
     mutating func keep(_ state: SimulatedLedgerState) {
         guard isWanted(at: state.header.position) else { return }
-        copies.append((state.header.position, state))
+        snapshots.append((state.header.position, state))
     }
 
     /// The ledger exactly at a position that was committed.
     func state(at position: Position, _ log: CommittedLog) throws(Violation) -> SimulatedLedgerState
     {
-        var place = copies.count - 1
-        while copies[place].position > position { place -= 1 }
-        var state = copies[place].state
+        var place = snapshots.count - 1
+        while snapshots[place].position > position { place -= 1 }
+        var state = snapshots[place].state
         var changes = LedgerChanges()
         while state.header.position < position {
             let next = state.header.position.rawValue + 1

@@ -57,7 +57,7 @@ struct CommandSource: Sendable {
 
     /// Each has an owner of its own, whose quota it is far from.
     func hold(
-        inCrowd number: Int,
+        inBurst number: Int,
         ttl: Milliseconds,
         _ client: inout SimulatedClient,
         _ chance: inout Chance
@@ -68,7 +68,7 @@ struct CommandSource: Sendable {
         return .reserve(Reserve(reservation: id, owner: owner, lines: lines(&chance), ttl: ttl))
     }
 
-    func question(_ client: SimulatedClient, _ chance: inout Chance) -> ClientWish.Content {
+    func question(_ client: SimulatedClient, _ chance: inout Chance) -> ClientIntent.Content {
         let subject: ReadSubject =
             switch chance.below(10) {
             case 0..<6: .level(chance.pick(skus), chance.pick(places))
@@ -79,7 +79,7 @@ struct CommandSource: Sendable {
         let promise: ReadPromise =
             switch chance.below(4) {
             case 0: .stale
-            case 1: .bounded(maxAge: Span.milliseconds(chance.pick([1, 60, 300, 2_000])))
+            case 1: .bounded(maxStaleness: Span.milliseconds(chance.pick([1, 60, 300, 2_000])))
             case 2: .session(minPosition: client.seen)
             default: .linearizable
             }

@@ -4,7 +4,7 @@ import Ledger
 /// Somebody who asks for one thing after another, and goes to the next node when one fails.
 struct SimulatedClient: Sendable {
     struct Operation: Sendable {
-        let wish: ClientWish
+        let wish: ClientIntent
         /// Its place in the history; none for what is no part of it.
         let call: CallID?
         /// Attempts from here on are its own.
@@ -29,7 +29,7 @@ struct SimulatedClient: Sendable {
     /// The reservations that it asked for lately.
     var reservations: [ReservationID] = []
     /// Requests that were answered, to be asked again.
-    var answered: [ClientWish] = []
+    var answered: [ClientIntent] = []
 
     init(number: Int) { self.number = number }
 
@@ -38,7 +38,7 @@ struct SimulatedClient: Sendable {
         if reservations.count > 6 { reservations.removeFirst() }
     }
 
-    mutating func remember(_ wish: ClientWish) {
+    mutating func remember(_ wish: ClientIntent) {
         answered.append(wish)
         if answered.count > 20 { answered.removeFirst() }
     }

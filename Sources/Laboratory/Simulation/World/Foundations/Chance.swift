@@ -1,3 +1,4 @@
+import Bytes
 import Raft
 
 /// The source of all chance in a simulated world: a seed decides everything that is drawn.

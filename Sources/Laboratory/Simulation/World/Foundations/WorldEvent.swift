@@ -68,7 +68,7 @@ enum WorldEvent: Sendable {
     case interrupted(Life, peer: Int)
 
     // Clients.
-    case request(Attempt, ClientWish)
+    case request(Attempt, ClientIntent)
     case reply(Attempt, ClientReply)
     case impatience(Attempt)
     case nextOperation(client: Int)
@@ -78,8 +78,8 @@ enum WorldEvent: Sendable {
     case faultEnds(number: Int)
     case operatorActs
     case levelWanted
-    case crowdRunsOut
-    case faultAmidCrowd
+    case burstExpires
+    case faultDuringBurst
     /// Looks whether all nodes agree by now.
     case inspection
 }
@@ -112,8 +112,8 @@ extension WorldEvent {
             case .inspection: (21, 0)
             case .operatorActs: (28, 0)
             case .levelWanted: (29, 0)
-            case .crowdRunsOut: (30, 0)
-            case .faultAmidCrowd: (31, 0)
+            case .burstExpires: (30, 0)
+            case .faultDuringBurst: (31, 0)
             case .arriving(let life, let peer, _): (32, life.code << 8 | peer)
             case .interrupted(let life, let peer): (33, life.code << 8 | peer)
             case .logCompacted(let life, _): (22, life.code)
@@ -150,7 +150,7 @@ extension WorldEvent {
         case .parcel(let parcel): Int(parcel.to)
         case .request(let attempt, _): Int(attempt.slot)
         case .start, .resume, .reply, .impatience, .nextOperation, .fault, .faultEnds,
-            .inspection, .operatorActs, .levelWanted, .crowdRunsOut, .faultAmidCrowd:
+            .inspection, .operatorActs, .levelWanted, .burstExpires, .faultDuringBurst:
             nil
         }
     }

@@ -67,7 +67,7 @@ struct SimulatedNetwork: Sendable {
         for pair in pairs { links[pair.from][pair.to].cuts += 1 }
     }
 
-    mutating func mend(_ pairs: [LinkPair]) {
+    mutating func restore(_ pairs: [LinkPair]) {
         for pair in pairs { links[pair.from][pair.to].cuts -= 1 }
     }
 

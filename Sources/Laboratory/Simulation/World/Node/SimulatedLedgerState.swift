@@ -11,7 +11,7 @@ struct DigestMark: Equatable, Sendable {
 ///
 /// The rows at that position are found again from an earlier copy and the committed log, which gives
 /// the same ones: that equal positions have equal digests is checked at every single entry.
-struct StoredPoint: Equatable, Sendable {
+struct PersistedPoint: Equatable, Sendable {
     var position = Position(0)
     var term: UInt64 = 0
     var membership: [UInt8] = []
@@ -79,8 +79,8 @@ struct SimulatedLedgerState: ReplicaState {
         return digest
     }
 
-    mutating func seal(term: UInt64, membership: [UInt8]) -> StoredPoint {
-        StoredPoint(position: rows.header.position, term: term, membership: membership)
+    mutating func seal(term: UInt64, membership: [UInt8]) -> PersistedPoint {
+        PersistedPoint(position: rows.header.position, term: term, membership: membership)
     }
 
     func levels(ofItem key: ItemKey) -> [(key: LevelKey, level: StockLevel)] {

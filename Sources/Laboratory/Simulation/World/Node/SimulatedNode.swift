@@ -47,18 +47,18 @@ final class SimulatedNode {
     var syncDelay: Nanoseconds = 0
 
     // The state machine's disk.
-    var unwritten: [StoredPoint] = []
+    var unwritten: [PersistedPoint] = []
     /// What was written; the first is what survives any crash.
-    var stored: [StoredPoint] = [StoredPoint()]
+    var stored: [PersistedPoint] = [PersistedPoint()]
     var isStateWriting = false
     var isApplyPaused = false
     var lastSeal = NodeInstant(nanoseconds: 0)
     /// Transactions take this much longer.
     var stateDelay: Nanoseconds = 0
     /// What the core was told: whether that disk takes nothing.
-    var isToldStuck = false
+    var isReportedStuck = false
     /// Where the state machine stands when the process starts again.
-    var restartPoint = StoredPoint()
+    var restartPoint = PersistedPoint()
 
     // States on their way.
     let directory: DataDirectory
@@ -66,10 +66,10 @@ final class SimulatedNode {
     var incoming: IncomingSnapshot?
     /// When the last of what is to be done to the incoming state will have been done.
     var incomingUntil = WorldTime.zero
-    var exchangeFiles: StateExchange?
-    let signals = ExchangeSignals()
+    var installFiles: StateExchange?
+    let signals = InstallSignals()
     /// The exchange that is under way, as the loop knows it.
-    var exchange: PendingExchange?
+    var exchange: PendingInstall?
     /// The position that the database began with: zero, or that of a state brought here.
     var base = Position(0)
 
@@ -91,9 +91,9 @@ final class SimulatedNode {
     var isStateDamaged = false
     var marks = DiskMarks()
     var savedMarks = DiskMarks()
-    var marksKeptAt = WorldTime.zero
+    var marksSavedAt = WorldTime.zero
     /// What its disk will go back to.
-    var copy: DiskCopy?
+    var copy: DiskImage?
     /// The log that it had before it did.
     var forgotten: LogTrail?
     /// The machine was without power since its log was last opened.
@@ -137,12 +137,12 @@ final class SimulatedNode {
         shelf = SnapshotShelf()
         incoming = nil
         incomingUntil = .zero
-        exchangeFiles = nil
+        installFiles = nil
         exchange = nil
         unwritten = []
         isStateWriting = false
         isApplyPaused = false
-        isToldStuck = false
+        isReportedStuck = false
         submitted = [:]
         readers = [:]
     }
@@ -151,6 +151,6 @@ final class SimulatedNode {
 /// An attempt that has reached a node.
 struct ClientCall: Sendable {
     let attempt: Attempt
-    let wish: ClientWish
+    let wish: ClientIntent
     let arrivedAt: WorldTime
 }

@@ -12,13 +12,13 @@ import Synchronization
 ///     magic  position  term  digest  membership bytes  membership  padding
 ///     u64    u64       u64   u64     u64               …           …
 struct StateFile: Equatable, Sendable {
-    var point: StoredPoint
+    var point: PersistedPoint
     var digest: UInt64
 
     private static let magic: UInt64 = 0x4C45_4454_4154_5345
     private static let headBytes = 40
 
-    init(point: StoredPoint, digest: UInt64) {
+    init(point: PersistedPoint, digest: UInt64) {
         self.point = point
         self.digest = digest
     }
@@ -43,7 +43,7 @@ struct StateFile: Equatable, Sendable {
         let words = (0..<5).map { Self.word(bytes, at: $0 * 8) }
         let end = Self.headBytes + Int(clamping: words[4])
         guard words[0] == Self.magic, end <= bytes.count else { return nil }
-        point = StoredPoint(
+        point = PersistedPoint(
             position: Position(words[1]),
             term: words[2],
             membership: Array(bytes[Self.headBytes..<end])
@@ -102,8 +102,8 @@ extension StateFile {
     }
 }
 
-/// An exchange of the state under way, as the node's loop knows it.
-struct PendingExchange: Sendable {
+/// A snapshot install that is in progress, as the node's loop sees it.
+struct PendingInstall: Sendable {
     /// The write that it is part of.
     var ticket: Ticket
     var last: LogPosition
@@ -111,11 +111,10 @@ struct PendingExchange: Sendable {
     var durableTicket: Ticket?
 }
 
-/// Notes that the files are exchanged and the new state may be opened.
+/// Signals that the snapshot's files are in place and the new state can be opened.
 ///
-/// It stands between ``StateExchange``, whose closures may be called on any thread, and a node that
-/// has only one.
-final class ExchangeSignals: Sendable {
+/// The install hook's closures may be called on any thread, whereas a simulated node has only one.
+final class InstallSignals: Sendable {
     private let reopened = Mutex<SnapshotInstall?>(nil)
 
     func reopen(_ install: SnapshotInstall) { reopened.withLock { $0 = install } }

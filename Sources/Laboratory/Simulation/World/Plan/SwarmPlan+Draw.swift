@@ -66,11 +66,11 @@ extension SwarmPlan {
         // This is drawn last on every path, so that it does not shift the other draws.
         defer { membership?.makesTypos = chance.once(in: 2) }
         if !faults.isEmpty { faults += FaultKind.drawnApart.filter { _ in chance.once(in: 2) } }
-        opensInPeace = !chance.once(in: 3)
-        guard opensInPeace else { return }
+        opensWithoutFaults = !chance.once(in: 3)
+        guard opensWithoutFaults else { return }
         isLoaded = chance.once(in: 2)
         guard chance.once(in: 2) else { return }
-        crowd = CrowdPlan(
+        crowd = BurstPlan(
             raiseEvery: Span.milliseconds(chance.pick([20, 100, 2_000])),
             after: chance.number(in: 15...60),
             holds: chance.pick([30, 100, 250])

@@ -102,8 +102,8 @@ struct SwarmPlan: Sendable {
         var makesTypos = false
     }
 
-    /// The entry level is raised, and many holds run out at one moment: before that, amid it or after.
-    struct CrowdPlan: Sendable {
+    /// Plans a feature version upgrade, and a burst of hold expiries before, during or after it.
+    struct BurstPlan: Sendable {
         /// From one try at raising the level to the next.
         var raiseEvery: Nanoseconds
         /// So many operations are begun before the first hold.
@@ -129,11 +129,11 @@ struct SwarmPlan: Sendable {
     /// Whether catalogue and stock are there before faults and other clients begin.
     ///
     /// Elsewhere faults meet an empty log, but much of the catalogue is lost and most commands are refused.
-    var opensInPeace = false
+    var opensWithoutFaults = false
     /// Whether loops and lines behave as under load.
     var isLoaded = false
     /// Nil where entries stay at the first level.
-    var crowd: CrowdPlan?
+    var crowd: BurstPlan?
     /// How far clocks may be off for reads by lease; nil where there are none.
     var lease: Lease?
     private(set) var knownBug: KnownBug?

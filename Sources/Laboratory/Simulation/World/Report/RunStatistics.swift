@@ -19,7 +19,7 @@ package struct RunStatistics: Hashable, Sendable {
     package var snapshotsInstalled = 0
     package var fetchesResumed = 0
     package var fetchesFailed = 0
-    package var exchangesCompleted = 0
+    package var installsCompleted = 0
     package var hopelessClusters = 0
 
     package var starts = 0
@@ -59,7 +59,7 @@ package struct RunStatistics: Hashable, Sendable {
     package var readsFailed = 0
     package var entriesCommitted = 0
     /// Turns after which a leader has left holds that are due.
-    package var turnsAmidCrowds = 0
+    package var turnsDuringBursts = 0
     package var undecidedHistories = 0
 
     package init() {}
@@ -70,14 +70,14 @@ package struct RunStatistics: Hashable, Sendable {
             \.storageStalls,
             \.membershipChanges, \.transfers, \.adminRefusals, \.adminUnknown, \.compactions,
             \.snapshotsTaken, \.snapshotsInstalled, \.fetchesResumed, \.fetchesFailed,
-            \.exchangesCompleted, \.hopelessClusters, \.starts, \.stops, \.kills, \.powerCuts,
+            \.installsCompleted, \.hopelessClusters, \.starts, \.stops, \.kills, \.powerCuts,
             \.pauses, \.clockSteps, \.halts, \.tornWrites, \.lostWrites, \.failedWrites,
             \.fullDisks, \.bitFlips, \.statesDamaged, \.statesHealed, \.rewinds,
             \.rotRefusals, \.logReads, \.partitions, \.messagesSent, \.messagesLost,
             \.messagesRepeated, \.commandsAnswered, \.commandsRefusedByRule, \.commandsReplayed,
             \.commandsNotApplied, \.commandsUnknown, \.staleReads, \.boundedReads, \.sessionReads,
             \.linearizableReads, \.readsFailed, \.entriesCommitted, \.undecidedHistories,
-            \.turnsAmidCrowds, \.answersLookedUp,
+            \.turnsDuringBursts, \.answersLookedUp,
         ]
     }
 
@@ -96,7 +96,7 @@ package struct RunStatistics: Hashable, Sendable {
                 + "\(adminRefusals) refused, \(adminUnknown) without a result; "
                 + "\(hopelessClusters) clusters lost",
             "states     \(compactions) compactions, \(snapshotsTaken) snapshots taken, "
-                + "\(snapshotsInstalled) installed, \(exchangesCompleted) completed on a start, "
+                + "\(snapshotsInstalled) installed, \(installsCompleted) completed on a start, "
                 + "\(fetchesResumed) fetches resumed, \(fetchesFailed) failed; \(statesDamaged) damaged, \(statesHealed) healed",
             "processes  \(starts) starts, \(stops) stopped, \(kills) killed, \(powerCuts) power cuts, "
                 + "\(pauses) paused, \(halts) halted; \(clockSteps) clocks set wrong",
@@ -107,7 +107,7 @@ package struct RunStatistics: Hashable, Sendable {
                 + "\(messagesRepeated) repeated, \(partitions) partitions; \(answersLookedUp) answers looked up",
             "commands   \(commandsAnswered) answered (\(commandsRefusedByRule) refused by a rule, "
                 + "\(commandsReplayed) replayed), \(commandsNotApplied) not applied, "
-                + "\(commandsUnknown) unknown; \(turnsAmidCrowds) turns amid crowds of due holds",
+                + "\(commandsUnknown) unknown; \(turnsDuringBursts) turns amid crowds of due holds",
             "reads      \(staleReads) stale, \(boundedReads) bounded, \(sessionReads) session, "
                 + "\(linearizableReads) linearizable, \(readsFailed) failed; "
                 + "\(undecidedHistories) histories undecided",

@@ -27,7 +27,7 @@ struct Trace: Sendable {
         case fetchFailed(String)
         case change(MembershipChange)
         case administered(AdminResult)
-        case called(client: Int, ClientWish)
+        case called(client: Int, ClientIntent)
         case told(client: Int, ClientReply)
     }
 
@@ -38,7 +38,7 @@ struct Trace: Sendable {
         var fact: Fact
     }
 
-    private static let keptMax = 400
+    private static let retainedMax = 400
 
     private var ring: [Line] = []
     private var oldest = 0
@@ -51,11 +51,11 @@ struct Trace: Sendable {
     mutating func add(_ time: WorldTime, _ slot: Int?, _ fact: Fact) {
         let line = Line(time: time, slot: slot ?? -1, fact: fact)
         if let sink { sink(text(line)) }
-        if ring.count < Self.keptMax {
+        if ring.count < Self.retainedMax {
             ring.append(line)
         } else {
             ring[oldest] = line
-            oldest = (oldest + 1) % Self.keptMax
+            oldest = (oldest + 1) % Self.retainedMax
         }
     }
 
@@ -64,6 +64,6 @@ struct Trace: Sendable {
 
     private func text(_ line: Line) -> String {
         let name = names.indices.contains(line.slot) ? names[line.slot].name : "--"
-        return "\(line.time) \(name) \(TraceText.words(for: line.fact, names))"
+        return "\(line.time) \(name) \(TraceText.describe(for: line.fact, names))"
     }
 }

@@ -5,13 +5,13 @@ import RaftLog
 
 /// A trace's facts in words, short enough for one line.
 enum TraceText {
-    static func words(for fact: Trace.Fact, _ names: [NodeID]) -> String {
+    static func describe(for fact: Trace.Fact, _ names: [NodeID]) -> String {
         switch fact {
-        case .sent(let envelope): "→ \(envelope.to) \(words(for: envelope))"
-        case .received(let envelope): "← \(envelope.from) \(words(for: envelope))"
-        case .heard(let message, let from): "← \(name(from, names)) \(words(for: message))"
+        case .sent(let envelope): "→ \(envelope.to) \(describe(for: envelope))"
+        case .received(let envelope): "← \(envelope.from) \(describe(for: envelope))"
+        case .heard(let message, let from): "← \(name(from, names)) \(describe(for: message))"
         case .unreachable(let peer): "lost its connection to \(name(peer, names))"
-        case .event(let event): "· \(words(for: event))"
+        case .event(let event): "· \(describe(for: event))"
         case .durable(let ticket): "disk: durable through write \(ticket)"
         case .logError(let error): "disk: \(error)"
         case .tornTail(let bytes): "disk: cut off an interrupted write of \(bytes) bytes"
@@ -39,11 +39,11 @@ enum TraceText {
         names.indices.contains(slot) ? names[slot].name : "?\(slot)"
     }
 
-    private static func words(for envelope: Envelope) -> String {
-        "[term \(envelope.term)] " + words(for: envelope.message)
+    private static func describe(for envelope: Envelope) -> String {
+        "[term \(envelope.term)] " + describe(for: envelope.message)
     }
 
-    private static func words(for message: Message) -> String {
+    private static func describe(for message: Message) -> String {
         switch message {
         case .preVoteRequest(let request): "pre-vote? log ends \(request.last)"
         case .preVoteReply(let reply): "pre-vote \(reply.isGranted ? "granted" : "refused")"
@@ -52,8 +52,8 @@ enum TraceText {
         case .voteReply(let reply): "vote \(reply.isGranted ? "granted" : "refused")"
         case .append(let append):
             "append after \(append.previous) × \(append.entries.count), commit \(append.commit)"
-        case .appendReply(.accepted(let match, let room, let applied)):
-            "has \(match), room \(room), applied \(applied)"
+        case .appendReply(.accepted(let match, let freeBytes, let applied)):
+            "has \(match), room \(freeBytes), applied \(applied)"
         case .appendReply(.rejected(let previous, let hint)): "lacks \(previous), hint \(hint)"
         case .heartbeat(let beat): "heartbeat \(beat.sequence), commit \(beat.commit)"
         case .heartbeatReply(let reply): "heartbeat heard \(reply.sequence)"
@@ -64,13 +64,13 @@ enum TraceText {
         }
     }
 
-    private static func words(for message: PeerMessage) -> String {
+    private static func describe(for message: PeerMessage) -> String {
         switch message {
         case .clockQuery: "asks for the time"
         case .snapshotWanted(let index): "wants a state that has \(index)"
         case .clockReply(_, let wall): "shows the time \(wall)"
         case .forward(let id, let entry): "forwards request \(id), \(entry.count) bytes"
-        case .forwardReply(let id, let result): "request \(id): \(words(for: result))"
+        case .forwardReply(let id, let result): "request \(id): \(describe(for: result))"
         case .readIndexQuery(let id): "read index? \(id)"
         case .readIndexReply(let id, let index):
             "read index \(id): \(index.map { "\($0)" } ?? "none")"
@@ -78,7 +78,7 @@ enum TraceText {
         }
     }
 
-    private static func words(for result: ForwardResult) -> String {
+    private static func describe(for result: ForwardResult) -> String {
         switch result {
         case .answered: "answered"
         case .boundary(let index): "boundary at \(index)"
@@ -89,7 +89,7 @@ enum TraceText {
         }
     }
 
-    private static func words(for event: Event) -> String {
+    private static func describe(for event: Event) -> String {
         switch event {
         case .roleChanged(let role, let term): "is \(role) in term \(term)"
         case .leaderChanged(let leader, let term):

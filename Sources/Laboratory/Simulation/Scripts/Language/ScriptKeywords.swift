@@ -1,7 +1,7 @@
 import Raft
 
-/// The words of the language, none of which may name a node or a label.
-enum ScriptWords {
+/// The keywords of the script language, which cannot be used as names of nodes or labels.
+enum ScriptKeywords {
     static let all = Set(
         (setup + steps + requests + expectations + tables + connectives).flatMap {
             $0.split(separator: " ").map(String.init)
@@ -30,15 +30,15 @@ enum ScriptWords {
     private static let connectives = ["all none any as at to yes no"]
 
     /// A lower-case letter, then letters, digits and `-`, and no word of the language.
-    static func name(_ text: String) throws(ScriptComplaint) -> NodeID {
+    static func name(_ text: String) throws(ScriptLineError) -> NodeID {
         guard let first = text.utf8.first, (0x61...0x7A).contains(first) else {
-            throw ScriptComplaint("\"\(text)\" is no name: names start with a lower-case letter")
+            throw ScriptLineError("\"\(text)\" is no name: names start with a lower-case letter")
         }
         guard !all.contains(text) else {
-            throw ScriptComplaint("\"\(text)\" is a word of the language and cannot be a name")
+            throw ScriptLineError("\"\(text)\" is a word of the language and cannot be a name")
         }
         guard let name = NodeID(text) else {
-            throw ScriptComplaint("a name of more than \(NodeID.byteCountMax) characters")
+            throw ScriptLineError("a name of more than \(NodeID.byteCountMax) characters")
         }
         return name
     }

@@ -2,8 +2,8 @@ import Ledger
 import Node
 import Raft
 
-/// Holds that are all to run out at one moment.
-struct Crowd: Sendable {
+/// A set of holds that all expire at the same moment.
+struct HoldBurst: Sendable {
     /// From the first hold to the end of all: short enough for a run to wait for them.
     static let lasts = Span.milliseconds(1_900)
 
@@ -14,7 +14,7 @@ struct Crowd: Sendable {
 
 /// Worlds whose entries end holds by small portions, and have more to end than a portion.
 extension World {
-    var isCrowdGathering: Bool { crowd.map { $0.missing > 0 && now < $0.endsAt } ?? false }
+    var isBurstBuilding: Bool { crowd.map { $0.missing > 0 && now < $0.endsAt } ?? false }
 
     /// The operator asks until the level is committed.
     func raiseLevel() {
@@ -27,36 +27,36 @@ extension World {
     }
 
     /// The crowd's holds don't count among a run's operations.
-    func crowdWish(of number: Int) -> ClientWish? {
+    func burstIntent(of number: Int) -> ClientIntent? {
         guard let planned = plan.crowd, desk.begun >= planned.after else { return nil }
         if crowd == nil {
-            crowd = Crowd(missing: planned.holds, endsAt: after(Crowd.lasts))
-            schedule(.crowdRunsOut, after: Crowd.lasts)
+            crowd = HoldBurst(missing: planned.holds, endsAt: after(HoldBurst.lasts))
+            schedule(.burstExpires, after: HoldBurst.lasts)
         }
-        guard let gathering = crowd, isCrowdGathering else { return nil }
+        guard let gathering = crowd, isBurstBuilding else { return nil }
         crowd?.missing -= 1
         let left = gathering.endsAt.nanoseconds - now.nanoseconds
         let hold = desk.source.hold(
-            inCrowd: gathering.missing,
+            inBurst: gathering.missing,
             ttl: Milliseconds(left / Span.milliseconds(1) + 1),
             &clients[number],
             &desk.chance
         )
-        return newWish(hold, of: number)
+        return newIntent(hold, of: number)
     }
 
     /// Requests travel for different times, so holds are due together only if the nodes stand still a moment.
-    func stallForCrowd() {
+    func stallForBurst() {
         guard stage == .breaking else { return }
         let stall = Span.milliseconds(50)
         for node in nodes { pause(node, for: stall) }
         // Within about the first few ticks.
         let commit = 2 * plan.network.delay.upperBound + plan.disk.sync.upperBound
-        schedule(.faultAmidCrowd, after: stall + faults.chance.span(in: 0...2 * commit))
+        schedule(.faultDuringBurst, after: stall + faults.chance.span(in: 0...2 * commit))
     }
 
     /// Clients come back as the holds run out, so that their requests fall among the ticks.
-    func waitsForCrowd(_ number: Int) -> Bool {
+    func waitsForBurst(_ number: Int) -> Bool {
         guard stage == .breaking, let crowd, crowd.missing == 0, now < crowd.endsAt
         else { return false }
         let left = crowd.endsAt.nanoseconds - now.nanoseconds

@@ -4,11 +4,11 @@ import Node
 import Raft
 import RaftLog
 
-/// A machine's disk at one moment, and what was known of it then.
-struct DiskCopy {
+/// A machine's disk at one moment, with what the checks knew about it then.
+struct DiskImage {
     let image: [String: [UInt8]]
     let record: NodeRecord
-    let point: StoredPoint
+    let point: PersistedPoint
     let base: Position
     let marks: DiskMarks
     let status: Status
@@ -16,11 +16,11 @@ struct DiskCopy {
 
 /// Disks that go back in time, and the marks by which their neighbours know (rule 27).
 extension World {
-    func copyDisk(of node: SimulatedNode) {
+    func captureDiskImage(of node: SimulatedNode) {
         guard node.copy == nil, node.isSound, let status = node.core?.raftStatus,
             status.configuration.configuration.voters.count > 2, let point = node.stored.last
         else { return }
-        node.copy = DiskCopy(
+        node.copy = DiskImage(
             image: node.disk.image(),
             record: node.record,
             point: point,
@@ -32,7 +32,7 @@ extension World {
 
     /// Puts the copy in the disk's place, at some time after each neighbour has seen the node get beyond it: what
     /// nobody has seen, nobody can miss.
-    func rewindIfDue(_ node: SimulatedNode) {
+    func rollBackDiskIfDue(_ node: SimulatedNode) {
         guard stage == .breaking, let copy = node.copy, node.chance.once(in: 20), node.isSound,
             mayLose(node), humans.pending == nil
         else { return }
@@ -64,10 +64,10 @@ extension World {
     /// Saves the marks, and tells them to the members that can be reached and remember no more.
     func keepMarks(_ node: SimulatedNode) {
         guard plan.faults.contains(.rewind),
-            now > node.marksKeptAt.advanced(by: DiskMarks.interval),
+            now > node.marksSavedAt.advanced(by: DiskMarks.interval),
             let status = node.core?.raftStatus
         else { return }
-        node.marksKeptAt = now
+        node.marksSavedAt = now
         node.marks.advance(status, peers: node.core?.peerStatuses ?? [])
         node.savedMarks = node.marks
         for other in members

@@ -21,7 +21,7 @@ struct AllotmentUpkeepTests {
             }
         }
         #expect(grants == 1)
-        shop.ask(.receive(Receive(lines: [Shop.line(500)])))
+        shop.submit(.receive(Receive(lines: [Shop.line(500)])))
         #expect(shop.stock().usableAllotment < 100, "received goods don't stay the agent's alone")
         shop.expectAgreement()
     }
@@ -35,7 +35,7 @@ struct AllotmentUpkeepTests {
     }
 
     @Test("Nothing is asked for again while a request is out")
-    func asksOnce() {
+    func requestsOnce() {
         var shop = Shop()
         _ = shop.begin(.sell(Sell(lines: [Shop.line(20)])))
         _ = shop.begin(.sell(Sell(lines: [Shop.line(20)])))

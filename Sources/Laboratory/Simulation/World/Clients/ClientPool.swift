@@ -1,8 +1,8 @@
 import Histories
 import Ledger
 
-/// What all clients share: what there is to be asked, and what has been asked and told.
-struct ClientDesk: Sendable {
+/// The state that all simulated clients share: the work to do, and the history of their calls.
+struct ClientPool: Sendable {
     let plan: SwarmPlan.ClientPlan
     let source: CommandSource
     var chance: Chance
@@ -17,8 +17,8 @@ struct ClientDesk: Sendable {
     /// The first client asks for them alone, and until each is answered.
     var isOpening: Bool
     /// Wishes whose outcome is unknown, and later whatever is asked after the faults.
-    var toAsk: [ClientWish] = []
-    var unknown: [ClientWish] = []
+    var pendingIntents: [ClientIntent] = []
+    var unknown: [ClientIntent] = []
     /// What was surely not written.
     var notApplied: [RequestID] = []
     /// Where the last answer came from.
@@ -31,7 +31,7 @@ struct ClientDesk: Sendable {
         self.chance = chance
         source = CommandSource(plan.clients)
         opening = source.opening(crowd: plan.crowd?.holds ?? 0).reversed()
-        isOpening = plan.opensInPeace
+        isOpening = plan.opensWithoutFaults
     }
 
     /// Sends a reply back to a client, if the connection allows.

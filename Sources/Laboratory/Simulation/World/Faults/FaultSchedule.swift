@@ -1,8 +1,8 @@
 import Doubles
 import RaftLog
 
-/// Which faults there are, and which are at work.
-struct FaultDesk: Sendable {
+/// The faults that a simulated world can inject, and those that are active.
+struct FaultSchedule: Sendable {
     /// A fault that ends.
     enum Active: Sendable {
         case cut([LinkPair])
@@ -41,7 +41,7 @@ struct FaultDesk: Sendable {
         guard let place = active.firstIndex(where: { $0.number == number }) else { return nil }
         let (_, kind, fault) = active.remove(at: place)
         switch fault {
-        case .cut(let pairs): network.mend(pairs)
+        case .cut(let pairs): network.restore(pairs)
         case .storm: network.endStorm()
         case .slowDisk(let slot): nodes[slot].syncDelay = 0
         case .fullDisk(let slot): nodes[slot].disk.setCapacity(nil)

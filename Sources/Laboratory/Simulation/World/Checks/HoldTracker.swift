@@ -1,7 +1,7 @@
 import Ledger
 
-/// How long holds last, as their clients count it: from the question to the end.
-struct HoldBook: Sendable {
+/// Checks how long holds last, measured from the client's request to the end of the hold.
+struct HoldTracker: Sendable {
     /// One version of a hold: each change begins another.
     private struct Key: Hashable {
         var id: ReservationID
@@ -30,7 +30,7 @@ struct HoldBook: Sendable {
 
     /// A client was told of a hold.
     mutating func answered(
-        _ wish: ClientWish,
+        _ wish: ClientIntent,
         _ answer: Answer,
         at now: WorldTime
     ) throws(Violation) {
@@ -68,7 +68,7 @@ struct HoldBook: Sendable {
     /// Whether a short hold has yet to end; it must, soon after the faults have.
     func isWaiting(
         for state: SimulatedLedgerState,
-        mendedAt: WorldTime,
+        healedAt: WorldTime,
         at now: WorldTime
     ) throws(Violation) -> Bool {
         var isWaiting = false
@@ -77,7 +77,7 @@ struct HoldBook: Sendable {
                 hold.state == .held, hold.version == key.version
             else { continue }
             isWaiting = true
-            let latest = max(promise.answeredAt, mendedAt)
+            let latest = max(promise.answeredAt, healedAt)
                 .advanced(by: promise.lasts * 3 / 2 + Self.slack)
             guard now <= latest else {
                 throw Violation(

@@ -1,16 +1,16 @@
 import Ledger
 import Raft
 
-/// How often each request may be in the log: once for each attempt that wasn't refused aloud.
+/// Counts how often each request may appear in the log: once for each attempt that was not explicitly refused.
 ///
-/// Clients ask again with the same id, so their answers alone would hide a refusal that was untrue.
-struct AttemptBook: Sendable {
+/// Clients retry with the same id, so their answers alone would not reveal a refused attempt that was applied.
+struct AttemptTracker: Sendable {
     private var allowed: [RequestID: Int] = [:]
 
-    mutating func handedIn(_ wish: ClientWish) { count(wish, 1) }
-    mutating func refused(_ wish: ClientWish) { count(wish, -1) }
+    mutating func handedIn(_ wish: ClientIntent) { count(wish, 1) }
+    mutating func refused(_ wish: ClientIntent) { count(wish, -1) }
 
-    private mutating func count(_ wish: ClientWish, _ change: Int) {
+    private mutating func count(_ wish: ClientIntent, _ change: Int) {
         if let id = wish.request?.id { allowed[id, default: 0] += change }
     }
 

@@ -2,12 +2,12 @@ import AgentCore
 import Doubles
 import Ledger
 
-/// Rows of a machine that may die at any commit, just before it or just after, and whose disk may be full.
-struct MortalRows: AgentRows {
+/// Rows on a machine that may crash just before or after any commit, and whose disk may be full.
+struct CrashingRows: AgentRows {
     enum Death: Error {
         case sudden
         /// Not a death: nothing of the commit is kept, and the machine goes on.
-        case noRoom
+        case noSpace
     }
     enum End {
         case before
@@ -49,11 +49,11 @@ struct MortalRows: AgentRows {
     }
     func fact(selling sale: SaleID) throws(Death) -> OutboxRow? { rows.fact(selling: sale) }
 
-    func fullDisk(behind death: Death) -> String? { death == .noRoom ? "the disk" : nil }
+    func fullDisk(behind death: Death) -> String? { death == .noSpace ? "the disk" : nil }
 
     mutating func commit(_ writes: AgentWrites) throws(Death) {
         if let left = room {
-            guard left > 0 else { throw .noRoom }
+            guard left > 0 else { throw .noSpace }
             room = left - 1
         }
         if let left = lifetime {

@@ -1,7 +1,7 @@
 import Ledger
 
-/// Every answer that any node gave to a request: it is never lost, and never another one.
-struct AnswerBook: Sendable {
+/// Records the answer to each request, to check that it is never lost and never changes.
+struct AnswerTracker: Sendable {
     private var answers: [RequestID: Answer] = [:]
     /// In the order in which they were given for the first time.
     private(set) var ids: [RequestID] = []

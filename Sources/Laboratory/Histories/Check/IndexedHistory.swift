@@ -1,18 +1,17 @@
 import Ledger
 
-/// A history as the checks look at it: every request with all of its calls, and every read that was
-/// answered.
+/// A history arranged for the checks: each request with all of its calls, and each read that was answered.
 ///
-/// What never reached the log is left out: if it had an effect all the same, nothing explains it.
-struct Evidence: Sendable {
+/// Calls that never reached the log are left out, so an effect of such a call is reported as unexplained.
+struct IndexedHistory: Sendable {
     /// The calls themselves, by id.
     let calls: [HistoryCall]
     /// In the order of their first calls.
-    private(set) var requests: [RequestEvidence] = []
+    private(set) var requests: [ObservedRequest] = []
     /// Calls that were told that their id belongs to another command.
-    private(set) var reuses: [ReuseEvidence] = []
+    private(set) var reuses: [ObservedReuse] = []
     /// In the order of their calls.
-    private(set) var reads: [ReadEvidence] = []
+    private(set) var reads: [ObservedRead] = []
 
     init(_ history: HistoryRecorder, clockRateErrorPPM: UInt64) {
         calls = history.calls
@@ -22,19 +21,19 @@ struct Evidence: Sendable {
             case (_, .notApplied): continue
             case (.command(let request), .answered(let answer)) where answer.isReuse:
                 guard let end = call.returnedAt else { continue }
-                reuses.append(ReuseEvidence(call: call, request: request, answer, end: end))
+                reuses.append(ObservedReuse(call: call, request: request, answer, end: end))
             case (.command(let request), _):
                 let slot = known[request.id]?.first { requests[$0].command == request.command }
                 if let slot {
                     requests[slot].add(call)
                 } else {
                     known[request.id, default: []].append(requests.count)
-                    requests.append(RequestEvidence(request, call))
+                    requests.append(ObservedRequest(request, call))
                 }
             case (.read(let subject, let promise), .read(let report)):
                 guard let end = call.returnedAt else { continue }
                 reads.append(
-                    ReadEvidence(
+                    ObservedRead(
                         call: call,
                         subject: subject,
                         promise: promise,
@@ -53,9 +52,9 @@ struct Evidence: Sendable {
 ///
 /// The ledger applies it at most once, so all its calls together are one operation. It takes effect
 /// after the first of them was invoked, and before the first of them returned with an answer.
-struct RequestEvidence: Sendable {
+struct ObservedRequest: Sendable {
     /// As its first call carried it, but from anyone.
-    let asked: Request
+    let requested: Request
     /// All calls that may have reached the log.
     private(set) var calls: [CallID]
     /// When the first call was invoked.
@@ -69,13 +68,13 @@ struct RequestEvidence: Sendable {
     /// Calls with another answer than the first to come.
     private(set) var differing: [CallID] = []
 
-    var id: RequestID { asked.id }
-    var command: Command { asked.command }
+    var id: RequestID { requested.id }
+    var command: Command { requested.command }
 
     fileprivate init(_ request: Request, _ call: HistoryCall) {
-        var asked = request
-        asked.actor = .anyone
-        self.asked = asked
+        var requested = request
+        requested.actor = .anyone
+        self.requested = requested
         calls = []
         begin = call.invokedAt
         add(call)
@@ -85,22 +84,22 @@ struct RequestEvidence: Sendable {
     fileprivate mutating func add(_ call: HistoryCall) {
         calls.append(call.id)
         begin = min(begin, call.invokedAt)
-        guard case .answered(var told) = call.outcome, let returned = call.returnedAt else {
+        guard case .answered(var observed) = call.outcome, let returned = call.returnedAt else {
             return
         }
-        if !told.replayed { firsts.append(call.id) }
-        told.replayed = false
+        if !observed.replayed { firsts.append(call.id) }
+        observed.replayed = false
         if let answer {
-            if told != answer { differing.append(call.id) }
+            if observed != answer { differing.append(call.id) }
         } else {
-            answer = told
+            answer = observed
         }
         end = min(end ?? returned, returned)
     }
 }
 
-/// A call that was told that its id had been used for another command.
-struct ReuseEvidence: Sendable {
+/// A call that was refused because its id had been used for another command.
+struct ObservedReuse: Sendable {
     let call: CallID
     let id: RequestID
     let command: Command
@@ -119,7 +118,7 @@ struct ReuseEvidence: Sendable {
 }
 
 /// A read that was answered.
-struct ReadEvidence: Sendable {
+struct ObservedRead: Sendable {
     let call: CallID
     let subject: ReadSubject
     let promise: ReadPromise
@@ -146,14 +145,14 @@ struct ReadEvidence: Sendable {
         self.end = end
         // The node computed the age during the call, so its state is complete at least as of the
         // call's beginning less the age.
-        var age = report.claimedAge
+        var staleness = report.claimedStaleness
         switch promise {
-        case .linearizable: age = 0
-        case .bounded(let maxAge): age = min(age ?? maxAge, maxAge)
+        case .linearizable: staleness = 0
+        case .bounded(let maxStaleness): staleness = min(staleness ?? maxStaleness, maxStaleness)
         case .stale, .session: break
         }
-        completeAsOf = age.map { [begin] age in
-            begin.earlier(by: age.stretched(byPPM: stretchPPM))
+        completeAsOf = staleness.map { [begin] staleness in
+            begin.earlier(by: staleness.stretched(byPPM: stretchPPM))
         }
     }
 }

@@ -1,8 +1,8 @@
 import Histories
 import Ledger
 
-/// What a client wants, once and for all of its attempts.
-final class ClientWish: Sendable, CustomStringConvertible {
+/// A command or read that a client wants done, shared by all of its attempts.
+final class ClientIntent: Sendable, CustomStringConvertible {
     enum Content: Sendable {
         case command(Request, entry: [UInt8])
         /// A place in the log at which nodes can be compared.

@@ -99,7 +99,7 @@ extension World {
                 freeBytes: { disk.freeBytes }
             )
         )
-        node.exchangeFiles = StateExchange(
+        node.installFiles = StateExchange(
             fileSystem: disk,
             directory: node.directory,
             close: {},
@@ -110,14 +110,14 @@ extension World {
     private func restore(
         _ node: SimulatedNode,
         _ log: LogStorage,
-        _ point: StoredPoint
+        _ point: PersistedPoint
     ) throws(Violation) -> RestoredState {
         do {
             return try RestoredState(
                 log: log,
                 applied: LogIndex(point.position.rawValue),
                 membership: point.membership,
-                founding: node.isSpare ? .empty : founding
+                founding: node.isSpare ? .empty : bootstrapConfiguration
             )
         } catch {
             throw Violation(.recovery, "\(node.id) can't join log and ledger: \(error)")
@@ -199,7 +199,7 @@ extension World {
         fingerprint.add(node.restartPoint.position.rawValue)
         node.loseMemory()
         node.phase = .down
-        for attempt in attempts { tellOfCrash(attempt, kind) }
+        for attempt in attempts { reportCrash(attempt, kind) }
         breakConnections(of: node.slot)
         let span =
             stage == .breaking ? node.chance.span(about: plan.downFor) : Span.milliseconds(100)
@@ -207,7 +207,7 @@ extension World {
     }
 
     /// A connection to a dead process is reset; one to a machine without power is just silent.
-    private func tellOfCrash(_ attempt: Attempt, _ kind: CrashKind) {
+    private func reportCrash(_ attempt: Attempt, _ kind: CrashKind) {
         guard kind == .kill else { return }
         desk.reply(.connectionLost, to: attempt, at: now, &queue)
     }

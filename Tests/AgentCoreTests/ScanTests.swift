@@ -73,7 +73,7 @@ import Testing
             let cash = Payment.Part(label: Payment.cash, amount: 250)
             let day = Reference(unchecked: "261225")
             for _ in 0..<count {
-                shop.ask(.sell(Sell(lines: [Shop.line(1)]))) {
+                shop.submit(.sell(Sell(lines: [Shop.line(1)]))) {
                     $0.payment = Payment(receipt: day, currency: "EUR", tenders: [cash], change: 0)
                     $0.isInHand = true
                 }

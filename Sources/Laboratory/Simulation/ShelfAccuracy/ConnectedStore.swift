@@ -4,8 +4,8 @@ import Ledger
 
 /// One day of a store that runs the production agent with its default settings, against the production rules.
 ///
-/// This file has the store and its link. `AgentStore+Node.swift` has what a node does around the rules.
-final class AgentStore {
+/// This file has the store and its link. `ConnectedStore+Node.swift` has what a node does around the rules.
+final class ConnectedStore {
     enum Event: Sendable {
         case visit(Int)
         case tick

@@ -11,16 +11,16 @@ extension World {
     /// The log's writer is about to exchange the files: what follows the old state is let go.
     func beginExchange(_ batch: PersistBatch, _ node: SimulatedNode) {
         guard let install = batch.install else { return }
-        node.exchange = PendingExchange(ticket: batch.ticket, last: install.last)
+        node.exchange = PendingInstall(ticket: batch.ticket, last: install.last)
         node.unwritten = []
         remove(node.shelf.removeAll(), node)
     }
 
     /// What the log's writer does before it writes such a batch.
-    func exchangeFiles(_ install: SnapshotInstall, _ node: SimulatedNode) throws(LogError) {
-        guard let files = node.exchangeFiles else { return }
+    func installFiles(_ install: SnapshotInstall, _ node: SimulatedNode) throws(LogError) {
+        guard let files = node.installFiles else { return }
         try files.replaceFiles(install)
-        let point = StoredPoint(
+        let point = PersistedPoint(
             position: Position(install.last.index.rawValue),
             term: install.last.term.rawValue,
             membership: Membership.encode(install.configuration)
@@ -32,7 +32,7 @@ extension World {
 
     /// What it does after the batch is durable.
     func settleExchange(_ install: SnapshotInstall, _ node: SimulatedNode) throws(LogError) {
-        guard let files = node.exchangeFiles else { return }
+        guard let files = node.installFiles else { return }
         try files.settle(install)
         guard let reopened = node.signals.take() else { return }
         statistics.snapshotsInstalled += 1
@@ -66,7 +66,7 @@ extension World {
         switch completion {
         case .nothing: return false
         case .completed(let position):
-            statistics.exchangesCompleted += 1
+            statistics.installsCompleted += 1
             try node.record.completeInstall(position, log.hardState, checks.committed)
             return true
         case .undone(let position):
@@ -86,7 +86,7 @@ extension World {
                 node.stored = [found.point]
             }
         } else {
-            let empty = StateFile(point: StoredPoint(), digest: 0)
+            let empty = StateFile(point: PersistedPoint(), digest: 0)
             try write(empty.encoded(byteCount: 0), to: path, node)
         }
         try checkCompanion(node)

@@ -2,8 +2,8 @@ import Raft
 
 /// Messages that nobody sent, completed with what the script does not say.
 extension ScriptCluster {
-    func packet(_ madeUp: ScriptMadeUp, from sender: NodeID, to place: Int) -> ScriptPacket {
-        let receiver = nodes[place]
+    func packet(_ madeUp: ScriptMadeUp, from sender: NodeID, to slot: Int) -> ScriptPacket {
+        let receiver = nodes[slot]
         let (message, state) = message(madeUp, from: sender, to: receiver)
         let envelope = Envelope(
             from: sender,
@@ -78,8 +78,8 @@ extension ScriptCluster {
     ) -> AppendReply {
         let match = madeUp.number(.match).map { LogIndex($0) }
         if madeUp.flag(.ok) ?? (match != nil) {
-            let room = UInt64(Limits().unsettledBytesMax)
-            return .accepted(match: match ?? 0, freeBytes: room, applied: match ?? 0)
+            let freeBytes = UInt64(Limits().unsettledBytesMax)
+            return .accepted(match: match ?? 0, freeBytes: freeBytes, applied: match ?? 0)
         }
         let peer = receiver.core.peerStatuses.first { $0.id == sender }
         let hint = match.map { index in

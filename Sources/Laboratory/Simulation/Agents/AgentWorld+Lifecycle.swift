@@ -55,7 +55,7 @@ extension AgentWorld {
         // Tills that got no answer ask again.
         let waiting = agent.open.sorted { $0.key < $1.key }
         agent.open = [:]
-        for (_, request) in waiting { try ask(request, at: agent) }
+        for (_, request) in waiting { try submit(request, at: agent) }
     }
 
     func kill(_ agent: SimulatedAgent) {
@@ -86,7 +86,7 @@ extension AgentWorld {
         agent.core = nil
         var effects: [AgentEffect] = []
         core.handle(inputs, at: clock(of: agent), into: &effects)
-        let dies = !isMending && plan.faults.contains(.kill) && chance.permille(4)
+        let dies = !isHealing && plan.faults.contains(.kill) && chance.permille(4)
         if dies, chance.once(in: 2) {
             // Before the commit: nothing of it has happened.
             statistics.kills += 1
@@ -109,7 +109,7 @@ extension AgentWorld {
 
     private func take(_ effect: AgentEffect, _ agent: SimulatedAgent) throws(Violation) {
         switch effect {
-        case .answer(let ticket, let answer): try hear(answer, ticket, agent)
+        case .answer(let ticket, let answer): try receive(answer, ticket, agent)
         case .call(let call):
             guard agent.isReachable else { return }
             send(call, of: agent)
@@ -143,13 +143,13 @@ extension AgentWorld {
 
     private func send(_ call: ClusterCall, of agent: SimulatedAgent) {
         let event = Event.payload(agent: agent.index, life: agent.life, call)
-        if !isMending, chance.permille(plan.lostPermille) { return }
+        if !isHealing, chance.permille(plan.lostPermille) { return }
         schedule(event, after: delay)
         if chance.permille(plan.repeatedPermille) { schedule(event, after: delay * 5) }
     }
 
     /// What was sent arrives, whatever has become of its sender since.
-    func ask(_ call: ClusterCall, _ agent: SimulatedAgent, _ life: UInt64) throws(Violation) {
+    func submit(_ call: ClusterCall, _ agent: SimulatedAgent, _ life: UInt64) throws(Violation) {
         let before = cluster.state.header.position
         let answer = cluster.answer(call.payload, to: agent.location)
         if case .applied(let applied, credit: _) = answer {
@@ -161,7 +161,7 @@ extension AgentWorld {
             try check(after: before)
         }
         feed(plan.feedsEvery == nil ? agents : [agent])
-        guard agent.lives(life), isMending || !chance.permille(plan.lostPermille) else { return }
+        guard agent.lives(life), isHealing || !chance.permille(plan.lostPermille) else { return }
         schedule(
             .answer(agent: agent.index, life: life, call: call.id, answer),
             after: delay
@@ -185,7 +185,7 @@ extension AgentWorld {
     func feed(_ agent: SimulatedAgent, _ life: UInt64) throws(Violation) {
         agent.isFeeding = false
         guard agent.lives(life), agent.isReachable, let after = agent.feedAfter else { return }
-        if !isMending, chance.permille(5) {
+        if !isHealing, chance.permille(5) {
             agent.feedAfter = nil
             return try handle([.feedLost(chance.once(in: 2) ? .broken : .compacted)], agent)
         }
@@ -198,7 +198,7 @@ extension AgentWorld {
         let (rows, through) = cluster.rows(
             after: after,
             at: agent.location,
-            entries: isMending || plan.feedsEvery != nil ? 1_000 : chance.number(in: 1...20)
+            entries: isHealing || plan.feedsEvery != nil ? 1_000 : chance.number(in: 1...20)
         )
         agent.feedAfter = through
         try handle([.changes(rows, after: after, through: through)], agent)

@@ -4,7 +4,7 @@ import Ledger
 import Node
 
 /// What a node does around the rules: lookups, recalls, heartbeats, and marking a silent store as offline.
-extension AgentStore {
+extension ConnectedStore {
     private var limits: NodeLimits { NodeLimits() }
 
     /// Judges what a customer is shown, and returns the units that the storefront lets them order.
