@@ -145,17 +145,66 @@ let store: [Target] = [
 /// The `estoque` program.
 let program: [Target] = [
     module(
-        "Program",
+        "ProcessSupport",
+        in: "Sources/Program",
+        imports: ["CProgram", .logging, .nioCore, .system]
+    ),
+    module(
+        "Tabular",
+        in: "Sources/Program",
+        imports: ["CZlib", "ProcessSupport", "Threads", .system]
+    ),
+    module(
+        "CLIOutput",
+        in: "Sources/Program",
+        imports: ["Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport", .argumentParser]
+    ),
+    module(
+        "CLIArguments",
         in: "Sources/Program",
         imports: [
-            "AgentCore", "CChecksum", "CProgram", "CZlib", "ChangeFeed", "GRPCWire", "HTTPCommon",
-            "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node", "NodeHTTP", "NodeRPC",
-            "Raft", "RaftLog", "RaftTransport", "SecureWire", "StoreAgent", "Threads", "TillHTTP",
-            "WebAssets", .argumentParser, .logging, .nioCore, .nioHTTP1, .nioPosix,
-            .serviceLifecycle, .system, .unixSignals,
+            "CLIOutput", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport", .argumentParser,
         ]
     ),
-    executable("estoque", in: "Sources/Program", imports: ["Program"]),
+    module(
+        "ImportExport",
+        in: "Sources/Program",
+        imports: [
+            "CLIArguments", "CLIOutput", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport",
+            "Tabular", .nioPosix, .system,
+        ]
+    ),
+    module(
+        "Backup",
+        in: "Sources/Program",
+        imports: [
+            "CChecksum", "CLIOutput", "CZlib", "Ledger", "LedgerAPI", "LedgerDatabase", "Node",
+            "ProcessSupport", "Raft", "RaftLog", "RaftTransport", "Threads", .logging,
+            .serviceLifecycle, .system,
+        ]
+    ),
+    module(
+        "Server",
+        in: "Sources/Program",
+        imports: [
+            "AgentCore", "Backup", "CLIArguments", "CProgram", "ChangeFeed", "GRPCWire",
+            "HTTPCommon", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node",
+            "NodeHTTP", "NodeRPC", "ProcessSupport", "Raft", "RaftLog", "RaftTransport",
+            "SecureWire", "StoreAgent", "Threads", "TillHTTP", "WebAssets", .argumentParser,
+            .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
+        ]
+    ),
+    module(
+        "CLI",
+        in: "Sources/Program",
+        imports: [
+            "Backup", "CLIArguments", "CLIOutput", "CProgram", "ImportExport", "Ledger",
+            "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node", "ProcessSupport", "Raft",
+            "RaftTransport", "SecureWire", "Server", "StoreAgent", "Tabular", "Threads",
+            .argumentParser, .logging, .nioPosix, .system,
+        ]
+    ),
+    executable("estoque", in: "Sources/Program", imports: ["CLI"]),
 ]
 
 /// Simulation, load and the demo. No module above imports these.
@@ -179,9 +228,10 @@ let laboratory: [Target] = [
         "Lab",
         in: "Sources/Laboratory",
         imports: [
-            "AgentCore", "FreePorts", "GRPCWire", "Ledger", "LedgerAPI", "LedgerClient",
-            "LedgerDatabase", "Program", "SecureWire", "Simulation", "StoreAgent", .argumentParser,
-            .histogram, .nioCore, .nioHTTP1, .nioPosix, .system, .unixSignals,
+            "AgentCore", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
+            "ImportExport", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
+            "ProcessSupport", "SecureWire", "Server", "Simulation", "StoreAgent", "Tabular",
+            .argumentParser, .histogram, .nioCore, .nioHTTP1, .nioPosix, .system, .unixSignals,
         ]
     ),
 ]
@@ -205,8 +255,9 @@ let testing: [Target] = [
     tests(
         "EstoqueTests",
         imports: [
-            "AgentCore", "FreePorts", "GRPCWire", "Lab", "Ledger", "LedgerAPI", "LedgerClient",
-            "LedgerDatabase", "NodeHTTP", "Program", "Raft", "SecureWire", "TestSupport",
+            "AgentCore", "Backup", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
+            "ImportExport", "Lab", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
+            "NodeHTTP", "ProcessSupport", "Raft", "SecureWire", "Server", "Tabular", "TestSupport",
             .argumentParser, .nioCore, .nioPosix, .protobuf, .system,
         ]
     ),

@@ -3,7 +3,7 @@ import Ledger
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import Server
 
 /// What an agent keeps of who may do what at its store.
 @Suite struct AccessFileTests {

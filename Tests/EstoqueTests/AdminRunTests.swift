@@ -4,7 +4,7 @@ import LedgerAPI
 import LedgerClient
 import Testing
 
-@testable import Program
+@testable import CLI
 
 /// What an admin's command makes of what the cluster shows.
 @Suite struct `A change of the cluster` {

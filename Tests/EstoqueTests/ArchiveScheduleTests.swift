@@ -2,7 +2,7 @@ import Foundation
 import Raft
 import Testing
 
-@testable import Program
+@testable import Backup
 
 struct ArchiveScheduleTests {
     @Test(arguments: [1, 5], [0.0, 0.25, 0.999, 1_800_000_003.5])

@@ -3,7 +3,9 @@ import Ledger
 import LedgerClient
 import Testing
 
-@testable import Program
+@testable import CLI
+@testable import CLIArguments
+@testable import CLIOutput
 
 @Suite struct `What people type` {
     @Test(arguments: [

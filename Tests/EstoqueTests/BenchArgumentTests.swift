@@ -1,8 +1,8 @@
 import ArgumentParser
 import Testing
 
+@testable import CLIArguments
 @testable import Lab
-@testable import Program
 
 @Suite struct BenchArgumentTests {
     @Test(arguments: [

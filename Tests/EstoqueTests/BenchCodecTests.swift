@@ -7,7 +7,6 @@ import TestSupport
 import Testing
 
 @testable import Lab
-@testable import Program
 
 @Suite struct BenchCodecTests {
     // MARK: Identities

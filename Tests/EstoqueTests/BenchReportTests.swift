@@ -3,7 +3,6 @@ import NIOCore
 import Testing
 
 @testable import Lab
-@testable import Program
 
 @Suite struct BenchReportTests {
     private func ask(latency: TimeAmount, _ now: NIODeadline) -> Ask {

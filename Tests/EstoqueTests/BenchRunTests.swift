@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 @testable import Lab
-@testable import Program
+@testable import ProcessSupport
 
 /// The generator against real nodes, for a moment each.
 @Suite(.serialized) struct BenchRunTests {

@@ -1,7 +1,8 @@
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import ImportExport
+@testable import Tabular
 
 @Suite struct `Reading CSV` {
     /// A text and the records in it.

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Testing
 
-@testable import Program
+@testable import CLI
 
 @Suite struct `How a change goes on` {
     private func catchingUp(

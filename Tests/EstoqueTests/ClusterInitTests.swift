@@ -3,7 +3,9 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import CLI
+@testable import ProcessSupport
+@testable import Server
 
 @Suite struct ClusterInitTests {
     private static let nodes = ["n1=10.0.0.1", "n2=DB2.example", "n3=fd00::3"]

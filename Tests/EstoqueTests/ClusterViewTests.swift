@@ -2,7 +2,7 @@ import Foundation
 import LedgerClient
 import Testing
 
-@testable import Program
+@testable import CLI
 
 @Suite struct `The cluster's view` {
     private let three: KeyValuePairs<String, NodeReport.Part> = [

@@ -2,7 +2,7 @@ import GRPCWire
 import NodeHTTP
 import Testing
 
-@testable import Program
+@testable import Server
 
 @Suite struct `Connections and the limit of files` {
     private static func node(hasStaff: Bool, visitors: Int = 16_384) -> ConnectionShares {

@@ -4,7 +4,8 @@ import LedgerClient
 import Testing
 
 @testable import Lab
-@testable import Program
+@testable import ProcessSupport
+@testable import Server
 
 @Suite(.serialized) struct DemoStoreTests {
     // MARK: Books

@@ -4,7 +4,7 @@ import LedgerClient
 import Testing
 
 @testable import Lab
-@testable import Program
+@testable import ProcessSupport
 
 @Suite(.serialized) struct DemoTests {
     // MARK: Texts

@@ -7,7 +7,7 @@ import SwiftProtobuf
 import Synchronization
 import Testing
 
-@testable import Program
+@testable import CLI
 
 struct DigestComparisonTests {
     /// Three servers that number their boundaries from 1, and say of each what a test tells them.

@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@testable import Program
+@testable import ImportExport
 
 @Suite struct `A dry run` {
     @Test func `tells what would be new, changed and left, and changes nothing`() async throws {

@@ -8,7 +8,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import CLI
 
 /// Exports read no more than they are to write.
 struct ExportReadingTests {

@@ -5,7 +5,7 @@ import LedgerDatabase
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import CLI
 
 /// Whatever is added to an item, a location or an offer, and forgotten somewhere, is named here.
 @Suite struct `Each field of the catalogue` {

@@ -2,7 +2,10 @@ import Ledger
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import CLIOutput
+@testable import ImportExport
+@testable import ProcessSupport
+@testable import Tabular
 
 @Suite struct `Files as people save them` {
     /// One catalogue, written in many ways.
@@ -66,7 +69,7 @@ import Testing
         let text = "Artikel;Loja;Qty\na;S1;10\n"
         var wishes = ImportWishes()
         for _ in 0..<2 {
-            _ = await #expect(throws: ImportFileError.self) {
+            _ = await #expect(throws: FileError.self) {
                 try await runImport(text, as: StockRows.self, into: cluster, wishes)
             }
             wishes.columns.add("artikel", "sku")
@@ -107,7 +110,7 @@ import Testing
         do {
             let told = try await runImport(bytes, as: ItemRows.self, into: FakeCluster())
             #expect(told.tallyAddsUp)
-        } catch let error as ImportFileError {
+        } catch let error as FileError {
             #expect(!error.description.isEmpty)
         }
     }
@@ -155,7 +158,7 @@ import Testing
     ) async throws {
         let cluster = FakeCluster()
         let text = "sku,title,price,currency\na,A,\(price),BRL\n"
-        let error = await #expect(throws: ImportFileError.self) {
+        let error = await #expect(throws: FileError.self) {
             try await runImport(text, as: ItemRows.self, into: cluster)
         }
         #expect(error?.description.contains(says) == true)

@@ -2,7 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import ImportExport
+@testable import Tabular
 
 @Suite struct `Text that looks like a formula` {
     private static let texts = [
@@ -26,7 +27,7 @@ import Testing
     func `comes back from a file as it was`(ending: String) throws {
         let path = Self.path(ending)
         defer { try? FileManager.default.removeItem(atPath: path) }
-        var file = try RecordFile(path)
+        var file = try RecordFile(path, numberColumns: ExportRows.numbers)
         try file.write(["title", "counted"])
         for text in Self.texts { try file.write([text, "-5"]) }
         try file.close()
@@ -38,7 +39,7 @@ import Testing
     @Test func `is nothing that a spreadsheet computes, in a CSV file`() throws {
         let path = Self.path("csv")
         defer { try? FileManager.default.removeItem(atPath: path) }
-        var file = try RecordFile(path)
+        var file = try RecordFile(path, numberColumns: ExportRows.numbers)
         try file.write(["title", "counted"])
         for text in Self.texts { try file.write([text, "-5"]) }
         try file.close()

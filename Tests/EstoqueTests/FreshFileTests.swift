@@ -3,7 +3,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import ProcessSupport
 
 @Suite struct `A file that is written anew` {
     private let directory: TemporaryDirectory
@@ -108,7 +108,7 @@ import Testing
     @Test(arguments: ["", "/nowhere/export.csv"])
     func `that can't be there is an error that names it`(path: String) throws {
         let path = path.isEmpty ? directory.path : path
-        let error = #expect(throws: ImportFileError.self) { _ = try FreshFile(path) }
+        let error = #expect(throws: FileError.self) { _ = try FreshFile(path) }
         #expect(error?.description.hasPrefix("\(path) can't be written") == true)
     }
 

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Program
+@testable import CLIArguments
 
 @Suite struct `Times that people type` {
     private static func zone() throws -> TimeZone {

@@ -3,7 +3,7 @@ import NIOCore
 import NIOPosix
 import Testing
 
-@testable import Program
+@testable import Server
 
 struct HTTPExchangeTests {
     /// A server that closes as soon as it has answered; the end of a request is no bytes, and was once

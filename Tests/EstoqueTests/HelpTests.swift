@@ -2,8 +2,9 @@ import ArgumentParser
 import Foundation
 import Testing
 
+@testable import CLI
 @testable import Lab
-@testable import Program
+@testable import Server
 
 @Suite struct `What the help says` {
     private static func discussions(_ command: any ParsableCommand.Type) -> [String] {

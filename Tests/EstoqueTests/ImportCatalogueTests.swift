@@ -1,7 +1,8 @@
 import Ledger
 import Testing
 
-@testable import Program
+@testable import ImportExport
+@testable import ProcessSupport
 
 @Suite struct `A file of the catalogue` {
     private static func pan(_ cluster: FakeCluster) {
@@ -50,7 +51,7 @@ import Testing
         let cluster = FakeCluster()
         cluster.apply(.upsertItem(UpsertItem(sku: SKU(unchecked: "00123"), title: "Old")))
         let text = [UInt8]("sku,title\n123,New\n".utf8)
-        await #expect(throws: ImportFileError.self) {
+        await #expect(throws: FileError.self) {
             try await runImport(text, as: ItemRows.self, into: cluster)
         }
         #expect(cluster.item("123") == nil)
@@ -64,7 +65,7 @@ import Testing
     @Test func `letters that a program misread are named, and nothing is imported`() async throws {
         let cluster = FakeCluster()
         let text = "sku,title\na,Cup\nchÃ¡,ChÃ¡ â€œverdeâ€\u{9D}\n"
-        let error = await #expect(throws: ImportFileError.self) {
+        let error = await #expect(throws: FileError.self) {
             try await runImport(text, as: ItemRows.self, into: cluster)
         }
         #expect(error?.description.contains("'chÃ¡' on line 3 was 'chá'") == true)

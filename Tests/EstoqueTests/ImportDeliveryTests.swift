@@ -1,7 +1,8 @@
 import Ledger
 import Testing
 
-@testable import Program
+@testable import ImportExport
+@testable import ProcessSupport
 
 @Suite struct `A delivery` {
     private static let first = """
@@ -87,7 +88,7 @@ import Testing
         _ = try await runImport(text, as: StockRows.self, into: cluster)
         let next = text + "c,s1,1\n"
         for attempt in 0..<2 {
-            let error = await #expect(throws: ImportFileError.self) {
+            let error = await #expect(throws: FileError.self) {
                 if attempt == 0 {
                     _ = try await dryRun(next, as: StockRows.self, at: cluster)
                 } else {

@@ -1,7 +1,8 @@
 import Ledger
 import Testing
 
-@testable import Program
+@testable import ImportExport
+@testable import ProcessSupport
 
 @Suite struct `An import after journal rows were dropped` {
     private static func run(
@@ -35,11 +36,11 @@ import Testing
         cluster.dropJournal()
         // The journal is empty in the first round, and has a later row in the second.
         for _ in 0..<2 {
-            let error = await #expect(throws: ImportFileError.self) {
+            let error = await #expect(throws: FileError.self) {
                 try await Self.run(text, delivery, into: cluster)
             }
             #expect(error?.description.contains("--accept-short-history") == true)
-            await #expect(throws: ImportFileError.self) {
+            await #expect(throws: FileError.self) {
                 try await dryRun(text, as: StockRows.self, at: cluster)
             }
             cluster.passDays(22)

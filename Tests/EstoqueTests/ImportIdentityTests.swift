@@ -1,7 +1,7 @@
 import Ledger
 import Testing
 
-@testable import Program
+@testable import ImportExport
 
 @Suite struct `Names of imported lines` {
     /// The first vectors of the reference implementation (siphash, vectors_sip128), as little-endian

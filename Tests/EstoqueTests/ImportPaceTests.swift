@@ -2,7 +2,7 @@ import Ledger
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import ImportExport
 
 @Suite struct `An import's pace` {
     private let begun = ContinuousClock.now

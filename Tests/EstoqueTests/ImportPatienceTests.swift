@@ -7,7 +7,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import CLI
 
 struct ImportPatienceTests {
     @Test func `a read that a busy node leaves unanswered is asked again`() async throws {

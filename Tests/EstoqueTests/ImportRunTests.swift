@@ -1,7 +1,8 @@
 import Ledger
 import Testing
 
-@testable import Program
+@testable import ImportExport
+@testable import ProcessSupport
 
 @Suite struct `Importing` {
     private static let receipts = "sku,location,receive,document\n"
@@ -288,7 +289,7 @@ import Testing
         async throws
     {
         let cluster = FakeCluster().stocked()
-        let error = await #expect(throws: ImportFileError.self) {
+        let error = await #expect(throws: FileError.self) {
             try await runImport(text, as: StockRows.self, into: cluster)
         }
         #expect(error?.description.contains(says) == true)
@@ -373,7 +374,7 @@ import Testing
         says: String
     ) async throws {
         let cluster = FakeCluster().stocked()
-        let error = await #expect(throws: ImportFileError.self) {
+        let error = await #expect(throws: FileError.self) {
             try await runImport(text, as: StockRows.self, into: cluster)
         }
         #expect(error?.description.contains(says) == true)

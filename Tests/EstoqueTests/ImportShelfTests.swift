@@ -5,7 +5,7 @@ import NodeHTTP
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import Server
 
 /// The imports of staff, with a program in place of `estoque import` that only says what it was asked.
 @Suite struct ImportShelfTests {

@@ -2,8 +2,9 @@ import Foundation
 import FreePorts
 import Testing
 
+@testable import CLI
 @testable import Lab
-@testable import Program
+@testable import ProcessSupport
 
 @Suite(.serialized) struct LocalClusterTests {
     @Test func `a free port is handed out only once, even while nobody has bound it`() throws {

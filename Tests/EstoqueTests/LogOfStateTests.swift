@@ -3,7 +3,7 @@ import SecureWire
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import Server
 
 @Suite struct `What a process logs of its state` {
     @Test func `an agent tells each state once, and each cause within it`() {

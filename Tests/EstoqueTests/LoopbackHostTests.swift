@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Program
+@testable import Server
 
 struct LoopbackHostTests {
     @Test(arguments: ["localhost", "LocalHost", "127.0.0.1", "127.0.1.1", "::1", "0:0:0:0:0:0:0:1"])

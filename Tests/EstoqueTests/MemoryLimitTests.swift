@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Program
+@testable import Server
 
 struct MemoryLimitTests {
     @Test(arguments: [

@@ -3,7 +3,7 @@ import NIOCore
 import NIOPosix
 import Testing
 
-@testable import Program
+@testable import CLIArguments
 
 struct NearbyNodeTests {
     @Test func `the usual port counts if gRPC is spoken there`() async throws {

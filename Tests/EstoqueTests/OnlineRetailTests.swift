@@ -2,7 +2,8 @@ import Foundation
 import Ledger
 import Testing
 
-@testable import Program
+@testable import ImportExport
+@testable import Tabular
 
 @Suite struct `Online Retail` {
     private static let header =

@@ -4,7 +4,10 @@ import LedgerAPI
 import LedgerClient
 import Testing
 
-@testable import Program
+@testable import CLI
+@testable import CLIOutput
+@testable import ImportExport
+@testable import ProcessSupport
 
 @Suite struct `What is printed` {
     @Test func `columns are as wide as their widest cell, and numbers stand to the right`() {

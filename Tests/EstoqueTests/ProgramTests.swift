@@ -2,8 +2,9 @@ import ArgumentParser
 import Foundation
 import Testing
 
+@testable import CLI
 @testable import Lab
-@testable import Program
+@testable import ProcessSupport
 
 /// The built program, run as people run it; nothing listens at the address it asks.
 @Suite struct `The program` {

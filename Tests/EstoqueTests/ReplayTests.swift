@@ -3,7 +3,6 @@ import LedgerClient
 import Testing
 
 @testable import Lab
-@testable import Program
 
 @Suite struct `Replaying Online Retail` {
     private static let header =

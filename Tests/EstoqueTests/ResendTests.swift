@@ -4,7 +4,8 @@ import LedgerAPI
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import Backup
+@testable import CLI
 
 struct ResendTests {
     private static let line = Data(

@@ -3,7 +3,8 @@ import ArgumentParser
 import Ledger
 import Testing
 
-@testable import Program
+@testable import CLI
+@testable import Server
 
 /// How a store's agent is told what to do.
 @Suite struct `The flags of a store's agent` {

@@ -3,7 +3,7 @@ import ArgumentParser
 import Ledger
 import Testing
 
-@testable import Program
+@testable import Server
 
 @Suite struct StoreOptionsTests {
     private func resolve(_ words: String...) throws -> StoreConfiguration {

@@ -4,8 +4,8 @@ import LedgerAPI
 import Synchronization
 import Testing
 
+@testable import CLI
 @testable import LedgerClient
-@testable import Program
 
 private struct Broken: Error {}
 

@@ -2,7 +2,10 @@ import Ledger
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import CLIOutput
+@testable import ImportExport
+@testable import ProcessSupport
+@testable import Tabular
 
 @Suite struct `Spreadsheet cells` {
     /// Imports a delivery with the given quantity cells.
@@ -162,7 +165,7 @@ import Testing
         ("Parent SKU,Title,Child SKU", "COLUMN=sku"),
     ])
     func `the hint for a missing column doesn't guess`(header: String, hint: String) async {
-        let error = await #expect(throws: ImportFileError.self) {
+        let error = await #expect(throws: FileError.self) {
             try await runImport(header + "\n", as: ItemRows.self, into: FakeCluster())
         }
         #expect(error?.description.hasSuffix("--map \"\(hint)\"") == true)

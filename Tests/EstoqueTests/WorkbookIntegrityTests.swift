@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import Tabular
 
 @Suite struct `Workbook archives` {
     private static let delivery = WorkbookFile(

@@ -3,7 +3,9 @@ import Ledger
 import TestSupport
 import Testing
 
-@testable import Program
+@testable import ImportExport
+@testable import ProcessSupport
+@testable import Tabular
 
 @Suite struct `Workbooks` {
     /// Makes a workbook of parts, as other programs do.
@@ -86,7 +88,7 @@ import Testing
                 ]
             )
             #expect(try Self.rows(path, sheet: "capa").isEmpty)
-            let cover = #expect(throws: ImportFileError.self) {
+            let cover = #expect(throws: FileError.self) {
                 try FileSurvey<ItemRows>(of: try TableFile(path, sheet: "capa").input)
             }
             #expect(cover?.description.contains("sheet Capa of 2, --sheet NAME") == true)

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Program
+import CLI
 
 /// What shows, measures and tries the product; people type it as commands of `estoque`.
 @main

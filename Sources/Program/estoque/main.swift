@@ -1,3 +1,3 @@
-import Program
+import CLI
 
 await Estoque.start()

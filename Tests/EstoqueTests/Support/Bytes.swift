@@ -1,4 +1,4 @@
-@testable import Program
+@testable import Tabular
 
 /// Bytes in memory that come in chunks of chosen sizes.
 struct ChunkedSource: ByteSource {

@@ -3,7 +3,7 @@ import LedgerAPI
 import LedgerClient
 import Synchronization
 
-@testable import Program
+@testable import CLI
 
 /// A cluster that shows one status after the other, the last one again and again.
 final class FakeAdmin: ClusterAdmin {

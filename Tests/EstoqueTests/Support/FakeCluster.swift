@@ -3,7 +3,7 @@ import LedgerAPI
 import LedgerClient
 import Synchronization
 
-@testable import Program
+@testable import ImportExport
 
 /// The ledger's own rules in memory, behind a network that can fail.
 final class FakeCluster: BatchSender, LedgerReader {

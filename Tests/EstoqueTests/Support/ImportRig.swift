@@ -1,7 +1,8 @@
 import Ledger
 import Testing
 
-@testable import Program
+@testable import ImportExport
+@testable import Tabular
 
 /// What an import told.
 struct Told {

@@ -1,7 +1,7 @@
 import Foundation
 
 @testable import Lab
-@testable import Program
+@testable import ProcessSupport
 
 /// The program beside its tests, and clusters made of it.
 enum LocalRig {

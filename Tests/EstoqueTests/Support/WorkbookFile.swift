@@ -1,6 +1,7 @@
 import Foundation
 
-@testable import Program
+@testable import ImportExport
+@testable import Tabular
 
 /// A workbook that a test assembles from its parts, independently of the product's ZIP writer.
 struct WorkbookFile {

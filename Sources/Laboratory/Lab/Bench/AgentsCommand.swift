@@ -1,8 +1,10 @@
 import ArgumentParser
+import CLI
+import CLIArguments
 import Foundation
 import Ledger
 import LedgerClient
-import Program
+import ProcessSupport
 
 /// The agents of a chain, for a script that measures the nodes meanwhile.
 struct AgentsCommand: AsyncParsableCommand {

@@ -1,6 +1,6 @@
+import CLI
 import Ledger
 import LedgerClient
-import Program
 
 /// The check at the end: what was acknowledged is what the ledger holds, on every node.
 struct BenchBooks: Sendable {

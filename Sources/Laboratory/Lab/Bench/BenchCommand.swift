@@ -1,6 +1,7 @@
 import ArgumentParser
+import CLIArguments
 import LedgerClient
-import Program
+import ProcessSupport
 
 /// The load generator.
 struct BenchCommand: AsyncParsableCommand {

@@ -1,7 +1,7 @@
+import CLI
 import LedgerClient
 import NIOCore
 import NIOPosix
-import Program
 
 /// What the load brought to light.
 struct BenchMeasurement: Sendable {

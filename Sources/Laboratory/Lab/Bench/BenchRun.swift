@@ -1,5 +1,8 @@
+import CLI
+import CLIArguments
+import CLIOutput
 import LedgerClient
-import Program
+import ProcessSupport
 
 /// A whole run: a cluster, its stock, the load, the books.
 struct BenchRun: Sendable {

@@ -1,9 +1,11 @@
 import AgentCore
+import CLI
 import Foundation
 import Ledger
 import LedgerClient
 import LedgerDatabase
-import Program
+import ProcessSupport
+import Server
 import StoreAgent
 
 /// Stores with an agent each, beside the load: each with its own database, thread and connection, all of them in

@@ -1,8 +1,9 @@
+import CLI
 import GRPCWire
 import LedgerClient
 import NIOCore
 import NIOPosix
-import Program
+import ProcessSupport
 
 /// The generator's connections: made, and made again when they break.
 ///

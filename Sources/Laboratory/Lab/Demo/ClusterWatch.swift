@@ -1,4 +1,4 @@
-import Program
+import CLI
 
 /// Notes who leads, and whether a node ends that nobody killed.
 struct ClusterWatch: Sendable {

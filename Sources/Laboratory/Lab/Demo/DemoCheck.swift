@@ -1,6 +1,7 @@
+import CLI
 import Ledger
 import LedgerClient
-import Program
+import ProcessSupport
 
 /// The check of the books at the end: what the shops wrote down is what the ledger holds.
 struct DemoCheck: Sendable {

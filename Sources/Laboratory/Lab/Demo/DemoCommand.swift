@@ -1,5 +1,5 @@
 import ArgumentParser
-import Program
+import CLIArguments
 
 /// The demonstration.
 struct DemoCommand: AsyncParsableCommand {

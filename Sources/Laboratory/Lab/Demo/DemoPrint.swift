@@ -1,5 +1,6 @@
 import Foundation
-import Program
+import ProcessSupport
+import Server
 
 /// What the demonstration says before and after.
 enum DemoPrint {

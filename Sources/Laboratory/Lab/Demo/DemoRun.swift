@@ -1,6 +1,7 @@
+import CLI
 import Ledger
 import LedgerClient
-import Program
+import ProcessSupport
 
 /// What befell the cluster and its stores.
 struct DemoAccidents: Sendable {

@@ -1,5 +1,5 @@
 import Foundation
-import Program
+import ProcessSupport
 
 /// Shows the score: a block that is redrawn in place on a terminal, a line now and then elsewhere.
 struct DemoScreen: Sendable {

@@ -1,5 +1,6 @@
+import CLI
 import LedgerAPI
-import Program
+import ProcessSupport
 
 /// The accident: the leader is killed with SIGKILL in the middle of the business, and comes back.
 struct LeaderDrill: Sendable {

@@ -1,5 +1,5 @@
 import Foundation
-import Program
+import ProcessSupport
 import UnixSignals
 
 /// Work that SIGINT (Ctrl-C) or SIGTERM asks to end early.

@@ -1,5 +1,5 @@
+import CLI
 import Ledger
-import Program
 
 /// The names under which the load generator and the demonstration appear in the ledger.
 enum LoadNames {

@@ -1,9 +1,11 @@
+import CLI
 import Foundation
 import Ledger
 import LedgerAPI
 import LedgerClient
-import Program
+import ProcessSupport
 import SecureWire
+import Server
 import Synchronization
 
 /// A cluster of real node processes on this machine's loopback interface, made of this very program.

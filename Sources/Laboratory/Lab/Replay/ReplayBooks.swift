@@ -1,6 +1,8 @@
+import CLI
+import ImportExport
 import Ledger
 import LedgerClient
-import Program
+import ProcessSupport
 import SystemPackage
 
 /// The check at the end of a replay: what the ledger itself says.

@@ -1,8 +1,10 @@
 import ArgumentParser
+import CLIOutput
 import Ledger
 import LedgerClient
-import Program
+import ProcessSupport
 import SystemPackage
+import Tabular
 
 /// Real orders as a load, and as a check of the books.
 struct ReplayCommand: AsyncParsableCommand {
@@ -67,7 +69,7 @@ struct ReplayCommand: AsyncParsableCommand {
                 await cluster.stop()
                 throw (error as? EstoqueError).map(CommandFailure.init)
                     ?? (error as? ByteSourceError).map { CommandFailure($0.description) }
-                    ?? (error as? ImportFileError).map { CommandFailure($0.description) } ?? error
+                    ?? (error as? FileError).map { CommandFailure($0.description) } ?? error
             }
         }
         for complaint in report.complaints { Terminal.err("books: \(complaint)") }

@@ -1,4 +1,5 @@
-import Program
+import CLIOutput
+import ProcessSupport
 
 /// What a replay found; the names are those of its JSON.
 struct ReplayReport: Sendable {

@@ -1,8 +1,9 @@
+import ImportExport
 import Ledger
 import LedgerClient
 import NIOPosix
-import Program
 import Synchronization
+import Tabular
 
 /// Plays an Online Retail file as business, through one Session.
 ///

@@ -1,5 +1,5 @@
+import ImportExport
 import Ledger
-import Program
 
 /// An invoice of Online Retail: what was ordered, what came back, and what was corrected.
 struct RetailInvoice: Equatable, Sendable {

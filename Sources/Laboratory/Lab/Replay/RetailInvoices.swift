@@ -1,5 +1,6 @@
+import ImportExport
 import Ledger
-import Program
+import Tabular
 
 /// The invoices of an Online Retail file, one after the other in the file's order.
 ///

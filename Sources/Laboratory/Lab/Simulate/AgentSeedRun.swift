@@ -1,5 +1,5 @@
 import ArgumentParser
-import Program
+import ProcessSupport
 import Simulation
 
 /// Runs worlds of stores, one after the other, and says what broke.

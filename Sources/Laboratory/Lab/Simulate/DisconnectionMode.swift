@@ -1,4 +1,5 @@
-import Program
+import CLIOutput
+import ProcessSupport
 import Simulation
 
 /// Plays every strategy at every length of disconnection, and tells what came of it.

@@ -1,6 +1,8 @@
+import ImportExport
 import Ledger
-import Program
+import ProcessSupport
 import Simulation
+import Tabular
 
 /// The orders of an Online Retail file as what customers want, line by line.
 ///
@@ -22,7 +24,7 @@ struct RetailDemand {
             return try parse(path)
         } catch let error as ByteSourceError {
             throw CommandFailure(error.description)
-        } catch let error as ImportFileError {
+        } catch let error as FileError {
             throw CommandFailure(error.description)
         }
     }

@@ -1,7 +1,8 @@
 import ArgumentParser
 import Foundation
-import Program
+import ProcessSupport
 import Simulation
+import Tabular
 
 /// Runs scenario scripts: reads and checks all of them first, so that none runs if one is wrong.
 struct ScriptMode {

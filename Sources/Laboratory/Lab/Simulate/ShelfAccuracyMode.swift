@@ -1,4 +1,5 @@
-import Program
+import CLIOutput
+import ProcessSupport
 import Simulation
 
 /// Plays every shelf policy with and without outages, and prints how often online stock was wrong.

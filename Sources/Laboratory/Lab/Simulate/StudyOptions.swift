@@ -1,5 +1,5 @@
 import ArgumentParser
-import Program
+import CLIOutput
 
 /// The options of the studies that replay an Online Retail file.
 struct StudyOptions: ParsableArguments {

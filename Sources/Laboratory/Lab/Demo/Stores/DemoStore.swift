@@ -1,8 +1,10 @@
+import CLI
 import Foundation
 import FreePorts
 import Ledger
 import LedgerClient
-import Program
+import ProcessSupport
+import Server
 
 /// A store with an agent of its own: a process beside its tills, that reaches the nodes by a line which
 /// can be cut.

@@ -1,6 +1,8 @@
+import CLI
 import Ledger
 import LedgerClient
-import Program
+import ProcessSupport
+import Server
 
 /// The check of the agents at the end: what they told their tills is what the ledger took in, once.
 struct StoreCheck: Sendable {

@@ -1,4 +1,5 @@
-import Program
+import CLI
+import ProcessSupport
 
 /// A store is cut off for a while, and sells what it has rights to.
 struct StoreDrill: Sendable {

@@ -2,7 +2,8 @@ import Foundation
 import Ledger
 import LedgerClient
 import NIOCore
-import Program
+import ProcessSupport
+import Server
 
 /// A till at a store with an agent: it sells by the agent alone, connected or not.
 struct StoreTill: Sendable {

@@ -1,0 +1,125 @@
+import Foundation
+package import Ledger
+package import LedgerDatabase
+import Node
+import ProcessSupport
+package import Raft
+
+/// Brings a backup's database forward by the entries that were archived after it.
+package struct ArchiveReplay {
+    package enum Goal {
+        case end
+        case position(UInt64)
+        /// Nothing from this time on.
+        case before(LogTime)
+
+        func includes(_ entry: Entry) -> Bool {
+            switch self {
+            case .end: true
+            case .position(let last): entry.index.rawValue <= last
+            case .before(let time): entry.command.map { $0.stamp < time } ?? true
+            }
+        }
+    }
+
+    /// Archive files are small, and each batch of entries is one transaction.
+    private static let batchEntries = 4_096
+
+    private let folder: BackupFolder
+    /// By their first entries; those of several nodes overlap.
+    private var pieces: ArraySlice<ArchivePiece>
+    /// The last entry that the database has.
+    package private(set) var reached: LogIndex
+    /// The number of archive files that belong to the backup's log, and to other clusters or ledgers.
+    package let ownCount: Int
+    package let foreignCount: Int
+
+    package init(_ folder: BackupFolder, after label: BackupLabel) throws {
+        self.folder = folder
+        let all = try folder.pieces()
+        pieces = all.filter { $0.origin == label.origin }[...]
+        ownCount = pieces.count
+        foreignCount = all.count - pieces.count
+        reached = LogIndex(label.position)
+    }
+
+    /// Whether the archive has entries behind those that were applied.
+    var hasMore: Bool { pieces.contains { $0.range.upperBound > reached } }
+
+    /// Fails rather than stop short of the goal unnoticed.
+    package mutating func apply(
+        to file: DatabaseFile,
+        until goal: Goal,
+        answered: (LogIndex, Answer) -> Void = { _, _ in }
+    ) throws {
+        try file.apply({ try batch(from: $0, until: goal) }, answered: answered)
+        if case .position(let last) = goal, reached.rawValue < last {
+            throw CommandFailure("the archive ends at position \(reached), before \(last)")
+        }
+    }
+
+    /// A gap ends a batch, and is reported by the next one, so that the entries before it are applied.
+    private mutating func batch(from first: LogIndex, until goal: Goal) throws -> [Entry] {
+        var batch: [Entry] = []
+        while batch.count < Self.batchEntries {
+            let next = first.advanced(by: batch.count)
+            if case .position(let last) = goal, next.rawValue > last { break }
+            let found = batch.isEmpty ? try entries(from: next) : (try? entries(from: next)) ?? []
+            let wanted = found.prefix(while: goal.includes)
+            guard let last = wanted.last else { break }
+            batch += wanted
+            reached = last.index
+        }
+        return batch
+    }
+
+    /// Some entries that begin at an index; none behind the archive's end.
+    private mutating func entries(from next: LogIndex) throws -> ArraySlice<Entry> {
+        pieces = pieces.drop { $0.range.upperBound < next }
+        guard let first = pieces.first else { return [] }
+        var trouble = "the archive lacks positions \(next) to \(first.range.lowerBound.previous)"
+        for piece in pieces.prefix(while: { $0.range.lowerBound <= next })
+        where piece.range.contains(next) {
+            do throws(CommandFailure) {
+                return try read(piece).drop { $0.index < next }
+            } catch {
+                trouble = error.description
+            }
+        }
+        throw CommandFailure(
+            "\(trouble); add what another node has archived, or go without the rest: --to-position \(next.previous)"
+        )
+    }
+
+    /// Opens the file for reading only: it may be another machine's, or on a disk that is mounted read-only.
+    private func read(_ piece: ArchivePiece) throws(CommandFailure) -> [Entry] {
+        let path = folder.path(of: piece.name)
+        guard let bytes = FileManager.default.contents(atPath: path) else {
+            throw CommandFailure(
+                "\(path) can't be read (if another user owns it, run the restore as root)"
+            )
+        }
+        guard let entries = piece.decode(Array(bytes)) else {
+            throw CommandFailure("\(piece.name) is damaged")
+        }
+        return entries
+    }
+
+    /// Visits each readable entry behind those that were applied, in order, also beyond gaps.
+    func forEachRemaining(_ visit: (LogIndex, LedgerEntry) throws -> Void) rethrows {
+        var through = reached
+        for piece in pieces where piece.range.upperBound > through {
+            for entry in (try? read(piece)) ?? [] where entry.index > through {
+                through = entry.index
+                if let command = entry.command { try visit(entry.index, command) }
+            }
+        }
+    }
+}
+
+extension Entry {
+    /// Nil for the entries of consensus itself.
+    fileprivate var command: LedgerEntry? {
+        kind == .command ? try? LedgerEntry.decode(payload.span.bytes) : nil
+    }
+}

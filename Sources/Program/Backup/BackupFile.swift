@@ -1,0 +1,136 @@
+import CChecksum
+import CZlib
+import Glibc
+package import LedgerDatabase
+import ProcessSupport
+import SystemPackage
+import Threads
+
+/// A backup file that is read: its label first, then the database in it.
+package final class BackupFile {
+    package let label: BackupLabel
+    private let input: FileDescriptor
+    /// What was read and isn't unpacked yet.
+    private var piece: ArraySlice<UInt8>
+
+    private static let pieceBytes = 256 * 1_024
+
+    /// Opens a file; `-` is standard input.
+    package init(_ path: String) throws {
+        do {
+            input = path == "-" ? .standardInput : try .open(FilePath(path), .readOnly)
+            piece = try Self.read(input)
+        } catch {
+            throw CommandFailure("\(path) can't be read: \(error)")
+        }
+        label = try Self.label(piece)
+    }
+
+    deinit { if input != .standardInput { try? input.close() } }
+
+    /// A whole piece but at the end, though a pipe may give less than the label at once.
+    private static func read(_ input: FileDescriptor) throws -> ArraySlice<UInt8> {
+        var bytes = [UInt8](repeating: 0, count: pieceBytes)
+        var count = 0
+        while count < pieceBytes {
+            let more = try bytes.withUnsafeMutableBytes {
+                try input.read(into: UnsafeMutableRawBufferPointer(rebasing: $0[count...]))
+            }
+            guard more > 0 else { break }
+            count += more
+        }
+        return bytes[..<count]
+    }
+
+    /// The comment of a gzip header that has nothing else but its checksum.
+    private static func label(_ bytes: ArraySlice<UInt8>) throws(CommandFailure) -> BackupLabel {
+        let (headerBytes, hasCommentAndChecksum): (Int, UInt8) = (10, 0x12)
+        guard bytes.count > headerBytes, bytes.starts(with: [0x1F, 0x8B, 8, hasCommentAndChecksum])
+        else { throw CommandFailure("this is no backup of Estoque") }
+        let text = bytes.dropFirst(headerBytes).prefix { $0 != 0 }
+        return try BackupLabel(String(decoding: text, as: UTF8.self))
+    }
+
+    /// Unpacks the database into a new file, durably, and proves that it is what the label says.
+    package func unpack(to path: String) throws {
+        let output: FileDescriptor
+        do {
+            output = try .open(
+                FilePath(path),
+                .writeOnly,
+                options: [.create, .exclusiveCreate, .closeOnExec],
+                permissions: [.ownerReadWrite, .groupRead]
+            )
+        } catch {
+            throw CommandFailure("\(path) can't be made: \(error)")
+        }
+        try output.closeAfter {
+            try unpack(to: output)
+            guard fsync(output.rawValue) == 0 else {
+                throw CommandFailure("\(path) can't be written: \(Errno(rawValue: errno))")
+            }
+        }
+    }
+
+    private func unpack(to output: FileDescriptor) throws {
+        let damaged = CommandFailure("the backup is damaged, or not whole")
+        let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
+        stream.initialize(to: z_stream())
+        defer {
+            inflateEnd(stream)
+            stream.deallocate()
+        }
+        let gzip: Int32 = 15 + 16
+        let size = Int32(MemoryLayout<z_stream>.size)
+        guard inflateInit2_(stream, gzip, ZLIB_VERSION, size) == Z_OK else {
+            throw CommandFailure("there is no memory to unpack the backup")
+        }
+        var room = [UInt8](repeating: 0, count: 4 * Self.pieceBytes)
+        var byteCount: UInt64 = 0
+        var checksum: UInt32 = 0
+        var code = Z_OK
+        while code != Z_STREAM_END {
+            if piece.isEmpty { piece = try Self.read(input) }
+            guard !piece.isEmpty else { throw damaged }
+            let given = piece.count
+            let count = piece.withUnsafeMutableBufferPointer { input in
+                room.withUnsafeMutableBufferPointer { output in
+                    stream.pointee.next_in = input.baseAddress
+                    stream.pointee.avail_in = UInt32(input.count)
+                    stream.pointee.next_out = output.baseAddress
+                    stream.pointee.avail_out = UInt32(output.count)
+                    code = inflate(stream, Z_NO_FLUSH)
+                    return output.count - Int(stream.pointee.avail_out)
+                }
+            }
+            guard code == Z_OK || code == Z_STREAM_END else { throw damaged }
+            piece = piece.dropFirst(given - Int(stream.pointee.avail_in))
+            byteCount += UInt64(count)
+            checksum = room.withUnsafeBytes { estoque_crc32c(checksum, $0.baseAddress, count) }
+            try output.writeAll(room[..<count])
+            SharedDisk.beginWriteback(output.rawValue)
+        }
+        guard piece.isEmpty, try Self.read(input).isEmpty, byteCount == label.byteCount,
+            checksum == label.checksum
+        else { throw damaged }
+    }
+}
+
+extension BackupFile {
+    /// Unpacks it among the temporary files, and checks every invariant of its ledger.
+    ///
+    /// - Returns: The result, and the volumes that the database refers to.
+    package func check() throws -> (report: VerifyReport, volumes: [Volume]) {
+        let directory = try WorkDirectory.forCopy()
+        defer { directory.removeIfTemporary() }
+        let file = DatabaseFile(path: "\(directory.path)/ledger.sqlite", cluster: label.cluster)
+        try unpack(to: file.path)
+        do throws(DatabaseError) {
+            _ = try file.verifyImmutable()
+            let reader = try file.openWholeReader()
+            return (try reader.verify(), try reader.sealedVolumes())
+        } catch {
+            throw CommandFailure("\(error)")
+        }
+    }
+}

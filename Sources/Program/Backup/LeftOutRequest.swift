@@ -1,0 +1,101 @@
+import CLIOutput
+package import Foundation
+package import Ledger
+import LedgerAPI
+package import LedgerDatabase
+import Node
+import ProcessSupport
+import Raft
+import SystemPackage
+
+/// A line of `left-out.jsonl`: a request that the archive has, and that a restore did not apply.
+package struct LeftOutRequest {
+    package let position: UInt64
+    package let request: Request
+    /// Whether the old cluster had refused it; false also where that is unknown.
+    package let wasRefused: Bool
+
+    package init(position: UInt64, request: Request, wasRefused: Bool) {
+        self.position = position
+        self.request = request
+        self.wasRefused = wasRefused
+    }
+
+    /// Store agents send these again by themselves, under the epoch that the restored ledger gives them.
+    package var isFromAgent: Bool {
+        [.registerStore, .submitFacts, .grantAllotment, .recallAllotment]
+            .contains(request.command.kind)
+    }
+}
+
+extension LeftOutRequest {
+    /// Reads a line as ``write(_:after:to:)`` writes it.
+    package init(line: Data) throws {
+        guard let fields = try? JSONSerialization.jsonObject(with: line) as? [String: Any],
+            let position = fields["position"] as? UInt64, let kind = fields["kind"] as? String,
+            let request = fields["request"] as? [String: Any]
+        else { throw CommandFailure("it is no JSON object with position, kind and request") }
+        guard let method = CommandMethod.allCases.first(where: { $0.kind == kind }) else {
+            throw CommandFailure("'\(kind)' is no kind of request")
+        }
+        let json = try JSONSerialization.data(withJSONObject: request)
+        self.position = position
+        self.request = try method.request(json: String(decoding: json, as: UTF8.self))
+        wasRefused = fields["refused"] as? Bool ?? false
+    }
+
+    /// Writes a line for each request that a replay has not applied, and returns their number.
+    package static func write(
+        _ replay: ArchiveReplay,
+        after database: DatabaseFile,
+        to path: String
+    ) throws -> Int {
+        guard replay.hasMore else { return 0 }
+        let refused = try refusals(in: replay, after: database)
+        let file = try FreshFile(path, isPrivate: true)
+        var count = 0
+        try replay.forEachRemaining { position, entry in
+            guard case .request(let request, _) = entry.content,
+                request.command.kind != .disconnectStore
+            else { return }
+            let (kind, json) = try request.described()
+            let mark = refused.contains(position.rawValue) ? #""refused":true,"# : ""
+            let line = """
+                {"position":\(position),"time":"\(entry.stamp.text)","kind":"\(kind)",\(mark)"request":\(json)}
+
+                """
+            try file.descriptor.writeAll(line.utf8)
+            count += 1
+        }
+        if count > 0 { try file.finish() }
+        return count
+    }
+
+    /// Finds the positions of the requests that the old cluster refused, by applying the rest to a scratch copy.
+    ///
+    /// The log holds requests, not answers. A sale that was refused for lack of stock never took place, but might
+    /// succeed if it were sent again without the mistake before it.
+    private static func refusals(
+        in replay: ArchiveReplay,
+        after database: DatabaseFile
+    ) throws -> Set<UInt64> {
+        try database.adopt { _ in }
+        let scratch = DatabaseFile(path: database.path + ".scratch", cluster: database.cluster)
+        defer {
+            for path in [scratch.path] + DatabaseFile.companions(of: scratch.path) { unlink(path) }
+        }
+        var refused: Set<UInt64> = []
+        var rest = replay
+        do {
+            try FileManager.default.copyItem(atPath: database.path, toPath: scratch.path)
+            try rest.apply(to: scratch, until: .end) { index, answer in
+                if case .refused = answer.outcome { refused.insert(index.rawValue) }
+            }
+        } catch {
+            Terminal.err(
+                "It is not known which of the requests after position \(rest.reached) had been refused."
+            )
+        }
+        return refused
+    }
+}

@@ -1,0 +1,65 @@
+import Foundation
+package import Node
+import ProcessSupport
+import RaftLog
+import SystemPackage
+
+/// The empty data directory that a restore fills.
+package struct RestoreTarget {
+    package let directory: DataDirectory
+    private var path: String { directory.path }
+
+    /// Creates the directory, or checks that it is empty, and marks it as unfinished.
+    package init(_ path: String) throws {
+        directory = DataDirectory(path: path)
+        guard !FileManager.default.fileExists(atPath: directory.restoring) else {
+            throw CommandFailure("\(path) can't be used: \(DataDirectory.unfinishedRestore)")
+        }
+        do {
+            try PosixFileSystem().createDirectory(path)
+            if let name = try contents().first {
+                throw CommandFailure(
+                    "\(path) holds something (\(name)); a backup is restored into an empty directory"
+                )
+            }
+            try PosixFileSystem().replace(directory.restoring, in: path, with: [])
+        } catch let error as FileSystemError {
+            throw CommandFailure("\(path) can't be made: \(error)")
+        }
+    }
+
+    /// A freshly formatted disk has a `lost+found`, which is not ours.
+    private func contents() throws -> [String] {
+        try PosixFileSystem().list(path).filter { $0 != "lost+found" }
+    }
+
+    /// Removes the mark, so that a node may start.
+    package func finish() throws {
+        if geteuid() == 0 { try giveToOwner() }
+        try FileManager.default.removeItem(atPath: directory.restoring)
+        try PosixFileSystem().syncDirectory(path)
+    }
+
+    /// Deletes a half-restored node, which would keep the next attempt out.
+    package func abandon() {
+        for name in (try? contents()) ?? [] {
+            try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
+        }
+    }
+
+    /// Root can read archive files of any machine, but the node runs as the user who owns the directory.
+    private func giveToOwner() throws {
+        let owner = try FilePath(path).stat()
+        guard owner.userID.rawValue != 0 else { return }
+        for name in try contents() {
+            let top = "\(path)/\(name)"
+            let below = (try? FileManager.default.subpathsOfDirectory(atPath: top)) ?? []
+            for file in [top] + below.map({ "\(top)/\($0)" })
+            where lchown(file, owner.userID.rawValue, owner.groupID.rawValue) != 0 {
+                throw CommandFailure(
+                    "\(file) can't be given to the owner of \(path): \(String(cString: strerror(errno)))"
+                )
+            }
+        }
+    }
+}

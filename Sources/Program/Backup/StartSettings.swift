@@ -1,0 +1,61 @@
+package import CLIOutput
+package import Node
+package import ProcessSupport
+import Raft
+import RaftTransport
+
+/// What the first node of a restored or recovered cluster must be started with.
+package struct StartSettings {
+    var hasRoles = false
+    var hasTLS = false
+    var volumes: String?
+    package var archive: String?
+
+    package init(hasRoles: Bool, hasTLS: Bool = false, volumes: String?) {
+        self.hasRoles = hasRoles
+        self.hasTLS = hasTLS
+        self.volumes = volumes
+    }
+
+    /// Where the production guide puts them.
+    ///
+    /// If they are elsewhere, the node refuses to start, and stays closed.
+    private static let certificates = "/etc/estoque/certificates"
+
+    /// The result of a restore or a recovery, which ends with the command that starts the node.
+    package func report(
+        starting cluster: NewCluster,
+        in data: String,
+        json: JSONValue,
+        notes: [String]
+    ) -> Report {
+        let member = "\(cluster.node)=\(cluster.address)"
+        var words = [
+            "estoque", "node", "start", "--id", "\(cluster.node)", "--data", data,
+            "--cluster-id", "\(cluster.id)", "--members", member,
+            "--peer-address", "\(cluster.address)",
+        ]
+        if hasRoles { words += ["--access", "roles"] }
+        if hasTLS { words += ["--certificates", Self.certificates] }
+        if let volumes { words += ["--volumes", volumes] }
+        if let archive { words += ["--archive", archive] }
+        let command = words.map(Self.quoted).joined(separator: " ")
+        let lacking = [hasTLS ? nil : "--certificates", archive == nil ? "--archive" : nil]
+            .compactMap(\.self)
+        let advice = """
+            If the node has a settings file, set "clusterID": "\(cluster.id)" and "members": "\(member)" there, and \
+            remove "join". Otherwise start it as below, and add its other settings, such as \
+            \((["--rpc-address", "--http-address"] + lacking).joined(separator: ", ")):
+            """
+        let identity: JSONValue = [
+            "clusterId": .string(cluster.id.description), "startCommand": .string(command),
+        ]
+        return Report(json: identity + json, tables: [], notes: notes + [advice, command])
+    }
+
+    /// Quotes a word for the shell where it needs that.
+    private static func quoted(_ word: String) -> String {
+        let isPlain = word.allSatisfy { $0.isLetter || $0.isNumber || "-_=:/.,+@".contains($0) }
+        return isPlain ? word : "'\(word.replacing("'", with: #"'\''"#))'"
+    }
+}

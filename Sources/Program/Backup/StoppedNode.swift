@@ -1,0 +1,62 @@
+import Foundation
+import Ledger
+import LedgerAPI
+package import LedgerDatabase
+package import Logging
+package import Node
+import ProcessSupport
+import Raft
+package import SystemPackage
+
+/// The ledger in the data directory of a node that doesn't run, up to the end of its log; read from a copy.
+package struct StoppedNode {
+    package let data: String
+
+    package init(data: String) {
+        self.data = data
+    }
+
+    package static let logger = Logger(label: "estoque") { _ in TextLogHandler(level: .error) }
+
+    /// The directory that `--volumes` last named, or else the one in the data directory.
+    package var shelf: VolumeArchive {
+        let directory = DataDirectory(path: data)
+        guard let named = try? String(contentsOfFile: directory.shelf, encoding: .utf8) else {
+            return VolumeArchive(beside: directory.database)
+        }
+        return VolumeArchive(directory: named)
+    }
+
+    /// Writes a backup, and returns its label and the number of volumes that belong to it.
+    package func backUp(
+        to output: SystemPackage.FileDescriptor
+    ) throws -> (BackupLabel, volumes: Int) {
+        let work = try WorkDirectory.forCopy()
+        defer { work.removeIfTemporary() }
+        let path = DataDirectory(path: work.path).database
+        var label = try withFiles { BackupLabel(try $0.backUp(to: path), of: $0) }
+        let reader = try DatabaseFile(path: path, cluster: label.cluster).openWholeReader()
+        label.ledger = LedgerID(of: try reader.header()) ?? .legacy
+        let shelf = shelf
+        shelf.assign(to: label.ledger)
+        label.droppedThrough = (try? shelf.dropped()) ?? 0
+        let volumes = try reader.sealedVolumes().count { $0.rows.upperBound > label.droppedThrough }
+        let packer = try BackupPacker(label, to: output)
+        let copy = try FileHandle(forReadingFrom: URL(filePath: path))
+        while let piece = try copy.read(upToCount: 1 << 20), !piece.isEmpty {
+            try packer.add(Array(piece))
+        }
+        try packer.finish()
+        return (label, volumes)
+    }
+
+    package func withFiles<Value>(_ body: (Survivor) throws -> Value) throws -> Value {
+        do {
+            let survivor = try Survivor(in: DataDirectory(path: data), logger: Self.logger)
+            defer { try? survivor.close() }
+            return try body(survivor)
+        } catch {
+            throw CommandFailure("\(data) can't be read: \(error)")
+        }
+    }
+}

@@ -1,0 +1,224 @@
+import ArgumentParser
+import Backup
+import CLIArguments
+import CLIOutput
+import Foundation
+import Ledger
+import LedgerAPI
+import LedgerClient
+import LedgerDatabase
+import Node
+import ProcessSupport
+import SystemPackage
+import Threads
+
+/// Takes a backup out of a node.
+struct BackupCreate: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "create",
+        abstract: "Write a backup into a file, or as a new generation into a directory.",
+        discussion: """
+            Any node can be asked, also a learner; it copies its database while it goes on working, and needs room \
+            for that copy on its disk. Everything that was acknowledged before is in the backup. The file appears, \
+            or replaces an old one, once it is whole.
+
+            In a directory the backup is verified and then gets a name of its own. The volumes of old journal rows \
+            that the directory lacks are copied into its folder 'volumes', and backup.prom reports the result to \
+            Prometheus. A single file contains no volumes.
+
+            Example: estoque backup create ledger.backup --node 10.0.0.2:7002
+            """
+    )
+
+    @Argument(help: "The file, or a directory; - is standard output.", completion: .file())
+    var file: String
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Generations that stay in a directory; older ones go, with their archived entries (default: all).",
+            valueName: "number"
+        )
+    )
+    var keep: Int?
+
+    @OptionGroup var source: LoneNodeOptions
+    @OptionGroup var connection: ConnectionOptions
+
+    func validate() throws {
+        guard let keep else { return }
+        guard keep > 0 else { throw ValidationError("--keep must be 1 at least") }
+        guard BackupFolder(file) != nil else {
+            throw ValidationError("--keep is for a directory, and there is none at \(file)")
+        }
+    }
+
+    /// What a backup came to, beside its label.
+    private struct Outcome {
+        let path: String
+        let label: BackupLabel
+        let volumes: JSONValue
+        let notes: [String]
+    }
+
+    func run() async throws {
+        let outcome: Outcome
+        do {
+            if let folder = BackupFolder(file) {
+                outcome = try await addGeneration(to: folder)
+            } else {
+                outcome = try await writeSingleFile()
+            }
+        } catch let error as FileError {
+            throw CommandFailure("\(error)")
+        }
+        source.warn()
+        let place = outcome.path == file ? "the backup" : outcome.path
+        let notes =
+            ["Everything up to position \(outcome.label.position) is in \(place)."] + outcome.notes
+        guard file != "-" else { return Terminal.err(notes.joined(separator: "\n")) }
+        let json = outcome.label.json + ["file": .string(outcome.path)] + outcome.volumes
+        Report(json: json, tables: [], notes: notes).print(as: connection.output)
+    }
+
+    private func writeSingleFile() async throws -> Outcome {
+        let (label, volumes) = try await write(to: file)
+        let warning = """
+            Warning: a single file contains no volumes, and this ledger has \(volumes), with its old history. Back up \
+            into a directory to include them.
+            """
+        return Outcome(
+            path: file,
+            label: label,
+            volumes: ["volumes": .number(0), "volumesMissing": .number(UInt64(volumes))],
+            notes: volumes > 0 ? [warning] : []
+        )
+    }
+
+    /// Nothing is deleted for a backup that isn't proven.
+    private func addGeneration(to folder: BackupFolder) async throws -> Outcome {
+        let draft = folder.path(of: "unproven-\(UUID().uuidString).backup")
+        let (label, _) = try await write(to: draft)
+        let (report, sealed) = try BackupFile(draft).check()
+        guard report.violationCount == 0, report.digest.description == label.digest else {
+            throw CommandFailure(
+                "the books of \(label.node) are wrong; ask another node, and see: estoque backup verify \(draft)"
+            )
+        }
+        var shelf = VolumeArchive(beside: draft)
+        shelf.owner = "backup of \(label.node)"
+        let volumes = BackupVolumes(sealed, of: label, on: shelf)
+        try await copyNewVolumes(volumes)
+        let names = try shelf.names()
+        let inventory = volumes.inventory { names.contains($0.name) }
+        let path = try folder.adopt(draft, label, volumesMissing: inventory.missing.count)
+        var notes = inventory.notes(
+            in: shelf.directory,
+            remedy: "Name every node with --node, or copy the files there."
+        )
+        if let keep, case let foreign = try folder.prune(after: label, at: path, keeping: keep),
+            foreign > 0
+        {
+            notes.append(
+                "Backups in \(file) that are no earlier states of this cluster's ledger, and that --keep leaves alone: \(foreign)."
+            )
+        }
+        return Outcome(path: path, label: label, volumes: inventory.json, notes: notes)
+    }
+
+    /// Copies the volumes that the backup directory lacks, each from the first node that has it.
+    private func copyNewVolumes(_ volumes: BackupVolumes) async throws {
+        let names = try volumes.shelf.names()
+        let wanted = volumes.sealed.filter { !names.contains($0.name) && !volumes.wasDropped($0) }
+        guard !wanted.isEmpty else { return }
+        if let data = source.data {
+            let shelf = StoppedNode(data: data).shelf
+            for volume in wanted { _ = try await volumes.shelf.copy(volume, from: shelf) }
+            return
+        }
+        try await connection.withClient { client in
+            var lacking = wanted
+            for node in try connection.nodes() {
+                do {
+                    for volume in lacking {
+                        let isCopied = try await volumes.shelf.add(volume) {
+                            try await client.read(volume, at: $0, from: node)
+                        }
+                        if isCopied { lacking.removeAll { $0 == volume } }
+                    }
+                } catch let error as EstoqueError {
+                    Terminal.err("\(node) supplies no volumes: \(error)")
+                }
+            }
+        }
+    }
+
+    /// Writes the backup's file, and returns its label and the number of volumes that belong to it.
+    private func write(to path: String) async throws -> (BackupLabel, volumes: Int) {
+        let output = try FreshFile(path, isPrivate: true)
+        let written =
+            if let data = source.data {
+                try StoppedNode(data: data).backUp(to: output.descriptor)
+            } else {
+                try await connection.withClient { try await fetch(from: $0, to: output) }
+            }
+        try output.finish()
+        return written
+    }
+
+    /// Copies of two nodes differ in their pages, so one that breaks off can't be gone on with.
+    private func fetch(
+        from client: EstoqueClient,
+        to output: FreshFile
+    ) async throws -> (BackupLabel, volumes: Int) {
+        var request = ProtoBackupRequest()
+        request.withoutQuorum = source.withoutQuorum
+        var others = try connection.nodes().count - 1
+        while true {
+            // The stream itself has no deadline; this keeps to --timeout.
+            _ = try await source.position(at: client)
+            // The first release has no volumes, and a node whose volumes are out of reach still gives a backup.
+            let retention: ProtoGetRetentionResponse? =
+                try? await client.ask(ServicePath.getRetention, ProtoGetRetentionRequest())
+            let receiver = BackupReceiver(
+                output.descriptor,
+                isUnconfirmed: source.withoutQuorum,
+                droppedThrough: retention?.rowsDropped ?? 0
+            )
+            do {
+                try await client.stream(
+                    ServicePath.backup,
+                    request,
+                    isRepeatable: true,
+                    onMessage: receiver.take
+                )
+            } catch {
+                guard error.code == .unavailable, others > 0, receiver.hasBegun, output.beginAnew()
+                else { throw error }
+                others -= 1
+                Terminal.err("The backup broke off, and begins anew at another node.")
+                continue
+            }
+            let volumes = retention.map { Int($0.volumes) + Int($0.volumesMissing) } ?? 0
+            return (try receiver.finish(), volumes)
+        }
+    }
+}
+
+extension EstoqueClient {
+    /// Reads a chunk of a volume's file from one node; nil if that node lacks it.
+    fileprivate func read(
+        _ volume: Volume,
+        at offset: Int,
+        from node: NodeAddress
+    ) async throws(EstoqueError) -> [UInt8]? {
+        var request = ProtoReadVolumeRequest()
+        request.firstRow = volume.rows.lowerBound
+        request.lastRow = volume.rows.upperBound
+        request.checksum = volume.checksum
+        request.offset = UInt64(offset)
+        let response: ProtoReadVolumeResponse =
+            try await ask(ServicePath.readVolume, request, of: node)
+        return response.hasChunk ? Array(response.chunk) : nil
+    }
+}

@@ -1,0 +1,246 @@
+import ArgumentParser
+import Backup
+import CLIArguments
+import CLIOutput
+import Foundation
+import Ledger
+import LedgerDatabase
+import Node
+import ProcessSupport
+import Raft
+import Threads
+
+/// The verb `restore`.
+struct RestoreCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "restore",
+        abstract: "Make the first node of a new cluster out of a backup.",
+        discussion: """
+            The new cluster has everything up to the backup's position, requests' ids and open reservations among it, \
+            and nothing that was written later. It has a new id, which its nodes are started with; further nodes \
+            join it as always ('estoque node start --join', 'estoque cluster add').
+
+            Of a directory the newest backup is taken, and the entries that nodes have archived there since: all of \
+            them, or those before somebody's mistake. What that leaves out is listed in left-out.jsonl in --data, \
+            for 'estoque resend'. Volumes are copied from the folder 'volumes' beside the backup.
+
+            Example: estoque restore ledger.backup --data /var/lib/estoque --id n1 --peer-address 10.0.0.1:7001
+            """
+    )
+
+    @Argument(
+        help: "The backup, or a directory of backups; - is standard input.",
+        completion: .file()
+    )
+    var file: String
+
+    @Option(name: .long, help: "The node's data directory; it must be empty, or not be there.")
+    var data: String
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Archived entries, where they aren't beside the backup's generations.",
+            valueName: "directory"
+        )
+    )
+    var archive: String?
+
+    @Option(name: .long, help: ArgumentHelp("Nothing behind this position.", valueName: "position"))
+    var toPosition: UInt64?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp("Nothing from this time on.", valueName: "time"),
+        transform: GivenTime.parsed
+    )
+    var until: GivenTime?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Where the node will keep its volumes, if it is started with --volumes (default: in --data).",
+            valueName: "directory"
+        )
+    )
+    var volumes: String?
+
+    @OptionGroup var node: FoundingOptions
+
+    private var goal: ArchiveReplay.Goal {
+        if let toPosition { return .position(toPosition) }
+        return until.map { .before($0.time) } ?? .end
+    }
+
+    private var archived: BackupFolder? { BackupFolder(archive ?? file) }
+
+    func validate() throws {
+        guard toPosition == nil || until == nil else {
+            throw ValidationError("either --to-position or --until, not both")
+        }
+        if let volumes, BackupFolder(volumes) == nil {
+            throw ValidationError("--volumes \(volumes) is no directory")
+        }
+        guard archived == nil else { return }
+        if let archive { throw ValidationError("--archive \(archive) is no directory") }
+        guard case .end = goal else {
+            throw ValidationError(
+                "--to-position and --until need archived entries: a directory, or --archive"
+            )
+        }
+    }
+
+    func run() async throws {
+        PrivateFiles.restrictNewFiles()
+        let cluster = try node.cluster()
+        if let note = until?.note { Terminal.err(note) }
+        let path = try BackupFolder(file).map(generation) ?? file
+        let backup = try BackupFile(path)
+        if backup.label.isUnconfirmed { Terminal.err(BackupLabel.unconfirmedNote) }
+        let target = try RestoreTarget(data)
+        do {
+            let report = try await restore(backup, at: path, into: target.directory, as: cluster)
+            try target.finish()
+            report.print(as: node.output)
+        } catch {
+            target.abandon()
+            throw error as? CommandFailure ?? CommandFailure("\(data) can't be made: \(error)")
+        }
+    }
+
+    private func restore(
+        _ backup: BackupFile,
+        at path: String,
+        into directory: DataDirectory,
+        as cluster: NewCluster
+    ) async throws -> Report {
+        let label = backup.label
+        try backup.unpack(to: directory.database)
+        let database = DatabaseFile(path: directory.database, cluster: label.cluster)
+        let replay = try replay(after: label, into: database)
+        let list = "\(data)/left-out.jsonl"
+        let leftOut =
+            try replay.map { try LeftOutRequest.write($0, after: database, to: list) } ?? 0
+        let kept = replay?.reached.rawValue ?? label.position
+        let position = try cluster.found(in: directory)
+
+        let reader = try DatabaseFile(path: directory.database, cluster: cluster.id.description)
+            .openWholeReader()
+        let time = try reader.header().ledger.logTime.text
+        let source = BackupVolumes(
+            try reader.sealedVolumes(),
+            of: label,
+            on: VolumeArchive(beside: path)
+        )
+        let shelf =
+            volumes.map(VolumeArchive.init(directory:)) ?? VolumeArchive(beside: directory.database)
+        let inventory = try await restore(source, of: label, to: shelf)
+
+        var notes = [
+            """
+            Everything up to position \(kept) is in \(data). Its last write was at \(time); what was written later is \
+            lost, except what store agents send again. New positions begin after \(position).
+            """
+        ]
+        if leftOut > 0 {
+            notes.append(
+                "Requests left out: \(leftOut), listed in \(list). See: estoque resend --help"
+            )
+        }
+        if let foreign = replay?.foreignCount, foreign > 0 {
+            notes.append(
+                "Archive files of other clusters or ledgers, which were ignored: \(foreign)."
+            )
+        }
+        notes += inventory.notes(
+            in: shelf.directory,
+            remedy:
+                "Copy the files there from a node or a backup directory; the node may be running."
+        )
+        var settings = StartSettings(
+            hasRoles: try label.hadRoles || reader.hasGrants(),
+            hasTLS: label.hadTLS,
+            volumes: volumes
+        )
+        // An archive elsewhere may be a temporary download, where new entries would not be safe.
+        if archive == nil, replay?.ownCount ?? 0 > 0 { settings.archive = file }
+        let json: JSONValue = [
+            "restoredPosition": .number(kept), "restoredTime": .string(time),
+            "leftOut": .number(UInt64(leftOut)),
+        ]
+        return settings.report(
+            starting: cluster,
+            in: data,
+            json: json + inventory.json,
+            notes: notes
+        )
+    }
+
+    /// Copies the volumes that the node's directory lacks, and records those that the old node had dropped.
+    private func restore(
+        _ source: BackupVolumes,
+        of label: BackupLabel,
+        to shelf: VolumeArchive
+    ) async throws -> BackupVolumes.Inventory {
+        shelf.assign(to: label.ledger)
+        var names = try shelf.names()
+        for volume in source.sealed where !names.contains(volume.name) {
+            if try await shelf.copy(volume, from: source.shelf) { names.insert(volume.name) }
+        }
+        let inventory = source.inventory { names.contains($0.name) }
+        try shelf.drop(through: inventory.droppedThrough)
+        return inventory
+    }
+
+    /// The path of the newest one that has nothing beyond the goal.
+    private func generation(in folder: BackupFolder) throws -> String {
+        let all = try folder.generations()
+        let origins = Set(all.compactMap(\.origin) + (try archived?.pieces() ?? []).map(\.origin))
+        guard origins.count <= 1 else {
+            let choices = origins.map { origin in
+                "\(origin), with \(all.last { $0.origin == origin }?.name ?? "no backup")"
+            }
+            throw CommandFailure(
+                """
+                \(file) has files of several clusters or ledgers: \(choices.sorted().joined(separator: "; ")). Name \
+                the backup that is meant, and the directory with --archive
+                """
+            )
+        }
+        let fitting = all.filter { generation in
+            switch goal {
+            case .end: true
+            case .position(let last): generation.position <= last
+            case .before(let time): generation.isWhole(before: time)
+            }
+        }
+        guard let newest = fitting.max(by: { $0.position < $1.position }) else {
+            throw CommandFailure(
+                all.isEmpty
+                    ? "\(file) has no generations of backups; name a backup, and the directory with --archive"
+                    : "the oldest backup in \(file) is later than that: \(all[0].name)"
+            )
+        }
+        return folder.path(of: newest.name)
+    }
+
+    /// Applies the archived entries up to the goal; nil if there is no archive.
+    private func replay(
+        after label: BackupLabel,
+        into database: DatabaseFile
+    ) throws -> ArchiveReplay? {
+        guard let archived else { return nil }
+        let isTooLate =
+            switch goal {
+            case .end: false
+            case .position(let last): label.position > last
+            case .before(let time): try database.verifyImmutable().ledger.logTime >= time
+            }
+        guard !isTooLate else {
+            throw CommandFailure("the backup is later than that already; take an older one")
+        }
+        var replay = try ArchiveReplay(archived, after: label)
+        try replay.apply(to: database, until: goal)
+        return replay
+    }
+}

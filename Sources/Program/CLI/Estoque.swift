@@ -1,0 +1,109 @@
+package import ArgumentParser
+import CProgram
+import Foundation
+import LedgerDatabase
+import ProcessSupport
+
+/// The command line of Estoque: a subcommand for each noun.
+package struct Estoque: AsyncParsableCommand {
+
+    package static let configuration = CommandConfiguration(
+        commandName: "estoque",
+        abstract: "A strongly consistent stock ledger for retail networks.",
+        discussion: """
+            Three to five nodes replicate every reservation and sale by Raft. Start with \
+            'estoque demo' to see it work, or with 'estoque node start --help' to run a node.
+
+            demo, bench, simulate and replay are the laboratory's: they run estoque-lab, a program beside this one.
+
+            Exit codes: 0 done, 1 refused or failed, 2 wrong use, 69 unavailable, 70 a node has halted \
+            and is not to be started again before somebody has looked. With --output json a command that \
+            fails prints an object with the outcome, the reason and the message, too. Wrong use includes bad \
+            settings, and prints no object.
+
+            Completions: estoque --generate-completion-script bash (or zsh, fish).
+            """,
+        version:
+            "estoque \(ProgramVersion.text), with SQLite \(Connection.libraryVersion)",
+        subcommands: [
+            NodeCommand.self, ClusterCommand.self, ItemCommand.self, LocationCommand.self,
+            OfferCommand.self, TransferCommand.self, SaleCommand.self, HistoryCommand.self,
+            SearchCommand.self, WatchCommand.self,
+            StockCommand.self, ReservationCommand.self, StoreCommand.self, ConflictCommand.self,
+            ImportCommand.self, ExportCommand.self, BackupCommand.self, RestoreCommand.self,
+            ResendCommand.self,
+            CertificateCommand.self, AccessCommand.self, RetentionCommand.self,
+        ]
+    )
+
+    package init() {}
+}
+
+extension Estoque {
+    private static var startArguments: [String] {
+        guard var next = estoque_arguments() else { return [] }
+        var arguments: [String] = []
+        while let argument = next.pointee {
+            arguments.append(String(cString: argument))
+            next += 1
+        }
+        return arguments
+    }
+
+    /// Runs the command; exit codes are those of the help text, whatever went wrong.
+    package static func start(_ root: any AsyncParsableCommand.Type = Estoque.self) async {
+        if root == Estoque.self { estoque_exit_at_once_on_crash() }
+        SharedThreads.limit()
+        let arguments = Array(startArguments.dropFirst())
+        do {
+            if root == Estoque.self {
+                try Sibling.handOverToLaboratory(arguments)
+                // A reader that leaves early must not kill a command halfway through its work.
+                signal(SIGPIPE, SIG_IGN)
+            }
+            var command = try root.parseAsRoot(arguments)
+            if var command = command as? any AsyncParsableCommand {
+                try await command.run()
+            } else {
+                try command.run()
+            }
+        } catch let failure as CommandFailure {
+            exit(with: failure, arguments: arguments)
+        } catch {
+            switch exitCode(for: error) {
+            case .success:
+                Terminal.out(root.fullMessage(for: error))
+            case .validationFailure:
+                Terminal.err(root.fullMessage(for: error))
+                Foundation.exit(2)
+            default:
+                if error is ExitCode { root.exit(withError: error) }
+                exit(with: CommandFailure(root.message(for: error)), arguments: arguments)
+            }
+        }
+        exitIfOutputFailed()
+    }
+
+    /// Ends the program with exit code 1 if a part of its result could not be written.
+    static func exitIfOutputFailed() {
+        guard case .failed(let code) = Terminal.outputState else { return }
+        Terminal.err(
+            "estoque: standard output can't be written: \(String(cString: strerror(code))). "
+                + "Any change that the command made remains in effect."
+        )
+        Foundation.exit(ExitStatus.failed.rawValue)
+    }
+
+    private static func exit(with failure: CommandFailure, arguments: [String]) -> Never {
+        let owesJSON = Terminal.outputState == .unused && expectsJSONReport(arguments)
+        if failure.isForPrograms || owesJSON { Terminal.out(failure.json.rendered) }
+        Terminal.err("estoque: \(failure.description)")
+        Foundation.exit(failure.status.rawValue)
+    }
+
+    /// Whether the arguments select JSON, and standard output is not the target of a backup or export.
+    private static func expectsJSONReport(_ arguments: [String]) -> Bool {
+        guard !arguments.contains("-"), !arguments.contains("/dev/stdout") else { return false }
+        return arguments.contains("--output=json") || arguments.contains(["--output", "json"])
+    }
+}

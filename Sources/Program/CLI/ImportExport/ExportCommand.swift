@@ -1,0 +1,318 @@
+import ArgumentParser
+import Backup
+import CLIArguments
+import CLIOutput
+import ImportExport
+import Ledger
+import LedgerClient
+import ProcessSupport
+import Server
+import Tabular
+
+/// The verb `export`.
+struct ExportCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "export",
+        abstract: "Write items, stock, reservations or the journal as CSV or as a workbook.",
+        discussion: """
+            Pages are read and written as they come, however much there is. The first page includes \
+            everything that was acknowledged before; what changes while pages are read is in the \
+            later ones. What is exported of items, locations and offers can be imported again; an \
+            export of stock has a column 'counted' to be filled in and imported.
+            """,
+        subcommands: [
+            ExportItems.self, ExportLocations.self, ExportOffers.self, ExportStock.self,
+            ExportReservations.self, ExportJournal.self,
+        ]
+    )
+}
+
+/// What every export has.
+struct ExportOptions: ParsableArguments {
+    @Argument(
+        help: "The CSV file, or a workbook if its name ends with .xlsx; - is standard output.",
+        completion: .file(extensions: ["csv", "xlsx"])
+    )
+    var file: String
+
+    @OptionGroup var source: LoneNodeOptions
+    @OptionGroup var connection: ConnectionOptions
+
+    /// Pages that the nodes give at once.
+    static let pageSize = 1_000
+
+    /// Nothing else is printed among records.
+    private var output: OutputFormat {
+        ["-", "/dev/stdout"].contains(file) ? .table : connection.output
+    }
+
+    func withClient(_ body: (EstoqueClient) async throws -> Void) async throws {
+        try await output.reportingFailures {
+            guard let data = source.data else { return try await connection.streaming(body) }
+            try await StoppedNode(data: data).withClient(body)
+        }
+    }
+
+    /// Reads page after page of what there is now, and maybe some that comes meanwhile.
+    func read<Row>(
+        _ client: EstoqueClient,
+        _ next: (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
+        onPage: ([Row]) throws -> Void
+    ) async throws {
+        var request = PageRequest(
+            size: Self.pageSize,
+            minPosition: try await source.position(at: client),
+            timeout: connection.chosenTimeout ?? .seconds(30)
+        )
+        repeat {
+            let page = try await next(client, request).value
+            try onPage(page.rows)
+            request.token = page.nextPageToken
+        } while request.token != nil
+    }
+
+    /// Reads page after page and writes the records that each row has.
+    func run<Row>(
+        _ header: [String],
+        _ next: @escaping (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
+        records: (Row) -> [[String]]
+    ) async throws {
+        try await write(header) { client, write in
+            try await read(client, next) { page in
+                for row in page { try write(records(row)) }
+            }
+        }
+    }
+
+    /// Writes the records of each row that `body` hands over.
+    func write(
+        _ header: [String],
+        _ body: (EstoqueClient, (_ records: [[String]]) throws -> Void) async throws -> Void
+    ) async throws {
+        try await ImportJob.reportingFailures(as: output) {
+            var writer = try RecordFile(file, numberColumns: ExportRows.numbers)
+            var progress = ProgressLine(total: nil, isShown: Terminal.errIsTerminal)
+            var rows = 0
+            try writer.write(header)
+            try await withClient { client in
+                try await body(client) { records in
+                    for record in records { try writer.write(record) }
+                    rows += 1
+                    progress.show(bytes: 0, lines: rows)
+                }
+            }
+            try writer.close()
+            progress.clear()
+            source.warn()
+            let elapsed = progress.elapsed.milliseconds
+            Terminal.err("\(rows) row\(rows == 1 ? "" : "s") in \(elapsed) ms")
+            guard output == .json else { return }
+            let report: JSONValue = ["rows": .integer(Int64(rows)), "elapsedMs": .integer(elapsed)]
+            Terminal.out(report.rendered)
+        }
+    }
+}
+
+/// The properties that get a column each.
+struct AttributeColumns: ParsableArguments {
+    @Option(
+        name: .customLong("attribute"),
+        help: ArgumentHelp(
+            "A property that gets a column, and no other does; may come several times.",
+            discussion: "Default: all that there are.",
+            valueName: "name"
+        )
+    )
+    var names: [String] = []
+
+    static func header(_ names: [String]) -> [String] { names.map { "attribute:\($0)" } }
+
+    /// Reads all rows; gives the names that were asked for, or else all that they have.
+    func names<Row>(
+        _ options: ExportOptions,
+        _ next: @escaping (EstoqueClient, PageRequest) async throws -> ReadResult<Page<Row>>,
+        attributes: (Row) -> [Attribute]
+    ) async throws -> [String] {
+        var found: Set<String> = []
+        try await options.withClient { client in
+            try await options.read(client, next) { rows in
+                for row in rows {
+                    for attribute in attributes(row) { found.insert(attribute.name) }
+                }
+            }
+        }
+        return names.isEmpty ? found.sorted() : names
+    }
+}
+
+/// Exports the catalogue.
+struct ExportItems: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "items",
+        abstract: "All items, archived ones too.",
+        discussion: "Example: estoque export items catalogue.csv"
+    )
+
+    @OptionGroup var attributes: AttributeColumns
+    @OptionGroup var options: ExportOptions
+
+    func run() async throws {
+        var used = Set<String>()
+        let names = try await attributes.names(options, Self.page) { item in
+            used.formUnion(item.presentFields.map(\.name))
+            return item.attributes
+        }
+        let later = Item.fields.filter { $0.isLater && used.contains($0.name) }
+        try await options.run(
+            ExportRows.items + AttributeColumns.header(names) + later.flatMap(\.columns),
+            Self.page
+        ) {
+            [ExportRows.fields($0, attributes: names, later: later)]
+        }
+    }
+
+    /// All items, archived ones too.
+    static func page(
+        _ client: EstoqueClient,
+        _ page: PageRequest
+    ) async throws -> ReadResult<Page<Item>> {
+        try await client.searchItems(
+            includeArchived: true,
+            pageSize: page.size,
+            pageToken: page.token,
+            minPosition: page.minPosition,
+            timeout: page.timeout
+        )
+    }
+}
+
+/// Exports stores and warehouses.
+struct ExportLocations: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "locations",
+        abstract: "All locations.",
+        discussion: "Example: estoque export locations stores.csv"
+    )
+
+    @OptionGroup var options: ExportOptions
+
+    func run() async throws {
+        var used = Set<String>()
+        try await options.withClient { client in
+            try await options.read(client, Self.page) {
+                used.formUnion($0.flatMap(\.presentFields).map(\.name))
+            }
+        }
+        let later = Location.fields.filter { $0.isLater && used.contains($0.name) }
+        try await options.run(ExportRows.locations + later.flatMap(\.columns), Self.page) {
+            [ExportRows.fields($0) + later.flatMap($0.cells)]
+        }
+    }
+
+    private static func page(
+        _ client: EstoqueClient,
+        _ page: PageRequest
+    ) async throws -> ReadResult<Page<Location>> {
+        try await client.locations(page)
+    }
+}
+
+/// Exports offers.
+struct ExportOffers: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "offers",
+        abstract: "All offers.",
+        discussion: "Example: estoque export offers offers.csv"
+    )
+
+    @OptionGroup var attributes: AttributeColumns
+    @OptionGroup var options: ExportOptions
+
+    func run() async throws {
+        var names = attributes.names
+        if names.isEmpty {
+            names = try await attributes.names(options, Self.page) { $0.attributes }
+        }
+        try await options.run(
+            ExportRows.offers + AttributeColumns.header(names),
+            Self.page
+        ) {
+            [ExportRows.fields($0, attributes: names)]
+        }
+    }
+
+    private static func page(
+        _ client: EstoqueClient,
+        _ page: PageRequest
+    ) async throws -> ReadResult<Page<Offer>> {
+        try await client.offers(page)
+    }
+}
+
+/// Exports reservations.
+struct ExportReservations: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "reservations",
+        abstract: "All reservations, a record for each line.",
+        discussion: "Example: estoque export reservations reservations.csv"
+    )
+
+    @OptionGroup var options: ExportOptions
+
+    func run() async throws {
+        try await options.run(ExportRows.reservations) { client, page in
+            try await client.reservations(page)
+        } records: {
+            ExportRows.fields($0)
+        }
+    }
+}
+
+/// Exports the journal.
+struct ExportJournal: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "journal",
+        abstract: "The journal, oldest first, a record for each movement.",
+        discussion: """
+            It ends with what the ledger had when the export began.
+
+            Example: estoque export journal journal.csv --from 2026-11-01 --until 2026-12-01
+            """
+    )
+
+    @Option(name: .long, help: "Nothing from before this time.", transform: GivenTime.parsed)
+    var from: GivenTime?
+
+    @Option(name: .long, help: "Nothing from this time on.", transform: GivenTime.parsed)
+    var until: GivenTime?
+
+    @OptionGroup var options: ExportOptions
+
+    func run() async throws {
+        for note in [from, until].compactMap({ $0?.note }) { Terminal.err(note) }
+        var end: Position?
+        try await options.run(ExportRows.journal) { client, page in
+            var found = try await client.history(
+                HistoryQuestion(
+                    .all,
+                    oldestFirst: true,
+                    from: from?.time,
+                    until: until?.time,
+                    pageSize: page.size,
+                    pageToken: page.token,
+                    minPosition: page.minPosition
+                ),
+                timeout: page.timeout
+            )
+            // A busy chain may write faster than this reads.
+            let last = end ?? found.position
+            end = last
+            if let later = found.value.rows.firstIndex(where: { $0.position > last }) {
+                found.value = Page(rows: Array(found.value.rows[..<later]), nextPageToken: nil)
+            }
+            return found
+        } records: {
+            ExportRows.fields($0)
+        }
+    }
+}

@@ -1,0 +1,80 @@
+import ArgumentParser
+import CLIArguments
+import Foundation
+import ImportExport
+import Ledger
+import LedgerClient
+
+/// Exports levels.
+struct ExportStock: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "stock",
+        abstract: "All levels, as a list to count by: fill in 'counted' and import it.",
+        discussion: """
+            With --at the list is of one location, with titles, in the order of its shelves: those that \
+            the property 'shelf' names, of the offer there or else of the item.
+
+            Example: estoque export stock count-2026-11.csv --at store-7
+            """
+    )
+
+    @Option(
+        name: .customLong("at"),
+        help: ArgumentHelp("Only at this location, as its shelves are.", valueName: "location"),
+        transform: { try Arguments.identifier($0) as LocationID }
+    )
+    var location: LocationID?
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp("The property that says where things stand.", valueName: "name")
+    )
+    var shelf = "shelf"
+
+    @OptionGroup var options: ExportOptions
+
+    func run() async throws {
+        guard let location else {
+            return try await options.run(ExportRows.stock) { client, page in
+                try await client.levels(page)
+            } records: {
+                [ExportRows.fields($0)]
+            }
+        }
+        try await options.write(ExportRows.shelves) { client, write in
+            for place in try await shelves(of: location, at: client) {
+                try write([ExportRows.fields(place)])
+            }
+        }
+    }
+
+    /// What a location has, in the order of its shelves, and of titles on each.
+    private func shelves(
+        of location: LocationID,
+        at client: EstoqueClient
+    ) async throws -> [ShelfPlace] {
+        // Who names a location that isn't there is told so, and doesn't get an empty list.
+        _ = try await client.location(location)
+        var places: [SKU: ShelfPlace] = [:]
+        try await options.read(client) {
+            try await $0.levels(at: location, $1)
+        } onPage: { page in
+            for view in page { places[view.sku] = ShelfPlace(view) }
+        }
+        try await options.read(client, ExportItems.page) { page in
+            for item in page where places[item.sku] != nil {
+                places[item.sku]?.title = item.title
+                places[item.sku]?.shelf = item.attributes.value(of: shelf)
+            }
+        }
+        try await options.read(client) {
+            try await $0.offers(at: location, $1)
+        } onPage: { page in
+            for offer in page {
+                let named = offer.attributes.value(of: shelf)
+                if !named.isEmpty { places[offer.sku]?.shelf = named }
+            }
+        }
+        return places.values.sorted()
+    }
+}

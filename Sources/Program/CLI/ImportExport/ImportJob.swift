@@ -1,0 +1,228 @@
+import CLIArguments
+import CLIOutput
+import ImportExport
+import Ledger
+import LedgerClient
+import NIOPosix
+import ProcessSupport
+import Tabular
+
+/// One import from beginning to end: sends or tries the lines, names those that fail, shows how far
+/// it is, and balances the books.
+struct ImportJob {
+    private let options: ImportOptions
+    private let kind: String
+    private var progress: ProgressLine
+    private let rejects: RejectSink
+    private var lines = ImportTally()
+    private var catalogue: ImportTally?
+    private var effects: DryRunEffects?
+    /// How the file was read, where that isn't as exports are written.
+    private var understood: String?
+    /// What came in before without a document.
+    private var cameBefore: String?
+    /// Where refused rows go as they are.
+    private var mending: CSVWriter?
+    private var columnCount = 0
+
+    init(_ options: ImportOptions, kind: String, fileBytes: Int?) throws(FileError) {
+        self.options = options
+        self.kind = kind
+        progress = ProgressLine(
+            total: fileBytes,
+            isShown: Terminal.errIsTerminal,
+            file: options.progress
+        )
+        rejects = try RejectSink(path: options.rejects)
+    }
+
+    /// Imports a file of one kind.
+    static func run<Rows: RowMapping>(_ rows: Rows.Type, _ options: ImportOptions) async throws {
+        try await reportingFailures(as: options.connection.output) {
+            let (path, sheet) = (options.file, options.sheet)
+            let file = try await onThread { try TableFile(path, sheet: sheet) }
+            let wishes = try options.wishes()
+            let survey = try await onThread { try FileSurvey<Rows>(of: file.input, wishes) }
+            var job = try ImportJob(options, kind: rows.kind, fileBytes: file.bytes)
+            job.understood = survey.understood
+            try await job.run(catalogue: nil, file, survey)
+        }
+    }
+
+    /// Does what may wait for a disk or a pipe where waiting holds up nobody.
+    static func onThread<Value: Sendable>(
+        _ body: @escaping @Sendable () throws -> Value
+    ) async throws -> Value {
+        try await NIOThreadPool.singleton.runIfActive(body)
+    }
+
+    /// Runs the catalogue, if there is one, and then the file's lines.
+    mutating func run<Rows: RowMapping>(
+        catalogue commands: ListEntries?,
+        _ file: TableFile,
+        _ survey: FileSurvey<Rows>
+    ) async throws {
+        let read = try await options.connection.withClient(
+            actor: options.actor ?? CommandLineActor.current(),
+            timeout: options.limits.patience,
+            attemptTimeout: .seconds(5)
+        ) { client in
+            // A cluster that isn't there at all is given no more time than by other commands.
+            let position = try await client.position(within: options.connection.timeout)
+            let places = PlaceNames(try await client.locations(from: position))
+            let entries = try FileEntries(
+                file.input,
+                survey,
+                places: places,
+                importID: options.chosenImportID,
+                limits: options.limits,
+                keepsFields: options.mend != nil
+            )
+            if let path = options.mend {
+                mending = try CSVWriter(path)
+                columnCount = survey.columnTexts.count
+                try mending?.write(survey.columnTexts + ["why"])
+            }
+            if options.dryRun {
+                try await tryOut(catalogue: commands, entries, at: client)
+            } else {
+                try await send(catalogue: commands, entries, to: client)
+            }
+            return entries.recordsRead
+        }
+        progress.clear()
+        try rejects.close()
+        try mending?.close()
+        try finish(read: read, catalogueRead: commands?.count)
+    }
+
+    private mutating func send(
+        catalogue commands: ListEntries?,
+        _ entries: some EntrySource,
+        to client: EstoqueClient
+    ) async throws {
+        let run = ImportRun(
+            sender: client,
+            actor: client.actor,
+            delivery: options.delivery,
+            limits: options.limits
+        )
+        if let commands {
+            var tally = ImportTally()
+            try await run.run(commands) { batch, outcomes in
+                for outcome in outcomes { tally.count(outcome) }
+                try rejects.name(batch, outcomes, before: progress.clear)
+            }
+            catalogue = tally
+            guard tally.unanswered == 0 else { return }
+        }
+        var notice: String?
+        try await run.run(
+            entries,
+            onNotice: { notice = $0 },
+            onBatch: { batch, outcomes in try take(batch, outcomes) }
+        )
+        cameBefore = notice
+    }
+
+    private mutating func tryOut(
+        catalogue commands: ListEntries?,
+        _ entries: some EntrySource,
+        at client: EstoqueClient
+    ) async throws {
+        var dryRun = try await DryRun(client, options.delivery, limits: options.limits)
+        if let commands {
+            var tally = ImportTally()
+            try await dryRun.run(commands) { _, outcomes in
+                for outcome in outcomes { tally.count(outcome) }
+            }
+            catalogue = tally
+        }
+        var notice: String?
+        try await dryRun.run(
+            entries,
+            onNotice: { notice = $0 },
+            onBatch: { batch, outcomes in try take(batch, outcomes) }
+        )
+        cameBefore = notice
+        effects = dryRun.effects
+    }
+
+    private mutating func take(_ batch: ImportBatch, _ outcomes: [EntryOutcome]) throws {
+        // By their places: copies of all entries would cost more than what is done with them.
+        for (index, outcome) in outcomes.enumerated() {
+            lines.count(outcome, rows: batch.entries[index].rows)
+            guard case .refused(let rejection) = outcome else { continue }
+            for fields in batch.entries[index].fields {
+                let room = max(0, columnCount - fields.count)
+                try mending?.write(
+                    fields.map(FormulaGuard.sameCell) + Array(repeating: "", count: room)
+                        + ["\(rejection.reason): \(rejection.message)"]
+                )
+            }
+        }
+        try rejects.name(batch, outcomes, before: progress.clear)
+        progress.show(bytes: batch.bytesConsumed, lines: lines.total)
+    }
+
+    // MARK: - The end
+
+    private func finish(read: Int, catalogueRead: Int?) throws {
+        let seconds = max(Double(progress.elapsed.milliseconds) / 1_000, 0.001)
+        let rate = Int(Double(lines.total) / seconds)
+        var json: JSONValue = [
+            "kind": .string(kind),
+            "importID": .string(options.importID),
+            "dryRun": .bool(options.dryRun),
+            "understood": .text(understood),
+            "cameBefore": .text(cameBefore),
+        ]
+        if let catalogue, let catalogueRead {
+            json = json + ["catalogue": catalogue.json(read: catalogueRead)]
+        }
+        json =
+            json
+            + [
+                "lines": lines.json(read: read),
+                "milliseconds": .integer(progress.elapsed.milliseconds),
+                "linesPerSecond": .integer(Int64(rate)),
+            ]
+        if let effects { json = json + ["effects": effects.json] }
+        let summary = ImportSummary(
+            lines: lines,
+            read: read,
+            catalogue: catalogue,
+            catalogueRead: catalogueRead,
+            isDryRun: options.dryRun
+        )
+        Report(
+            json: json,
+            tables: (effects?.tables ?? []) + summary.tables,
+            notes: [understood, cameBefore ?? lines.alreadyThereNote].compactMap(\.self)
+                + (effects?.notes ?? [])
+                + [
+                    "\(lines.total) line\(lines.total == 1 ? "" : "s") in "
+                        + "\(progress.elapsed.milliseconds) ms, \(rate)/s."
+                ]
+        ).print(as: options.connection.output)
+        let failure = summary.failure(
+            acceptRefused: options.acceptRefused,
+            rejects: options.rejects
+        )
+        if let failure { throw failure }
+    }
+
+    /// Gives the failures of files the command line's form.
+    static func reportingFailures(
+        as format: OutputFormat? = nil,
+        _ body: () async throws -> Void
+    ) async throws {
+        do {
+            try await body()
+        } catch let error where error is ByteSourceError || error is FileError {
+            var failure = CommandFailure("\(error)")
+            failure.isForPrograms = format == .json
+            throw failure
+        }
+    }
+}

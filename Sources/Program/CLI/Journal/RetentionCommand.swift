@@ -1,0 +1,98 @@
+import ArgumentParser
+import CLIArguments
+import CLIOutput
+import Ledger
+import LedgerClient
+import ProcessSupport
+
+/// The noun `retention`.
+struct RetentionCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "retention",
+        abstract: "How long what is over stays in the database, before it moves into volumes.",
+        discussion: """
+            Older rows of the journal, with their sales, closed reservations and closed transfers, move into sealed \
+            files that history, exports and returns still read. Where those are and how long they stay is each \
+            node's setting: estoque node start --volumes, --volumes-days.
+            """,
+        subcommands: [RetentionKeep.self, RetentionShow.self]
+    )
+}
+
+/// Chooses the days.
+struct RetentionKeep: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "keep",
+        abstract:
+            "Keep so many days in the database of every node, from the next midnight (UTC) on.",
+        discussion: """
+            What has moved doesn't move back when more days are chosen. All members must run a program that knows \
+            volumes, and earlier ones can't be members afterwards.
+
+            Example: estoque retention keep 90
+            """
+    )
+
+    @Argument(
+        help: "\(Retention.days.lowerBound) to \(Retention.days.upperBound), or 'all'.",
+        transform: { text in
+            if text == "all" { return 0 }
+            guard let days = UInt32(text), Retention.days.contains(days) else {
+                throw ValidationError(
+                    "must be \(Retention.days.lowerBound) to \(Retention.days.upperBound) days, or 'all'"
+                )
+            }
+            return days
+        }
+    )
+    var days: UInt32
+
+    @OptionGroup var write: WriteOptions
+
+    func run() async throws { try await write.run(.setRetention(SetRetention(days: days))) }
+}
+
+/// Shows the choice, and one node's volumes.
+struct RetentionShow: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "show",
+        abstract: "Show the days that are kept, and where the node that is asked has its rows.",
+        discussion: "Example: estoque retention show --node 10.0.0.2:7002"
+    )
+
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        let read = try await connection.withClient { try await $0.retention() }
+        let (status, retention) = (read.value, read.value.retention)
+        let horizon = retention.horizon.microseconds == 0 ? nil : retention.horizon.text
+        let figures: [(head: String, key: String, number: UInt64)] = [
+            ("ROWS IN DATABASE", "rowsInDatabase", status.rowsInDatabase),
+            ("IN VOLUMES", "rowsInVolumes", status.rowsInVolumes),
+            ("DROPPED", "rowsDropped", status.rowsDropped),
+            ("VOLUMES", "volumes", UInt64(status.volumes)),
+            ("MISSING", "volumesMissing", UInt64(status.volumesMissing)),
+        ]
+        var table = Table(
+            columns: [("NODE", .left), ("DAYS", .right), ("RETIRED BEFORE", .left)]
+                + figures.map { ($0.head, .right) }
+        )
+        let days = retention.days == 0 ? "all" : "\(retention.days)"
+        table.add(
+            row: ([read.node, days, horizon ?? "-"] + figures.map { "\($0.number)" }).map {
+                Table.Cell($0)
+            }
+        )
+        let json: JSONValue = [
+            "node": .string(read.node),
+            "days": retention.days == 0 ? .null : .number(UInt64(retention.days)),
+            "horizon": .text(horizon),
+            "directory": .string(status.directory),
+        ]
+        Report(
+            json: json + .object(figures.map { .init(key: $0.key, value: .number($0.number)) }),
+            tables: [table],
+            notes: ["Volumes are in \(Printable.text(status.directory))."]
+        ).print(as: connection.output)
+    }
+}

@@ -1,0 +1,50 @@
+import ArgumentParser
+import CLIArguments
+import Ledger
+
+/// What `item upsert` and `item edit` say in the same way.
+struct ItemDetails: ParsableArguments {
+    @Option(
+        name: .long,
+        help: ArgumentHelp("A property; may come several times.", valueName: "name=value"),
+        transform: Arguments.attribute
+    )
+    var attribute: [Attribute] = []
+
+    @Option(
+        name: .long,
+        help: "May come several times; replaces all that it has. In an edit, '' leaves none."
+    )
+    var barcode: [String] = []
+
+    @Option(name: .long, help: "The address of its picture. In an edit, '' takes it away.")
+    var image: String?
+
+    @Option(
+        name: .customLong("case"),
+        help: ArgumentHelp(
+            "A barcode that means several units; otherwise as --barcode.",
+            valueName: "code=units"
+        )
+    )
+    var cases: [String] = []
+
+    /// Those that were said.
+    var fields: UpsertItem.Fields {
+        var fields: UpsertItem.Fields = []
+        if !attribute.isEmpty { fields.insert(.attributes) }
+        if !barcode.isEmpty { fields.insert(.barcodes) }
+        if image != nil { fields.insert(.image) }
+        if !cases.isEmpty { fields.insert(.cases) }
+        return fields
+    }
+
+    func command(completing edit: UpsertItem) -> Command {
+        var edit = edit
+        edit.attributes = attribute
+        edit.barcodes = barcode.filter { !$0.isEmpty }
+        edit.image = image ?? ""
+        edit.cases = cases.filter { !$0.isEmpty }
+        return edit.command
+    }
+}

@@ -1,0 +1,28 @@
+import ArgumentParser
+import CLIArguments
+import Ledger
+import ProcessSupport
+
+/// Which item, and where: `SKU@LOCATION`, or the two as arguments of their own.
+struct LevelTarget: ParsableArguments {
+    @Argument(help: ArgumentHelp("The item, and where.", valueName: "sku@location"))
+    var item: String
+
+    @Argument(
+        help: "Where, if the first argument is the item alone.",
+        transform: { try Arguments.identifier($0) as LocationID }
+    )
+    var location: LocationID?
+
+    func validate() throws { _ = try level() }
+
+    func level() throws -> (sku: SKU, location: LocationID) {
+        if let location { return (try Arguments.identifier(item), location) }
+        guard let level = try Arguments.level(item[...]) else {
+            throw ValidationError(
+                "'\(Printable.text(item))' must be SKU@LOCATION, such as TEA-250@store-7"
+            )
+        }
+        return level
+    }
+}

@@ -1,0 +1,82 @@
+import ArgumentParser
+import CLIArguments
+import CLIOutput
+import Ledger
+import LedgerClient
+import ProcessSupport
+
+/// What every change has: a cluster, who asks, and the identity of the request.
+struct WriteOptions: ParsableArguments {
+    @OptionGroup var connection: ConnectionOptions
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Who asks, for the journal.",
+            discussion: "Default: $USER, or cli.",
+            valueName: "name"
+        ),
+        transform: { try Arguments.identifier($0) as Ledger.Actor }
+    )
+    var actor: Ledger.Actor?
+
+    @Option(
+        name: .customLong("request-id"),
+        help: ArgumentHelp(
+            "Names this attempt, so that asking again changes nothing twice.",
+            discussion: "Default: a new UUID, which is part of the answer.",
+            valueName: "id"
+        ),
+        transform: { try Arguments.identifier($0) as RequestID }
+    )
+    var requestID: RequestID?
+
+    @Flag(
+        name: .long,
+        help: "Ask what the answer would be, and change nothing; refusals end with 1 as ever."
+    )
+    var validateOnly = false
+
+    /// Sends the command and prints its answer, and what the ledger doesn't know.
+    func run(
+        _ command: Command,
+        alsoTelling secret: (name: String, text: String)? = nil
+    ) async throws {
+        try await run(alsoTelling: secret) { _ in command }
+    }
+
+    /// Makes the request for a command, and checks its fields.
+    func request(_ command: (RequestID) -> Command) throws -> Request {
+        let id = requestID ?? .mint()
+        let request = Request(
+            id: id,
+            actor: actor ?? CommandLineActor.current(),
+            command: command(id)
+        )
+        let violations = request.validate()
+        guard violations.isEmpty else {
+            throw ValidationError(
+                violations.map { "\($0.field) \($0.description)" }.joined(separator: "; ")
+            )
+        }
+        return request
+    }
+
+    /// Sends the command that belongs to the request's identity, and prints its answer.
+    func run(
+        alsoTelling secret: (name: String, text: String)? = nil,
+        _ command: (RequestID) -> Command
+    ) async throws {
+        let request = try request(command)
+        let answer = try await connection.withClient(actor: request.actor) { client in
+            validateOnly ? try await client.validate(request) : try await client.send(request)
+        }
+        var report = Report(answer, to: request)
+        if let secret {
+            report.json =
+                report.json + .object([.init(key: secret.name, value: .string(secret.text))])
+            report.notes.append("\(secret.name): \(secret.text)")
+        }
+        report.print(as: connection.output)
+    }
+}

@@ -1,0 +1,174 @@
+import ArgumentParser
+import CLIArguments
+import CLIOutput
+import Ledger
+import LedgerAPI
+import LedgerClient
+import ProcessSupport
+
+/// The noun `access`.
+struct AccessCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "access",
+        abstract: "Who may do what, at nodes and agents that are started with --access roles.",
+        discussion: """
+            A caller is known by the common name of its certificate, or by a token. The first admin comes in with \
+            the token that such a node keeps in its data directory, as does one who has lost every other way:
+
+            estoque access list --token-file /var/lib/estoque/admin.token
+            """,
+        subcommands: [AccessGrantCommand.self, AccessRevoke.self, AccessList.self]
+    )
+}
+
+/// Gives somebody a role.
+struct AccessGrantCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "grant",
+        abstract: "Give a name a role, or another one than it had.",
+        discussion: """
+            admin     everything
+            operator  sees everything, changes nothing
+            store     sells, counts, receives and sends at its own locations (--location)
+            channel   reads what customers may see, and takes holds for carts
+            reader    reads what customers may see
+
+            The name 'anonymous' stands for all who show neither certificate nor token; it can be a channel or a \
+            reader. With --token a new token is printed, once; the one before it stays valid until the next.
+
+            Example: estoque access grant lisbon-till --role store --location lisbon --token
+            """
+    )
+
+    @Argument(
+        help: "The common name of a certificate, or any name for a token.",
+        transform: { try Arguments.identifier($0) as Ledger.Actor }
+    )
+    var name: Ledger.Actor
+
+    @Option(
+        name: .long,
+        help: ArgumentHelp("What they may do.", valueName: "role"),
+        transform: { text in
+            guard let role = AccessRole.allCases.first(where: { "\($0)" == text }) else {
+                let known = AccessRole.allCases.map { "\($0)" }.joined(separator: ", ")
+                throw ValidationError("'\(Printable.text(text))' is none of \(known)")
+            }
+            return role
+        }
+    )
+    var role: AccessRole
+
+    @Option(
+        name: .customLong("location"),
+        help: ArgumentHelp("Where a store may act; may come several times.", valueName: "id"),
+        transform: { try Arguments.identifier($0) as LocationID }
+    )
+    var locations: [LocationID] = []
+
+    @Flag(name: .customLong("token"), help: "Make a token by which they are known, and print it.")
+    var makesToken = false
+
+    @OptionGroup var write: WriteOptions
+
+    func run() async throws {
+        let token = makesToken && !write.validateOnly ? BearerToken() : nil
+        try await write.run(
+            .setAccess(
+                SetAccess(name: name, role: role, locations: locations, token: token?.digest)
+            ),
+            alsoTelling: token.map { ("token", $0.text) }
+        )
+    }
+}
+
+/// Takes everything from somebody.
+struct AccessRevoke: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "revoke",
+        abstract: "Take a name's role and its tokens away, on all nodes.",
+        discussion: """
+            If the name has no access, the command prints a warning and still ends with 0, so it is safe to repeat.
+
+            Example: estoque access revoke lisbon-till
+            """
+    )
+
+    @Argument(help: "Whose.", transform: { try Arguments.identifier($0) as Ledger.Actor })
+    var name: Ledger.Actor
+
+    @OptionGroup var write: WriteOptions
+
+    func run() async throws {
+        let request = try write.request { _ in .setAccess(SetAccess(name: name, role: nil)) }
+        let (hadAccess, answer) = try await write.connection.withClient(actor: request.actor) {
+            client in
+            // The revocation is sent whatever the lookup says, so a failed lookup leaves nobody with access.
+            let hadAccess = try? await hasAccess(before: request, client)
+            let answer =
+                write.validateOnly
+                ? try await client.validate(request) : try await client.send(request)
+            return (hadAccess, answer)
+        }
+        var report = Report(answer, to: request)
+        if let hadAccess, !answer.replayed {
+            report.json = report.json + ["hadAccess": .bool(hadAccess)]
+            if !hadAccess {
+                report.notes = ["Nothing was revoked."]
+                Terminal.err(
+                    "estoque: warning: '\(name)' has no access. It is misspelt, or was revoked before; "
+                        + "'estoque access list' shows the names."
+                )
+            }
+        }
+        report.print(as: write.connection.output)
+    }
+
+    private func hasAccess(before request: Request, _ client: EstoqueClient) async throws -> Bool {
+        // A dry run is linearizable, so the node has applied every earlier grant when it lists them.
+        _ = try await client.validate(request)
+        return try await client.accessGrants().contains { $0.name == name.text }
+    }
+}
+
+/// Lists the grants.
+struct AccessList: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list",
+        abstract: "List who may do what.",
+        discussion: "Example: estoque access list"
+    )
+
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        let grants = try await connection.withClient { try await $0.accessGrants() }
+        var table = Table(
+            ("NAME", .left),
+            ("ROLE", .left),
+            ("TOKENS", .right),
+            ("LOCATIONS", .left)
+        )
+        for grant in grants {
+            table.add(
+                Table.Cell(grant.name),
+                Table.Cell(grant.role.map { "\($0)" } ?? "unknown here"),
+                Table.Cell("\(grant.tokens)"),
+                Table.Cell(grant.locations.joined(separator: " "))
+            )
+        }
+        Report(json: ["grants": .array(grants.map(\.json))], tables: [table])
+            .print(as: connection.output)
+    }
+}
+
+extension AccessEntry {
+    fileprivate var json: JSONValue {
+        [
+            "name": .string(name),
+            "role": .text(role.map { "\($0)" }),
+            "locations": .array(locations.map { .string($0) }),
+            "tokens": .number(UInt64(tokens)),
+        ]
+    }
+}

@@ -1,0 +1,47 @@
+import ArgumentParser
+import Foundation
+package import LedgerAPI
+
+/// The token by which a cluster knows who asks.
+///
+/// It is never an argument itself: those can be read by everybody on the machine.
+package struct TokenOptions: ParsableArguments {
+    /// The variable of the environment that has it.
+    package static let variable = "ESTOQUE_TOKEN"
+
+    @Option(
+        name: .customLong("token-file"),
+        help: ArgumentHelp(
+            "A file with the token by which the cluster knows you.",
+            discussion: "Default: the token in $ESTOQUE_TOKEN, or none.",
+            valueName: "file"
+        )
+    )
+    var file: String?
+
+    /// Nil for none.
+    package func read() throws -> BearerToken? {
+        guard let file else {
+            let text = ProcessInfo.processInfo.environment[Self.variable] ?? ""
+            guard !text.isEmpty else { return nil }
+            return try Self.token(text, "$\(Self.variable)")
+        }
+        do {
+            let text = try String(contentsOfFile: file, encoding: .utf8)
+            return try Self.token(text, "--token-file \(file)")
+        } catch let error as ValidationError {
+            throw error
+        } catch {
+            throw ValidationError("--token-file \(file): \(error.localizedDescription)")
+        }
+    }
+
+    package static func token(_ text: String, _ source: String) throws -> BearerToken {
+        guard let token = BearerToken(text.trimmingCharacters(in: .whitespacesAndNewlines)) else {
+            throw ValidationError("\(source) must have one token, 16 to 256 characters long")
+        }
+        return token
+    }
+
+    package init() {}
+}

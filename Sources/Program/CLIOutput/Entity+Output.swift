@@ -1,0 +1,134 @@
+package import Ledger
+package import ProcessSupport
+
+extension Entity {
+    package var json: JSONValue {
+        [Self.identityNames.column: .string(identity.text)] + members + [
+            "version": .number(version)
+        ]
+    }
+}
+
+extension Offer {
+    package var json: JSONValue {
+        let place: JSONValue = ["sku": .string(sku.text), "location": .string(location.text)]
+        return place + members + ["version": .number(version)]
+    }
+}
+
+/// Items, locations and offers as JSON, for people, and in files, by their lists of fields.
+extension FieldOwner {
+    fileprivate var members: JSONValue {
+        .object(presentFields.map { JSONValue.Member(key: $0.jsonName, value: json($0)) })
+    }
+
+    private func json(_ field: Field<Self>) -> JSONValue {
+        switch field.shape {
+        case .text, .choice: .string(text(field))
+        case .codes(let path): .array(self[path].map(JSONValue.string))
+        case .attributes(let path):
+            .object(
+                self[path].map { JSONValue.Member(key: $0.name, value: .string($0.value)) }
+            )
+        case .price(let path): price(self[path]).json
+        case .ownPrice(let path): price(self[path]).json
+        case .number(let path): .integer(Int64(self[path]))
+        case .flag(let path): .bool(self[path])
+        }
+    }
+
+    package func text(_ field: Field<Self>) -> String {
+        switch field.shape {
+        case .text(let path): self[path]
+        case .codes(let path): self[path].joined(separator: " ")
+        case .attributes(let path):
+            self[path].map { "\($0.name)=\($0.value)" }.joined(separator: " ")
+        case .price(let path): price(self[path]).text
+        case .ownPrice(let path): price(self[path]).text
+        case .number(let path): "\(self[path])"
+        case .flag(let path): self[path] ? "yes" : "no"
+        case .choice(let path, let words): words[Int(self[path]) - 1]
+        }
+    }
+
+    /// What stands in a file under the field's columns.
+    package func cells(_ field: Field<Self>) -> [String] {
+        switch field.shape {
+        case .attributes: []
+        case .price(let path): [price(self[path]).number, self[path].currency]
+        case .ownPrice(let path): [price(self[path]).number, price(self[path]).currency]
+        case .choice: [text(field).lowercased()]
+        case .text, .codes, .number, .flag: [text(field)]
+        }
+    }
+
+    private func price(_ money: Money?) -> Price {
+        Price(amount: money?.amount ?? 0, currency: money?.currency ?? "")
+    }
+
+    /// Those that every list and every export has.
+    package static var briefFields: [Field<Self>] { fields.filter(\.isBrief) }
+}
+
+extension Field {
+    /// In files; attributes have one for each name.
+    package var columns: [String] {
+        switch shape {
+        case .attributes: []
+        case .price, .ownPrice: [column, "currency"]
+        case .text, .codes, .number, .flag, .choice: [column]
+        }
+    }
+
+    package var isBrief: Bool {
+        if case .attributes = shape { false } else { !isLater }
+    }
+}
+
+extension Table {
+    private typealias Column<Thing> = (title: String, alignment: Alignment, cell: (Thing) -> Cell)
+
+    package static func list<Thing: Entity>(_ things: [Thing]) -> Table { table(things, more: []) }
+
+    package static func whole<Thing: Entity>(_ thing: Thing) -> Table {
+        let version: Column<Thing> = ("version", .right, { Cell("\($0.version)") })
+        return table(
+            [thing],
+            more: [version] + thing.presentFields.filter { !$0.isBrief }.map(column)
+        )
+    }
+
+    package static func offers(_ offers: [Offer]) -> Table {
+        let place: [Column<Offer>] = [
+            ("sku", .left, { Cell($0.sku.text) }), ("location", .left, { Cell($0.location.text) }),
+        ]
+        let version: Column<Offer> = ("version", .right, { Cell("\($0.version)") })
+        let others = Offer.fields.filter { !$0.isBrief }.map(column)
+        return table(offers, columns: place + Offer.briefFields.map(column) + [version] + others)
+    }
+
+    private static func table<Thing: Entity>(_ things: [Thing], more: [Column<Thing>]) -> Table {
+        let identity: Column<Thing> = (
+            Thing.identityNames.column, .left, { Cell($0.identity.text) }
+        )
+        return table(things, columns: [identity] + Thing.briefFields.map(column) + more)
+    }
+
+    private static func table<Thing>(_ things: [Thing], columns: [Column<Thing>]) -> Table {
+        var table = Table(columns: columns.map { ($0.title.uppercased(), $0.alignment) })
+        for thing in things { table.add(row: columns.map { $0.cell(thing) }) }
+        return table
+    }
+
+    private static func column<Thing>(_ field: Field<Thing>) -> Column<Thing> {
+        switch field.shape {
+        case .price, .ownPrice, .number: (field.label, .right, { Cell($0.text(field)) })
+        case .choice(let path, _) where field.name == "state":
+            (
+                field.label, .left,
+                { Cell($0.text(field), $0[path] == 1 ? .plain : .warning) }
+            )
+        default: (field.label, .left, { Cell($0.text(field)) })
+        }
+    }
+}

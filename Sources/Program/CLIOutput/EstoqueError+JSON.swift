@@ -1,0 +1,81 @@
+import Ledger
+import LedgerAPI
+import LedgerClient
+import ProcessSupport
+
+extension EstoqueError {
+    /// Everything that the API says of it, with the words that changes of the cluster have for their outcome.
+    var json: JSONValue {
+        [
+            "outcome": .string(outcome),
+            "reason": .string(reason.rawValue),
+            "message": .string(message),
+        ] + problem.detailJSON + problem.metadataJSON + originJSON
+    }
+
+    private var outcome: String {
+        if refused != nil { return "refused" }
+        if isOutcomeUnknown { return "unknown" }
+        return isUnavailable ? "unavailable" : "failed"
+    }
+
+    /// The request, and where the ledger refused it.
+    private var originJSON: JSONValue {
+        let request: JSONValue = requestID.map { ["requestID": .string($0.text)] } ?? [:]
+        guard let refused else { return request }
+        return request + [
+            "position": .number(refused.position.rawValue),
+            "logTime": .string(refused.logTime.text),
+            "replayed": .bool(refused.replayed),
+            "validated": .bool(refused.validated),
+        ]
+    }
+}
+
+extension Problem {
+    fileprivate var metadataJSON: JSONValue {
+        let facts = metadata.sorted { $0.key < $1.key }
+            .map { JSONValue.Member(key: $0.key, value: .string($0.value)) }
+        let delay: JSONValue = retryDelay.map { ["retryAfterMs": .number($0.rawValue)] } ?? [:]
+        return (facts.isEmpty ? [:] : ["metadata": .object(facts)]) + delay
+    }
+
+    fileprivate var detailJSON: JSONValue {
+        switch detail {
+        case .insufficientStock(let lines)?, .exceedsOpenQuantity(let lines)?,
+            .exceedsUnavailable(let lines)?, .exceedsSoldQuantity(let lines)?,
+            .exceedsRequested(let lines)?, .exceedsInTransit(let lines)?:
+            ["lines": .array(lines.map(\.json))]
+        case .versionMismatch(let current)?: ["currentVersion": .number(current)]
+        case .countOutdated(let levels)?: ["outdated": .array(levels.map(\.json))]
+        case .batchRefused(let index, let problem)?:
+            [
+                "index": .integer(Int64(index)),
+                "problem": [
+                    "reason": .string(problem.reason.rawValue),
+                    "message": .string(problem.message),
+                ] + problem.detailJSON + problem.metadataJSON,
+            ]
+        case nil where !violations.isEmpty:
+            [
+                "violations": .array(
+                    violations.map {
+                        ["field": .string($0.field), "description": .string($0.description)]
+                    }
+                )
+            ]
+        case nil: [:]
+        }
+    }
+}
+
+extension Shortage {
+    fileprivate var json: JSONValue {
+        [
+            "sku": .string(sku.text),
+            "location": .text(location?.text),
+            "requested": .integer(requested),
+            "available": .integer(available),
+        ] + (unreachable > 0 ? ["unreachable": .integer(unreachable)] : [:])
+    }
+}

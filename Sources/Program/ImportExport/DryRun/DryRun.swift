@@ -1,0 +1,146 @@
+import Ledger
+import LedgerAPI
+package import LedgerClient
+
+/// Finds out what an import would do, and does nothing.
+///
+/// Lines are taken in the file's order, and later ones see what earlier ones would have done.
+package struct DryRun<Reader: LedgerReader> {
+    private let reader: Reader
+    private let position: Position
+    private var rehearsal = Rehearsal()
+    /// Why whoever imports may do nothing there, by what commands touch; nil where they may.
+    private var denials: [Set<CommandReach>?: Rejection?] = [:]
+    private let comparison: ImportComparison<Reader>
+    private var pace: ImportPace
+    package private(set) var effects = DryRunEffects()
+
+    package init(
+        _ reader: Reader,
+        _ delivery: DeliveryName,
+        limits: ImportLimits
+    ) async throws(EstoqueError) {
+        self.reader = reader
+        position = try await reader.position()
+        comparison = ImportComparison(reader, at: position, delivery)
+        pace = ImportPace(after: position, limits: limits, now: .now)
+    }
+
+    /// Takes all lines of a source; says what would become of each.
+    ///
+    /// - Throws: `FileError` where the import would ask something.
+    package mutating func run(
+        _ source: some EntrySource,
+        onNotice: (String) -> Void = { _ in },
+        onBatch: (ImportBatch, [EntryOutcome]) throws -> Void
+    ) async throws {
+        var isFirst = true
+        while let batch = try await source.next(pace.step) {
+            if isFirst, let notice = try await comparison.begin(batch, pace.step) {
+                onNotice(notice)
+            }
+            isFirst = false
+            try onBatch(batch, try await take(batch))
+            if pace.heedsOthers { pace.see(try await reader.position(), now: .now) }
+        }
+    }
+
+    private mutating func take(_ batch: ImportBatch) async throws -> [EntryOutcome] {
+        let (rest, read) = try await comparison.compare(batch, exactly: true, pace.step)
+        let commands = rest.entries.compactMap(\.command)
+        try await rehearsal.learn(of: commands, beside: read, reader, from: position, pace.step)
+        try await learnDenials(of: rest)
+        let refusals = try await refusalsByLedger(in: rest)
+        let outcomes = zip(batch.entries, rest.entries).enumerated().map {
+            index,
+            pair -> EntryOutcome in
+            let (entry, rest) = pair
+            if let refusal = refusals[index] { return .refused(Rejection(refusal)) }
+            switch rest.content {
+            case .settled(let outcome):
+                if outcome == .alreadyThere, entry.isEdit { effects.noteSame() }
+                return outcome
+            case .wish: preconditionFailure("a batch has no lines without a name")
+            case .command(let command, _):
+                do throws(Rejection) {
+                    if let denial = denial(of: command) { throw denial }
+                    try rehearsal.perform(command, noting: &effects)
+                    return .imported
+                } catch {
+                    return .refused(error)
+                }
+            }
+        }
+        return await comparison.explained(batch, outcomes, pace.step)
+    }
+
+    /// Only the ledger knows what stock is left of what ends, and which item has a barcode.
+    private func refusalsByLedger(in batch: ImportBatch) async throws -> [Int: Refusal] {
+        let indices = batch.entries.indices.filter { index in
+            guard batch.entries[index].dependsOnOtherRows else { return false }
+            return batch.entries[index].command.flatMap(denial(of:)) == nil
+        }
+        return try await reader.read(Set(indices), pace.step) { reader, index in
+            guard case .command(let command, _) = batch.entries[index].content else { return nil }
+            return try await reader.refusal(of: command)
+        }.filter { (_, refusal: Refusal) in
+            // An earlier line may have taken it from that item.
+            if case .barcodeTaken(_, let holder) = refusal { !rehearsal.has(holder) } else { true }
+        }
+    }
+
+    /// What the ledger says to whoever may not ask for a command like this.
+    private func denial(of command: Command) -> Rejection? { denials[command.reach] ?? nil }
+
+    /// Asks once for all commands that touch the same: an import has one kind of them.
+    private mutating func learnDenials(of batch: ImportBatch) async throws {
+        var samples: [Set<CommandReach>?: Command] = [:]
+        for command in batch.entries.compactMap(\.command) where denials[command.reach] == nil {
+            samples[command.reach] = command
+        }
+        let found = try await reader.read(Set(samples.keys), pace.step) {
+            [samples] reader, reach -> Rejection? in
+            guard let command = samples[reach] else { return nil }
+            return try await reader.denial(of: command)
+        }
+        for reach in samples.keys { denials.updateValue(found[reach], forKey: reach) }
+    }
+}
+
+extension Rejection {
+    /// What the ledger would say.
+    init(_ refusal: Refusal) {
+        let problem = Problem(refusal)
+        self.init(reason: problem.reason.rawValue, message: problem.message)
+    }
+}
+
+extension ImportEntry {
+    fileprivate var dependsOnOtherRows: Bool {
+        guard case .command(let command, _) = content else { return false }
+        return switch command {
+        case .upsertItem(let item):
+            item.setsCodes || item.fields.contains(.state) && item.state == .archived
+        case .upsertLocation(let place): place.fields.contains(.state) && place.state == .closed
+        default: false
+        }
+    }
+
+    fileprivate var isEdit: Bool {
+        guard case .command(let command, _) = content else { return false }
+        return switch command {
+        case .upsertItem, .upsertLocation, .setOffer: true
+        default: false
+        }
+    }
+}
+
+extension UpsertItem {
+    /// An import's edit carries the codes that stay, too.
+    fileprivate var setsCodes: Bool {
+        Item.fields.contains { field in
+            guard case .codes = field.shape else { return false }
+            return replaces(field) && field.isPresent(in: values)
+        }
+    }
+}

@@ -1,0 +1,103 @@
+import CLIOutput
+import Ledger
+import Tabular
+
+/// Where the fields of an item, a location or an offer stand in a file, and how they are read.
+struct FieldColumns<Thing: FieldOwner> {
+    static var names: [String] { Thing.fields.flatMap(\.columns) }
+    static var prefix: String? {
+        Thing.fields.contains(where: \.columns.isEmpty) ? "attribute:" : nil
+    }
+
+    /// Those that the file has, each with its first column.
+    let fields: [(field: Field<Thing>, index: Int)]
+    let numbers: [NumberField]
+    private let manner: ImportManner
+    private let clearsEmpty: Bool
+    private let currency: Int?
+    private let attributes: [(index: Int, name: String)]
+
+    init(_ header: TableHeader, _ manner: ImportManner, clearsEmpty: Bool) {
+        let attributes = Self.prefix.map(header.prefixed) ?? []
+        self.manner = manner
+        self.clearsEmpty = clearsEmpty
+        self.attributes = attributes
+        currency = header.index(of: "currency")
+        fields = Thing.fields.compactMap { field in
+            let index =
+                field.columns.isEmpty ? attributes.first?.index : header.index(of: field.column)
+            return index.map { (field, $0) }
+        }
+        numbers = fields.compactMap { field, index in
+            switch field.shape {
+            case .price, .ownPrice:
+                NumberField(index: index, currency: header.index(of: "currency"))
+            case .number: NumberField(index: index)
+            default: nil
+            }
+        }
+    }
+
+    /// An empty cell says nothing, unless it is to clear what can be empty.
+    func says(_ row: TableRow, _ field: Field<Thing>, _ index: Int) -> Bool {
+        switch field.shape {
+        case .attributes: clearsEmpty || attributes.contains { !row.isEmpty($0.index) }
+        case .text, .codes, .price: clearsEmpty && !field.isRequired || !row.isEmpty(index)
+        case .ownPrice: clearsEmpty || !row.isEmpty(index)
+        case .number, .flag, .choice: !row.isEmpty(index)
+        }
+    }
+
+    func read(
+        _ field: Field<Thing>,
+        _ row: TableRow,
+        _ index: Int,
+        into thing: inout Thing
+    ) throws(Rejection) {
+        let text = FieldText.oneLine(row.trimmed(index))
+        switch field.shape {
+        case .text(let path): thing[path] = text
+        case .codes(let path):
+            try FieldText.refuseRounded(text, field.column, else: .malformed)
+            thing[path] = text.split(whereSeparator: ItemCode.separators.contains).map(
+                String.init
+            )
+        case .attributes(let path):
+            thing[path] = row.attributes(attributes, withEmpty: clearsEmpty)
+        case .price(let path):
+            guard let price = try FieldText.price(row, index, currency, manner) else { return }
+            thing[path] = Money(amount: price.amount, currency: price.currency)
+        case .ownPrice(let path):
+            thing[path] = try FieldText.price(row, index, currency, manner)
+                .map { Money(amount: $0.amount, currency: $0.currency) }
+        case .number(let path):
+            let range = Quantity(Int32.min)...Quantity(Int32.max)
+            thing[path] = Int32(
+                try FieldText.number(row, index, manner, field.column, in: range)
+            )
+        case .flag(let path):
+            thing[path] =
+                try FieldText.place(of: text, in: ["yes", "no"], field.column) == 0
+        case .choice(let path, let words):
+            let place = try FieldText.place(
+                of: text,
+                in: words.map { $0.lowercased() },
+                field.column
+            )
+            thing[path] = UInt8(place + 1)
+        }
+    }
+}
+
+extension TableRow {
+    /// The named properties of a row; those without a value only if they are to be taken away.
+    fileprivate func attributes(
+        _ columns: [(index: Int, name: String)],
+        withEmpty: Bool
+    ) -> [Attribute] {
+        columns.compactMap { index, name in
+            let value = FieldText.oneLine(self[index])
+            return value.isEmpty && !withEmpty ? nil : Attribute(name: name, value: value)
+        }
+    }
+}

@@ -1,0 +1,224 @@
+import CLIOutput
+import Foundation
+import Ledger
+import ProcessSupport
+import Tabular
+
+/// Reads the texts of fields.
+enum FieldText {
+    static func identifier<ID: ClientIdentifier>(
+        _ text: String,
+        _ name: String,
+        else reason: Rejection.Reason
+    ) throws(Rejection) -> ID {
+        guard let id = ID(text) else {
+            throw Rejection(
+                reason,
+                text.isEmpty
+                    ? "\(name) is empty" : "\(name) '\(Printable.shortened(text))' \(ID.rule.words)"
+            )
+        }
+        return id
+    }
+
+    /// A stock-keeping unit, unless a spreadsheet has rounded it.
+    static func sku(_ text: String) throws(Rejection) -> SKU {
+        try refuseRounded(text, "sku", else: .invalidSKU)
+        return try identifier(article(text), "sku", else: .invalidSKU)
+    }
+
+    static func refuseRounded(
+        _ text: String,
+        _ name: String,
+        else reason: Rejection.Reason
+    ) throws(Rejection) {
+        guard !isRounded(text) else {
+            throw Rejection(
+                reason,
+                "\(name) '\(Printable.shortened(text))' is a code that a spreadsheet has rounded, so that several "
+                    + "codes became one: format the column as text, enter the codes once more, and "
+                    + "save the file again"
+            )
+        }
+    }
+
+    /// Accents composed, and one blank where a file has several.
+    private static func article(_ text: String) -> String {
+        guard !text.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else { return text }
+        return text.precomposedStringWithCanonicalMapping.split(whereSeparator: \.isWhitespace)
+            .joined(separator: " ")
+    }
+
+    /// `7.89123E+12` is what is left of a barcode.
+    private static func isRounded(_ text: String) -> Bool {
+        let bytes = Array(text.utf8)
+        func isDigit(_ byte: UInt8) -> Bool { UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte }
+        guard bytes.count >= 5, bytes[bytes.count - 3] == UInt8(ascii: "+"),
+            bytes[bytes.count - 4] | 0x20 == UInt8(ascii: "e"), bytes.suffix(2).allSatisfy(isDigit)
+        else { return false }
+        return isDigit(bytes[0]) && (bytes.count == 5 || DecimalSign(bytes[1]) != nil)
+            && bytes[1..<bytes.count - 4].dropFirst().allSatisfy(isDigit)
+    }
+
+    /// What a document is called; nil when nothing is.
+    ///
+    /// Names in the ledger have no accents and spaces, so `NF 881` is written as `NF-881`.
+    static func reference(_ text: String, _ name: String) throws(Rejection) -> Reference? {
+        guard !text.isEmpty else { return nil }
+        return try identifier(plain(text), name, else: .invalidDocument)
+    }
+
+    static func plain(_ text: String) -> String {
+        guard !text.utf8.allSatisfy({ 0x21...0x7E ~= $0 }) else { return text }
+        return text.folding(options: [.diacriticInsensitive, .widthInsensitive], locale: nil)
+            .split(whereSeparator: \.isWhitespace).joined(separator: "-")
+    }
+
+    /// A quantity of a receipt, or with `isSigned` of an adjustment.
+    static func quantity(
+        _ row: TableRow,
+        _ index: Int,
+        _ manner: ImportManner,
+        _ name: String = "quantity",
+        isSigned: Bool
+    ) throws(Rejection) -> Quantity {
+        let max = LedgerLimits.quantityMax
+        let quantity = try whole(row, index, manner, name, .invalidQuantity)
+        guard let quantity,
+            isSigned ? quantity != 0 && quantity.magnitude <= max : 1...max ~= quantity
+        else {
+            throw Rejection(
+                .invalidQuantity,
+                "\(name) '\(Printable.shortened(row.trimmed(index)))' must be a whole number, "
+                    + (isSigned ? "not 0, at most \(max) up or down" : "1 to \(max)")
+            )
+        }
+        return quantity
+    }
+
+    static func number(
+        _ row: TableRow,
+        _ index: Int,
+        _ manner: ImportManner,
+        _ name: String,
+        in range: ClosedRange<Quantity>
+    ) throws(Rejection) -> Quantity {
+        let number = try whole(row, index, manner, name, .invalidNumber)
+        guard let number, range.contains(number) else {
+            throw Rejection(
+                .invalidNumber,
+                "\(name) '\(Printable.shortened(row.trimmed(index)))' must be a whole number, "
+                    + "\(range.lowerBound) to \(range.upperBound)"
+            )
+        }
+        return number
+    }
+
+    /// Nil for what is no whole number.
+    private static func whole(
+        _ row: TableRow,
+        _ index: Int,
+        _ manner: ImportManner,
+        _ name: String,
+        _ reason: Rejection.Reason
+    ) throws(Rejection) -> Quantity? {
+        let text = row.trimmed(index)
+        do throws(NumberText.Flaw) {
+            let number = try NumberText(text, row.isNumber(index) ? .point : manner.decimal)
+            return number.mark.isEmpty ? number.quantity : nil
+        } catch {
+            guard error != .notANumber else { return nil }
+            throw Rejection(reason, "\(name) '\(Printable.shortened(text))' \(error)")
+        }
+    }
+
+    /// A price that isn't negative; nil when the field is empty.
+    static func price(
+        _ row: TableRow,
+        _ index: Int,
+        _ currencyIndex: Int?,
+        _ manner: ImportManner
+    ) throws(Rejection) -> Price? {
+        let text = row.trimmed(index)
+        guard !text.isEmpty else { return nil }
+        let named = currencyIndex.map { plain(row.trimmed($0)).uppercased() } ?? ""
+        var currency = named.isEmpty ? manner.currency ?? "" : named
+        let number: NumberText
+        do throws(NumberText.Flaw) {
+            number = try NumberText(
+                text,
+                row.isNumber(index) ? .point : manner.decimal,
+                decimals: Price.decimals(of: currency)
+            )
+        } catch {
+            throw Rejection(.invalidPrice, "price '\(Printable.shortened(text))' \(error)")
+        }
+        if !number.mark.isEmpty {
+            if currency.isEmpty { currency = CurrencyMark.currency(number.mark) ?? "" }
+            guard currency.isEmpty || CurrencyMark.fits(number.mark, currency) else {
+                throw Rejection(
+                    .invalidPrice,
+                    "price '\(Printable.shortened(text))' isn't in \(Printable.shortened(currency)), as the line says"
+                )
+            }
+        }
+        return try price(number.digits, text, currency)
+    }
+
+    private static func price(
+        _ digits: String,
+        _ text: String,
+        _ currency: String
+    ) throws(Rejection) -> Price {
+        let price: Price
+        do throws(Price.Flaw) {
+            price = try Price(digits, currency: currency)
+        } catch {
+            let isMissing = error == .notACurrency && currency.isEmpty
+            throw Rejection(
+                .invalidPrice,
+                isMissing
+                    ? "the price has no currency: add a column currency, or say --currency, such as "
+                        + "--currency EUR"
+                    : error == .notACurrency
+                        ? "currency '\(Printable.shortened(currency))' \(error)"
+                        : "price '\(Printable.shortened(text))' \(error)"
+            )
+        }
+        guard price.amount >= 0 else {
+            throw Rejection(.invalidPrice, "price '\(Printable.shortened(text))' is negative")
+        }
+        return price
+    }
+
+    /// A text for one line: breaks and tabs in a cell become blanks.
+    static func oneLine(_ text: String) -> String {
+        guard text.utf8.contains(where: { 0x09...0x0D ~= $0 }) else { return text }
+        return text.split { $0.isNewline || $0 == "\t" }.joined(separator: " ")
+    }
+
+    /// Other words for those of `place`, without accents.
+    private static let synonyms = [
+        "true": "yes", "1": "yes", "y": "yes", "sim": "yes", "s": "yes", "verdadeiro": "yes",
+        "false": "no", "0": "no", "n": "no", "nao": "no", "falso": "no",
+        "loja": "store", "filial": "store", "shop": "store",
+        "deposito": "warehouse", "armazem": "warehouse",
+        "ativo": "active", "ativa": "active", "activo": "active", "activa": "active",
+        "arquivado": "archived", "fechado": "closed", "fechada": "closed",
+    ]
+
+    /// Of one of some words, in any case, or in Portuguese.
+    static func place(of text: String, in words: [String], _ name: String) throws(Rejection) -> Int
+    {
+        let lowered = plain(text).lowercased()
+        guard let place = words.firstIndex(of: synonyms[lowered] ?? lowered) else {
+            throw Rejection(
+                .invalidWord,
+                "\(name) '\(Printable.shortened(text))' must be one of "
+                    + words.joined(separator: ", ")
+            )
+        }
+        return place
+    }
+
+}

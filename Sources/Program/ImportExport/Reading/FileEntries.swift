@@ -1,0 +1,121 @@
+import Glibc
+import Ledger
+import NIOPosix
+import Synchronization
+package import Tabular
+
+/// The rows of a file as commands, read on a thread that may wait for a disk or a pipe.
+package final class FileEntries<Rows: RowMapping>: EntrySource {
+    private struct State: Sendable {
+        var reader: any TableReader
+        var identities: ImportIdentities
+        var row = TableRow()
+        /// Read already, for the next batch.
+        var held: ImportEntry?
+        var rowsRead = 0
+        var isAtEnd = false
+    }
+
+    private let survey: FileSurvey<Rows>
+    private let rows: Rows
+    private let state: Mutex<State>
+    private let limits: ImportLimits
+    private let keepsFields: Bool
+
+    /// With `keepsFields`, entries have what stands in their rows.
+    package init(
+        _ input: some TableInput,
+        _ survey: FileSurvey<Rows>,
+        places: PlaceNames,
+        importID: String?,
+        limits: ImportLimits,
+        keepsFields: Bool = false
+    ) throws {
+        self.survey = survey
+        self.limits = limits
+        self.keepsFields = keepsFields
+        rows = try survey.rows(places)
+        state = Mutex(
+            State(
+                reader: try survey.reader(of: input),
+                identities: ImportIdentities(
+                    kind: Rows.kind,
+                    importID: importID,
+                    file: survey.digest
+                )
+            )
+        )
+    }
+
+    /// How many rows the file had so far, without those above its own and blank ones.
+    package var recordsRead: Int { state.withLock { $0.rowsRead } }
+
+    package func next(_ step: ImportPace.Step) async throws -> ImportBatch? {
+        try await NIOThreadPool.singleton.runIfActive { [self] in
+            try state.withLock { state in try nextBatch(&state, resting: step.rests) }
+        }
+    }
+
+    /// Without rests it keeps a processor for milliseconds, and a node on the same machine waits for that.
+    private func nextBatch(_ state: inout State, resting: Bool) throws -> ImportBatch? {
+        var batch = ImportBatch()
+        let start = state.reader.bytesConsumed
+        while batch.entries.count < limits.entriesPerBatchMax,
+            state.reader.bytesConsumed - start < limits.bytesPerBatchMax,
+            let entry = try wholeEntry(&state)
+        {
+            batch.entries.append(entry)
+            // It waits for nothing, and holds no thread of Swift's own pool: only a processor that is idle fetches others.
+            if resting, batch.entries.count.isMultiple(of: 50) { usleep(100) }
+        }
+        batch.bytesConsumed = state.reader.fileBytesConsumed
+        return batch.entries.isEmpty ? nil : batch
+    }
+
+    /// The next entry with all the rows that belong to it.
+    private func wholeEntry(_ state: inout State) throws -> ImportEntry? {
+        guard var entry = try state.held ?? self.entry(&state) else { return nil }
+        state.held = nil
+        while case .wish(var command) = entry.content, let next = try self.entry(&state) {
+            guard case .wish(let further) = next.content, rows.join(further, to: &command) else {
+                state.held = next
+                break
+            }
+            entry.content = .wish(command)
+            entry.rows += next.rows
+            entry.fields += next.fields
+        }
+        if case .wish(let command) = entry.content {
+            entry.content = .command(command, state.identities.identity(of: command))
+        }
+        return entry
+    }
+
+    private func entry(_ state: inout State) throws -> ImportEntry? {
+        repeat {
+            guard !state.isAtEnd, try state.reader.next(&state.row) else {
+                state.isAtEnd = true
+                return nil
+            }
+        } while state.row.line <= survey.headerLine || state.row.isBlank
+        state.rowsRead += 1
+        return ImportEntry(
+            line: state.row.line,
+            content: content(of: state.row),
+            fields: keepsFields ? [state.row.fields] : []
+        )
+    }
+
+    private func content(of row: TableRow) -> ImportEntry.Content {
+        do throws(Rejection) {
+            try rows.check(row)
+            try survey.checkCells(of: row)
+            guard !rows.saysNothing(row) else { return .settled(.saysNothing) }
+            let command = try rows.checkedCommand(of: row)
+            try survey.check(row, rows)
+            return .wish(command)
+        } catch {
+            return .settled(.refused(error))
+        }
+    }
+}

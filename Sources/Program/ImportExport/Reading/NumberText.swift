@@ -1,0 +1,193 @@
+import CLIOutput
+import Tabular
+
+/// A number as people and spreadsheets write it, taken apart.
+struct NumberText: Equatable {
+    /// Why a text is no number.
+    enum Flaw: Error, Equatable, CustomStringConvertible {
+        case notANumber
+        /// `12,90` where decimals stand behind a point, or the other way round.
+        case otherSign(DecimalSign)
+        /// A spreadsheet wrote it with an exponent, and left digits out.
+        case rounded
+
+        var description: String {
+            switch self {
+            case .notANumber: "is no number"
+            case .otherSign(let sign):
+                "is no number where decimals stand behind a \(sign); say --decimal \(sign.other) "
+                    + "if they don't in this file"
+            case .rounded:
+                "was rounded by a spreadsheet: format the column as a number, not as scientific, "
+                    + "and save the file again"
+            }
+        }
+    }
+
+    /// Digits with a point before decimals, if there are any: `-1234.56`.
+    var digits: String
+    /// The currency's sign or code that stood beside it.
+    var mark = ""
+
+    /// Takes apart what is written like `R$ 1.234,56`, with `sign` before decimals.
+    ///
+    /// An exponent must leave no doubt about as many decimals as matter.
+    init(_ text: String, _ sign: DecimalSign, decimals: Int = 0) throws(Flaw) {
+        if sign == .point, Self.isPlain(text) {
+            digits = text
+            return
+        }
+        var letters = text.unicodeScalars.map(Self.halfWidth)[...]
+        var isNegative = false
+        mark = Self.takeMark(&letters, fromEnd: false)
+        if let first = letters.first, first == "-" || first == "\u{2212}" {
+            isNegative = true
+            letters.removeFirst()
+        } else if letters.first == "+" {
+            letters.removeFirst()
+        }
+        if mark.isEmpty { mark = Self.takeMark(&letters, fromEnd: false) }
+        if mark.isEmpty { mark = Self.takeMark(&letters, fromEnd: true) }
+        let parts = letters.split(
+            maxSplits: 1,
+            omittingEmptySubsequences: false
+        ) { $0 == "e" || $0 == "E" }
+        guard let mantissa = parts.first else { throw .notANumber }
+        var (whole, fraction) = try Self.parts(mantissa, sign)
+        if parts.count > 1 {
+            guard let exponent = Int(String(String.UnicodeScalarView(parts[1]))),
+                -20...20 ~= exponent
+            else { throw .notANumber }
+            guard fraction.count - exponent >= decimals else { throw .rounded }
+            if exponent >= 0 {
+                whole += fraction.prefix(exponent)
+                fraction = String(fraction.dropFirst(exponent))
+            } else {
+                let all = String(repeating: "0", count: -exponent) + whole
+                fraction = all.suffix(-exponent) + fraction
+                whole = String(all.dropLast(-exponent))
+            }
+            whole = String(whole.drop { $0 == "0" })
+        }
+        digits =
+            (isNegative ? "-" : "") + (whole.isEmpty ? "0" : whole)
+            + (fraction.isEmpty ? "" : "." + fraction)
+    }
+
+    /// The whole number that it is; nil with parts, or out of range.
+    var quantity: Int64? {
+        let parts = digits.split(separator: ".", maxSplits: 1)
+        guard parts.count < 2 || parts[1].utf8.allSatisfy({ $0 == UInt8(ascii: "0") }) else {
+            return nil
+        }
+        return parts.first.flatMap { Int64($0) }
+    }
+
+    /// Digits and signs that were typed among Chinese or Japanese letters are wider.
+    private static func halfWidth(_ letter: Unicode.Scalar) -> Unicode.Scalar {
+        guard 0xFF01...0xFF5E ~= letter.value else { return letter }
+        return Unicode.Scalar(letter.value - 0xFEE0) ?? letter
+    }
+
+    private static func isPlain(_ text: String) -> Bool {
+        var hasPoint = false
+        var digits = 0
+        for byte in text.utf8.first == UInt8(ascii: "-") ? text.utf8.dropFirst() : text.utf8[...] {
+            if UInt8(ascii: "0")...UInt8(ascii: "9") ~= byte {
+                digits += 1
+            } else if byte == UInt8(ascii: "."), !hasPoint, digits > 0 {
+                (hasPoint, digits) = (true, 0)
+            } else {
+                return false
+            }
+        }
+        return digits > 0
+    }
+
+    /// What stands before the decimal sign and behind it, without the signs between thousands.
+    private static func parts(
+        _ letters: ArraySlice<Unicode.Scalar>,
+        _ sign: DecimalSign
+    ) throws(Flaw) -> (whole: String, fraction: String) {
+        let point = Unicode.Scalar(sign.byte)
+        let group = Unicode.Scalar(sign.other.byte)
+        let halves = letters.split(maxSplits: 1, omittingEmptySubsequences: false) { $0 == point }
+        guard let head = halves.first, !letters.isEmpty else { throw .notANumber }
+        let groups = head.split(omittingEmptySubsequences: false) {
+            $0 == group || $0 == "'" || $0 == "\u{2019}" || isSpace($0)
+        }
+        let fraction = halves.count > 1 ? halves[1] : []
+        guard groups.allSatisfy({ $0.allSatisfy(isDigit) }), fraction.allSatisfy(isDigit),
+            halves.count == 1 || !(head.isEmpty && fraction.isEmpty)
+        else {
+            // A second sign behind the decimals: the signs are the other way round.
+            let isNumber =
+                NumberShape(text(letters)) == .decimal(sign.other)
+                && letters.allSatisfy { isDigit($0) || $0 == point || $0 == group }
+            let flaw: Flaw = isNumber ? .otherSign(sign) : .notANumber
+            throw flaw
+        }
+        guard
+            groups.count == 1
+                || (groups.dropFirst().allSatisfy { $0.count == 3 })
+                    && 1...3 ~= groups[0].count
+        else { throw .otherSign(sign) }
+        return (groups.map { text($0) }.joined(), text(fraction))
+    }
+
+    private static func text(_ letters: ArraySlice<Unicode.Scalar>) -> String {
+        String(String.UnicodeScalarView(letters))
+    }
+
+    private static func isDigit(_ letter: Unicode.Scalar) -> Bool { "0"..."9" ~= letter }
+
+    /// Also the narrow and the unbreakable ones.
+    private static func isSpace(_ letter: Unicode.Scalar) -> Bool {
+        letter.properties.isWhitespace
+    }
+
+    /// Takes a currency's sign or code off one end, with the spaces beside it.
+    private static func takeMark(
+        _ letters: inout ArraySlice<Unicode.Scalar>,
+        fromEnd: Bool
+    ) -> String {
+        func isOfMark(_ letter: Unicode.Scalar) -> Bool {
+            letter.properties.generalCategory == .currencySymbol || "A"..."Z" ~= letter
+        }
+        let rest =
+            fromEnd
+            ? letters.reversed().prefix { isOfMark($0) || isSpace($0) }.count
+            : letters.prefix { isOfMark($0) || isSpace($0) }.count
+        let taken = fromEnd ? letters.suffix(rest) : letters.prefix(rest)
+        let mark = text(taken.filter { !isSpace($0) }[...])
+        guard CurrencyMark.isKnown(mark) || mark.isEmpty else { return "" }
+        if fromEnd { letters.removeLast(rest) } else { letters.removeFirst(rest) }
+        return mark
+    }
+}
+
+/// The signs that stand for currencies beside numbers.
+enum CurrencyMark {
+    private static let signs = [
+        "R$": "BRL", "€": "EUR", "£": "GBP", "US$": "USD", "¥": "JPY", "₹": "INR", "MT": "MZN",
+        "KZ": "AOA",
+    ]
+
+    /// What calls its unit a dollar or a peso.
+    private static let dollars: Set = [
+        "USD", "CAD", "AUD", "NZD", "SGD", "HKD", "MXN", "ARS", "CLP", "COP", "UYU", "NAD",
+    ]
+
+    static func fits(_ mark: String, _ currency: String) -> Bool {
+        mark == "$" ? dollars.contains(currency) : self.currency(mark) == currency
+    }
+
+    static func isKnown(_ mark: String) -> Bool {
+        mark == "$" || signs[mark] != nil || Price.isCurrency(mark)
+    }
+
+    /// The currency that is meant; nil where several have the sign.
+    static func currency(_ mark: String) -> String? {
+        signs[mark] ?? (Price.isCurrency(mark) ? mark : nil)
+    }
+}

@@ -1,0 +1,132 @@
+import Foundation
+import ProcessSupport
+import Tabular
+
+/// The row that names the columns: which is where.
+package struct TableHeader: Sendable {
+    /// What each field is; nil for those that nothing is read from.
+    let names: [String?]
+    /// What the file calls them.
+    let texts: [String]
+
+    /// Finds each column by what was said of it, by its own name, or by another that it goes by.
+    init<Rows: RowMapping>(
+        _ row: TableRow,
+        of rows: Rows.Type,
+        map: ColumnMap = ColumnMap()
+    ) throws(FileError) {
+        if let problem = row.problem {
+            throw FileError("line \(row.line), which must name the columns: \(problem)")
+        }
+        texts = (0..<row.count).map(row.trimmed)
+        names = try Self.names(texts, of: rows, map)
+        for column in rows.columns where column.isRequired && !names.contains(column.name) {
+            // People follow the hint, so it names a column only if exactly one looks like the missing one.
+            let alike = unused.filter {
+                $0.split { !$0.isLetter }.contains { $0.lowercased() == column.name.lowercased() }
+            }
+            let hint = alike.count == 1 ? Printable.text(alike[0]) : "COLUMN"
+            throw FileError(
+                "the column \(column.name) is missing; the file has \(Self.list(texts)). If one of "
+                    + "them is it, say so: --map \"\(hint)=\(column.name)\""
+            )
+        }
+    }
+
+    package var count: Int { texts.count }
+
+    /// Where the column is; nil when the file hasn't got it.
+    package func index(of name: String) -> Int? { names.firstIndex(of: name) }
+
+    /// Where a column is that the file must have.
+    package func required(_ name: String) -> Int {
+        guard let index = index(of: name) else {
+            preconditionFailure("a header without \(name) is refused")
+        }
+        return index
+    }
+
+    /// The columns whose names begin so, with the rest of their names.
+    func prefixed(_ prefix: String) -> [(index: Int, name: String)] {
+        names.enumerated().compactMap { index, name in
+            guard let name, name.hasPrefix(prefix) else { return nil }
+            return (index, String(name.dropFirst(prefix.count)))
+        }
+    }
+
+    /// The columns that go by another name, as `Loja is location`.
+    var renamed: [String] {
+        zip(texts, names).compactMap { text, name in
+            guard let name, text.lowercased() != name.lowercased() else { return nil }
+            return "\(text) is \(name)"
+        }
+    }
+
+    /// What the columns are called that nothing is read from.
+    var unused: [String] {
+        zip(texts, names).filter { $0.1 == nil && !$0.0.isEmpty }.map(\.0)
+    }
+
+    // MARK: - Matching
+
+    private static func names<Rows: RowMapping>(
+        _ texts: [String],
+        of rows: Rows.Type,
+        _ map: ColumnMap
+    ) throws(FileError) -> [String?] {
+        var names = texts.map { text in map.meaning(of: text) }
+        for name in names.compactMap(\.self) where !rows.hasColumn(name) {
+            throw FileError(
+                "'\(Printable.text(name))' is no column of \(rows.kind); known are "
+                    + list(rows.columns.map(\.name) + (rows.prefix.map { ["\($0)NAME"] } ?? []))
+            )
+        }
+        let simple = texts.map(ColumnName.simplified)
+        for column in rows.columns {
+            let own = names.indices.filter { names[$0] == column.name }
+            let ways = [ColumnName.simplified(column.name)] + column.alsoCalled
+            let found =
+                own.isEmpty
+                ? ways.lazy.map { way in
+                    names.indices.filter { names[$0] == nil && simple[$0] == way }
+                }.first { !$0.isEmpty } ?? [] : own
+            guard found.count < 2 else {
+                throw FileError(
+                    "the column \(column.name) comes twice: \(list(found.map { texts[$0] }))"
+                )
+            }
+            if let index = found.first { names[index] = column.name }
+        }
+        if let prefix = rows.prefix {
+            for (index, text) in texts.enumerated() where names[index] == nil {
+                names[index] = prefixed(text, prefix)
+            }
+        }
+        for (index, name) in names.enumerated() {
+            guard let name, names[..<index].contains(name) else { continue }
+            throw FileError("the column \(Printable.text(name)) comes twice")
+        }
+        return names
+    }
+
+    /// A name written in capitals throughout says nothing about the letters of its end.
+    private static func prefixed(_ text: String, _ prefix: String) -> String? {
+        guard text.lowercased().hasPrefix(prefix), text.count > prefix.count else { return nil }
+        let rest = text.dropFirst(prefix.count).drop { $0 == " " }
+        guard !rest.isEmpty else { return nil }
+        return prefix + (text.hasPrefix(prefix) ? String(rest) : rest.lowercased())
+    }
+
+    private static func list(_ texts: [String]) -> String {
+        let shown = texts.filter { !$0.isEmpty }.prefix(12).map(Printable.shortened)
+        return shown.isEmpty ? "no names" : shown.joined(separator: ", ")
+    }
+}
+
+extension RowMapping {
+    /// Whether a file of this kind may have such a column.
+    fileprivate static func hasColumn(_ name: String) -> Bool {
+        columns.contains { $0.name == name }
+            || prefix.map { name.hasPrefix($0) && name.count > $0.count } == true
+    }
+}

@@ -1,0 +1,107 @@
+import CLIOutput
+package import Ledger
+package import ProcessSupport
+package import Tabular
+
+/// What a file of items or of locations needs beside the list of fields.
+package protocol Importable: Entity {
+    /// See ``TableColumn/alsoCalled``.
+    static var otherNames: [String: [String]] { get }
+    static func identity(_ text: String, _ manner: ImportManner) throws(Rejection) -> Identity
+}
+
+extension Item: Importable {
+    package static let otherNames = [
+        "sku": [
+            "skucode", "productsku", "itemsku", "codigosku", "codigo", "cod", "code", "itemcode",
+            "productcode", "codigodoproduto", "codigoproduto", "referencia", "reference", "ref",
+            "ean", "gtin", "variantsku",
+        ],
+        "title": [
+            "descricao", "name", "nome", "itemname", "productname", "nomedoproduto", "product",
+            "produto", "description", "designacao", "titulo", "artigo",
+        ],
+        "price": [
+            "unitprice", "preco", "precounitario", "precodevenda", "precovenda", "pvp",
+            "regularprice", "saleprice", "retailprice", "valorunitario", "valor", "variantprice",
+        ],
+        "currency": ["moeda", "currencycode", "divisa"],
+    ]
+
+    package static func identity(_ text: String, _ manner: ImportManner) throws(Rejection) -> SKU {
+        try FieldText.sku(text)
+    }
+}
+
+extension Location: Importable {
+    package static let otherNames = [
+        "id": ["codigo", "code", "location", "loja", "store", "local", "filial"],
+        "name": ["nome", "title", "descricao"],
+        "kind": ["tipo", "type"],
+        "priority": ["prioridade"],
+        "sells_online": ["vendeonline", "vendaonline", "online"],
+    ]
+
+    package static func identity(
+        _ text: String,
+        _ manner: ImportManner
+    ) throws(Rejection) -> LocationID {
+        if let known = manner.places.withZeros(text) { return known }
+        return try FieldText.identifier(text, "location", else: .invalidLocation)
+    }
+}
+
+package typealias ItemRows = CatalogueRows<Item>
+package typealias LocationRows = CatalogueRows<Location>
+
+/// The identity, and any of the fields; what a file has no column for stays.
+package struct CatalogueRows<Thing: Importable>: RowMapping {
+    package static var kind: String { Thing.noun + "s" }
+    package static var prefix: String? { FieldColumns<Thing>.prefix }
+    package static var columns: [TableColumn] {
+        let identity = Thing.identityNames.column
+        return ([identity] + FieldColumns<Thing>.names).map {
+            TableColumn(
+                name: $0,
+                isRequired: $0 == identity,
+                alsoCalled: Thing.otherNames[$0] ?? []
+            )
+        }
+    }
+
+    package let columnCount: Int
+    private let manner: ImportManner
+    private let identity: Int
+    private let cells: FieldColumns<Thing>
+
+    package init(_ header: TableHeader, _ manner: ImportManner) throws(FileError) {
+        columnCount = header.count
+        self.manner = manner
+        identity = header.required(Thing.identityNames.column)
+        cells = FieldColumns(header, manner, clearsEmpty: manner.clearsEmpty)
+        guard !cells.fields.isEmpty else {
+            let names = Thing.fields.map { $0.columns.first ?? "attribute:NAME" }
+            throw FileError(
+                "there is nothing to change: no column " + names.joined(separator: ", ")
+            )
+        }
+    }
+
+    package var subject: [Int] { [identity] }
+    package var numbers: [NumberField] { cells.numbers }
+
+    package func saysNothing(_ row: TableRow) -> Bool {
+        !row.isEmpty(identity) && !cells.fields.contains { cells.says(row, $0.field, $0.index) }
+    }
+
+    package func command(of row: TableRow) throws(Rejection) -> Command {
+        var edit = Thing.Edit(
+            values: Thing(blank: try Thing.identity(row.trimmed(identity), manner))
+        )
+        for (field, index) in cells.fields where cells.says(row, field, index) {
+            try cells.read(field, row, index, into: &edit.values)
+            edit.include(field)
+        }
+        return edit.command
+    }
+}

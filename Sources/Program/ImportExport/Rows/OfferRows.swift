@@ -1,0 +1,51 @@
+package import Ledger
+package import ProcessSupport
+package import Tabular
+
+/// Offers: `sku,location[,price,currency][,attribute:NAME…]`; what a file has no column for stays.
+///
+/// An empty field takes back what was different about the item there.
+package struct OfferRows: RowMapping {
+    package static let kind = "offers"
+    package static let columns =
+        [TableColumn.sku, TableColumn.location]
+        + FieldColumns<Offer>.names.map {
+            TableColumn(name: $0, isRequired: false, alsoCalled: Item.otherNames[$0] ?? [])
+        }
+    package static let prefix = FieldColumns<Offer>.prefix
+
+    package let columnCount: Int
+    private let manner: ImportManner
+    private let sku: Int
+    private let location: Int
+    private let cells: FieldColumns<Offer>
+
+    package init(_ header: TableHeader, _ manner: ImportManner) throws(FileError) {
+        columnCount = header.count
+        self.manner = manner
+        sku = header.required("sku")
+        location = header.required("location")
+        cells = FieldColumns(header, manner, clearsEmpty: true)
+        guard header.index(of: "price") != nil || header.index(of: "currency") == nil else {
+            throw FileError("the column price is missing: a currency alone says nothing")
+        }
+        guard !cells.fields.isEmpty else {
+            throw FileError("there is nothing to change: no column price or attribute:NAME")
+        }
+    }
+
+    package var subject: [Int] { [sku, location] }
+    package var numbers: [NumberField] { cells.numbers }
+
+    package func command(of row: TableRow) throws(Rejection) -> Command {
+        var offer = SetOffer(
+            sku: try FieldText.sku(row.trimmed(sku)),
+            location: try manner.places.location(row.trimmed(location))
+        )
+        for (field, index) in cells.fields where cells.says(row, field, index) {
+            try cells.read(field, row, index, into: &offer.values)
+            offer.fields.insert(field.mask)
+        }
+        return .setOffer(offer)
+    }
+}

@@ -1,0 +1,114 @@
+import CLIOutput
+package import Ledger
+import ProcessSupport
+package import Tabular
+
+/// The items and locations that the order lines of Online Retail speak of.
+///
+/// An item's title is the first good description, at best from a line with a price: lines without
+/// one say things such as "damaged?". Its price is the first that it was sold for.
+package struct OnlineRetailCatalogue: Sendable {
+    private struct Entry {
+        var sku: SKU
+        var title: String?
+        /// The title comes from a line with a price.
+        var isSold = false
+        var price: Price?
+    }
+
+    private var items: [Entry] = []
+    private var indexes: [SKU: Int] = [:]
+    private var locations: [UpsertLocation] = []
+    private var known: Set<LocationID> = []
+
+    /// Items that a file may have; more would not be one catalogue in memory.
+    static let itemsMax = 1_000_000
+
+    /// Reads a whole file; lines that can't be imported say nothing about the catalogue.
+    package static func read(
+        _ input: some TableInput,
+        _ survey: FileSurvey<OnlineRetailRows>
+    ) throws -> OnlineRetailCatalogue {
+        var catalogue = OnlineRetailCatalogue()
+        var reader = try survey.reader(of: input)
+        let rows = try survey.rows(PlaceNames())
+        var row = TableRow()
+        while try reader.next(&row) {
+            guard row.line > survey.headerLine, !row.isBlank else { continue }
+            // Lines that are refused are named when they would be imported.
+            guard (try? rows.check(row)) != nil, (try? survey.checkCells(of: row)) != nil,
+                let line = try? rows.line(of: row)
+            else { continue }
+            try catalogue.add(line)
+        }
+        return catalogue
+    }
+
+    mutating func add(_ line: OnlineRetailRows.Line) throws(FileError) {
+        if known.insert(line.location).inserted {
+            locations.append(UpsertLocation(id: line.location, name: line.country, fields: .name))
+        }
+        let index: Int
+        if let present = indexes[line.sku] {
+            index = present
+        } else {
+            index = items.count
+            guard index < Self.itemsMax else {
+                throw FileError("more than \(Self.itemsMax) stock codes")
+            }
+            indexes[line.sku] = index
+            items.append(Entry(sku: line.sku))
+        }
+        let isBetter = items[index].title == nil || (!items[index].isSold && line.price != nil)
+        if isBetter, Self.isGood(line.description) {
+            items[index].title = line.description
+            items[index].isSold = line.price != nil
+        }
+        if items[index].price == nil { items[index].price = line.price }
+    }
+
+    /// Locations, then items, each in the order of the file, as they are without anything else.
+    package var commands: [Command] {
+        wishes.map { wish in
+            switch wish {
+            case .upsertItem(var item):
+                item.fields = []
+                return .upsertItem(item)
+            case .upsertLocation(var location):
+                location.fields = []
+                return .upsertLocation(location)
+            default: return wish
+            }
+        }
+    }
+
+    /// The same, naming what the file says of them.
+    package var wishes: [Command] {
+        locations.map(Command.upsertLocation)
+            + items.map { item in
+                .upsertItem(
+                    UpsertItem(
+                        sku: item.sku,
+                        title: item.title ?? item.sku.text,
+                        price: item.price?.amount ?? 0,
+                        currency: item.price?.currency ?? "",
+                        fields: item.price == nil ? .title : [.title, .price]
+                    )
+                )
+            }
+    }
+
+    /// A description that can stand as a title: some letter, nothing that the ledger refuses.
+    private static func isGood(_ description: String) -> Bool {
+        description.utf8.count <= LedgerLimits.titleBytesMax
+            && !description.utf8.contains { $0 < 0x20 || $0 == 0x7F }
+            && description.contains(where: \.isLetter)
+    }
+}
+
+extension OnlineRetailCatalogue {
+    package static func read(_ path: String) throws -> Self {
+        let file = try TableFile(path)
+        return try read(file.input, FileSurvey<OnlineRetailRows>(of: file.input))
+    }
+}

@@ -1,0 +1,129 @@
+import CLIArguments
+import CLIOutput
+package import Ledger
+import LedgerAPI
+import ProcessSupport
+package import Tabular
+
+/// Holds: `reservation,owner,sku,location,quantity[,ttl|,expires][,state]`; lines of one reservation that
+/// follow each other are one.
+///
+/// An export has them all. What it says of reservations that aren't held any more asks for nothing.
+package struct ReservationRows: RowMapping {
+    package static let kind = "reservations"
+    package static let columns = [
+        TableColumn(name: "reservation", alsoCalled: ["reserva"]),
+        TableColumn(name: "owner", alsoCalled: ["dono", "para"]),
+        TableColumn.sku, TableColumn.location,
+        TableColumn(name: "quantity", alsoCalled: ["requested"] + ColumnName.quantities),
+        TableColumn(name: "ttl", isRequired: false),
+        TableColumn(name: "expires", isRequired: false),
+        TableColumn(name: "state", isRequired: false),
+    ]
+    private static let ttlDefault = LedgerLimits.ttlMax
+
+    package let columnCount: Int
+    private let manner: ImportManner
+    private let reservation: Int
+    private let owner: Int
+    private let sku: Int
+    private let location: Int
+    private let quantity: Int
+    private let ttl: Int?
+    private let expires: Int?
+    private let state: Int?
+    /// One moment for all rows, so that those of one reservation end together.
+    private let now = LogTime.now
+
+    package init(_ header: TableHeader, _ manner: ImportManner) {
+        columnCount = header.count
+        self.manner = manner
+        reservation = header.required("reservation")
+        owner = header.required("owner")
+        sku = header.required("sku")
+        location = header.required("location")
+        quantity = header.required("quantity")
+        ttl = header.index(of: "ttl")
+        expires = header.index(of: "expires")
+        state = header.index(of: "state")
+    }
+
+    package var numbers: [NumberField] { [NumberField(index: quantity)] }
+
+    package func saysNothing(_ row: TableRow) -> Bool {
+        if let state = state.flatMap({ Reservation.State(word: row.trimmed($0).uppercased()) }) {
+            guard state == .held else { return true }
+        }
+        guard let end = expires.flatMap({ try? GivenTime.parsed(row.trimmed($0)) }) else {
+            return false
+        }
+        return end.time <= now
+    }
+
+    package func join(_ next: Command, to command: inout Command) -> Bool {
+        guard case .reserve(var hold) = command, case .reserve(let further) = next,
+            hold.reservation == further.reservation, hold.owner == further.owner,
+            hold.ttl == further.ttl, hold.lines.count < LedgerLimits.linesMax
+        else { return false }
+        hold.lines += further.lines
+        command = .reserve(hold)
+        return true
+    }
+
+    package func command(of row: TableRow) throws(Rejection) -> Command {
+        let stateText = state.map(row.trimmed) ?? ""
+        guard stateText.isEmpty || Reservation.State(word: stateText.uppercased()) != nil else {
+            throw Rejection(
+                .invalidWord,
+                "state '\(Printable.shortened(stateText))' must be HELD, or what became of it: "
+                    + "CONFIRMED, FULFILLED, RELEASED or EXPIRED"
+            )
+        }
+        let ttl = try ttl(of: row)
+        let ownerText = row.trimmed(owner)
+        guard let owner = try? Arguments.owner(ownerText) else {
+            throw Rejection(
+                .invalidWord,
+                "owner '\(Printable.shortened(ownerText))' must be customer:REF, store:REF or "
+                    + "order:REF"
+            )
+        }
+        let line = StockLine(
+            sku: try FieldText.sku(row.trimmed(sku)),
+            location: try manner.places.location(row.trimmed(location)),
+            quantity: try FieldText.quantity(row, quantity, manner, isSigned: false)
+        )
+        return .reserve(
+            Reserve(
+                reservation: try FieldText.identifier(
+                    row.trimmed(reservation),
+                    "reservation",
+                    else: .invalidDocument
+                ),
+                owner: owner,
+                lines: [line],
+                ttl: ttl
+            )
+        )
+    }
+    /// How long the hold is to last: as the row says, or until the time that it names.
+    private func ttl(of row: TableRow) throws(Rejection) -> Milliseconds {
+        if let text = ttl.map(row.trimmed), !text.isEmpty {
+            guard let ttl = try? Arguments.ttl(text) else {
+                throw Rejection(
+                    .invalidNumber,
+                    "ttl '\(Printable.shortened(text))' must be 1ms to 1d, such as 30m"
+                )
+            }
+            return ttl
+        }
+        guard let text = expires.map(row.trimmed), !text.isEmpty else { return Self.ttlDefault }
+        let end: LogTime
+        do { end = try GivenTime.parsed(text).time } catch {
+            throw Rejection(.invalidNumber, "expires \(error)")
+        }
+        // No hold lasts longer than the limit; the clocks of two machines may differ.
+        let left = Milliseconds((max(end, now).microseconds - now.microseconds) / 1_000)
+        return min(max(left, LedgerLimits.ttlMin), LedgerLimits.ttlMax)
+    }
+}

@@ -1,0 +1,208 @@
+package import Ledger
+package import ProcessSupport
+package import Tabular
+
+/// Movements of stock: `sku,location`, and one column that says what its numbers mean.
+///
+/// `receive` adds goods that arrived, `adjust` corrects by a difference with its sign, `counted` is what
+/// a stock-take found, beside the `book` value that it is compared with. A column
+/// named `quantity` would leave open which of them is meant, and has cost others their stock.
+package struct StockRows: RowMapping {
+    /// What the file's numbers mean.
+    enum Meaning: String, CaseIterable, Sendable {
+        case receive
+        case adjust
+        case counted
+
+        var column: TableColumn {
+            TableColumn(name: rawValue, isRequired: false, alsoCalled: otherNames)
+        }
+
+        private var otherNames: [String] {
+            switch self {
+            case .receive:
+                [
+                    "received", "recebido", "recebida", "recebidos", "entrada",
+                    "quantidaderecebida", "qtderecebida", "receivedquantity",
+                ]
+            case .adjust: ["adjustment", "ajuste", "diferenca", "difference"]
+            case .counted: ["contado", "contada", "contados", "contagem"]
+            }
+        }
+    }
+
+    package static let kind = "stock"
+    package static let columns =
+        [
+            TableColumn.sku, TableColumn.location,
+        ] + Meaning.allCases.map(\.column)
+        + [
+            TableColumn(name: "book", isRequired: false),
+            TableColumn(name: "book_version", isRequired: false),
+            TableColumn(name: "really", isRequired: false),
+            TableColumn(name: "reason", isRequired: false, alsoCalled: ["motivo"]),
+            TableColumn(
+                name: "document",
+                isRequired: false,
+                alsoCalled: [
+                    "documento", "notafiscal", "nf", "nfe", "numerodanota", "guia", "fatura",
+                    "deliverynote", "invoice",
+                ]
+            ),
+        ] + shown.map { TableColumn(name: $0, isRequired: false, isRead: false) }
+    /// In exports for whoever counts, and passed over when they come back.
+    private static let shown = [
+        "title", "shelf", "reserved", "allotted", "unavailable", "incoming", "safety_stock",
+        "backorder_limit", "available",
+    ]
+
+    package let columnCount: Int
+    let meaning: Meaning
+    private let manner: ImportManner
+    private let sku: Int
+    private let location: Int
+    private let number: Int
+    private let book: Int?
+    private let bookVersion: Int?
+    private let reason: Int?
+    private let document: Int?
+    private let really: Int?
+
+    package init(_ header: TableHeader, _ manner: ImportManner) throws(FileError) {
+        columnCount = header.count
+        self.manner = manner
+        let present = Meaning.allCases.compactMap { meaning in
+            header.index(of: meaning.rawValue).map { (meaning, $0) }
+        }
+        guard let (meaning, number) = present.first, present.count == 1 else {
+            throw Self.meaningIsOpen(header)
+        }
+        self.meaning = meaning
+        self.number = number
+        sku = header.required("sku")
+        location = header.required("location")
+        book = header.index(of: "book")
+        bookVersion = header.index(of: "book_version")
+        reason = header.index(of: "reason")
+        document = header.index(of: "document")
+        really = header.index(of: "really")
+        switch meaning {
+        case .adjust where reason == nil:
+            throw FileError("the column reason is missing: corrections need one")
+        case .receive where reason != nil, .counted where reason != nil:
+            throw FileError("the column reason is for corrections (adjust)")
+        case .counted where book == nil:
+            throw FileError(
+                "the column book is missing: the stock on hand that was shown when counting began"
+            )
+        case .receive where book != nil, .adjust where book != nil:
+            throw FileError("the column book is for stock-takes (counted)")
+        default: break
+        }
+    }
+
+    private static func meaningIsOpen(_ header: TableHeader) -> FileError {
+        let vague = header.unused.first {
+            ColumnName.quantities.contains(ColumnName.simplified($0))
+        }
+        guard let vague else {
+            return FileError(
+                "a file of stock has one of the columns "
+                    + Meaning.allCases.map(\.rawValue).joined(separator: ", ")
+                    + ", which says what its numbers mean"
+            )
+        }
+        let vagueName = Printable.text(vague)
+        return FileError(
+            "the column \(vagueName) doesn't say what its numbers mean; say it: "
+                + "--map \"\(vagueName)=receive\" for goods that arrived, =counted for a stock-take, "
+                + "=adjust for differences"
+        )
+    }
+
+    /// Two counts of one level would each be held against the whole book value.
+    package var subject: [Int] { meaning == .counted ? [sku, location] : [] }
+
+    package var numbers: [NumberField] {
+        [number, book].compactMap { $0.map { NumberField(index: $0) } }
+    }
+
+    /// Nothing arrived or differs, or nobody has counted it yet.
+    package func saysNothing(_ row: TableRow) -> Bool {
+        guard !row.isEmpty(sku) else { return false }
+        guard !row.isEmpty(number) else { return true }
+        return meaning != .counted
+            && row.trimmed(number).utf8.allSatisfy {
+                $0 == UInt8(ascii: "0") || DecimalSign($0) != nil
+            }
+    }
+
+    package func command(of row: TableRow) throws(Rejection) -> Command {
+        let document = try FieldText.reference(
+            self.document.map(row.trimmed) ?? "",
+            "document"
+        )
+        let item = try FieldText.sku(row.trimmed(sku))
+        let place = try manner.places.location(row.trimmed(location))
+        let word = self.really.map(row.trimmed) ?? ""
+        let really =
+            try FieldText.place(of: word.isEmpty ? "no" : word, in: ["yes", "no"], "really") == 0
+        if meaning == .counted {
+            return .count(
+                Count(lines: [try count(of: row, item, place)], document: document, really: really)
+            )
+        }
+        let line = StockLine(
+            sku: item,
+            location: place,
+            quantity: try FieldText.quantity(
+                row,
+                number,
+                manner,
+                meaning.rawValue,
+                isSigned: meaning == .adjust
+            )
+        )
+        if meaning == .receive {
+            return .receive(Receive(lines: [line], document: document, really: really))
+        }
+        let reason = try FieldText.reference(self.reason.map(row.trimmed) ?? "", "reason")
+        guard let reason else { throw Rejection(.invalidDocument, "reason is empty") }
+        return .adjust(Adjust(lines: [line], reason: reason, document: document, really: really))
+    }
+
+    private func count(
+        of row: TableRow,
+        _ item: SKU,
+        _ place: LocationID
+    ) throws(Rejection) -> CountLine {
+        let version = bookVersion.map(row.trimmed) ?? ""
+        guard version.isEmpty || UInt64(version) != nil else {
+            throw Rejection(
+                .invalidNumber,
+                "book_version '\(Printable.shortened(version))' must be a whole number"
+            )
+        }
+        let max = LedgerLimits.bucketMax
+        return CountLine(
+            sku: item,
+            location: place,
+            counted: try FieldText.number(row, number, manner, "counted", in: 0...max),
+            book: try FieldText.number(row, book ?? number, manner, "book", in: -max...max),
+            bookVersion: UInt64(version)
+        )
+    }
+}
+
+extension TableColumn {
+    /// The item, in files of what happens to items.
+    static let sku = TableColumn(name: "sku", alsoCalled: ItemRows.columns[0].alsoCalled)
+    /// Where it happens.
+    static let location = TableColumn(
+        name: "location",
+        alsoCalled: [
+            "loja", "store", "shop", "local", "localizacao", "filial", "locationid", "storeid",
+            "deposito", "armazem", "warehouse",
+        ]
+    )
+}

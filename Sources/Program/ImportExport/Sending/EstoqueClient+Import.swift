@@ -1,0 +1,187 @@
+import CLIOutput
+import Ledger
+import LedgerAPI
+package import LedgerClient
+
+extension EstoqueClient: BatchSender, LedgerReader {
+    package func position() async throws(EstoqueError) -> Position {
+        try await position(within: nil)
+    }
+
+    package func position(within timeout: Duration?) async throws(EstoqueError) -> Position {
+        // The answer's stamp is what matters; there needn't be such an item.
+        try await availability([SKU(unchecked: "-")], .linearizable, timeout: timeout).position
+    }
+
+    package func item(
+        _ sku: SKU,
+        from position: Position
+    ) async throws(EstoqueError) -> StockedItem? {
+        do {
+            return try await item(sku, .session(minPosition: position)).value
+        } catch  where error.reason == .itemNotFound {
+            return nil
+        }
+    }
+
+    package func offer(
+        _ sku: SKU,
+        at location: LocationID,
+        from position: Position
+    ) async throws(EstoqueError) -> Offer? {
+        do {
+            return try await offer(sku, at: location, .session(minPosition: position)).value
+        } catch  where error.reason == .offerNotFound {
+            return nil
+        }
+    }
+
+    package func location(
+        _ id: LocationID,
+        from position: Position
+    ) async throws(EstoqueError) -> Location? {
+        do {
+            return try await location(id, .session(minPosition: position)).value
+        } catch  where error.reason == .locationNotFound {
+            return nil
+        }
+    }
+
+    package func items(_ skus: [SKU], from position: Position) async throws(EstoqueError) -> [Item]
+    {
+        try await items(skus, .session(minPosition: position)).value
+    }
+
+    package func level(
+        _ name: LevelName,
+        from position: Position
+    ) async throws(EstoqueError) -> StockLevel? {
+        do {
+            return try await stockLevel(
+                name.sku,
+                at: name.location,
+                .session(minPosition: position)
+            )
+            .value.level
+        } catch  where error.reason == .itemNotFound || error.reason == .locationNotFound {
+            return nil
+        }
+    }
+
+    package func reservation(
+        _ id: ReservationID,
+        from position: Position
+    ) async throws(EstoqueError) -> Reservation? {
+        do {
+            return try await reservation(id, .session(minPosition: position)).value
+        } catch  where error.reason == .reservationNotFound {
+            return nil
+        }
+    }
+
+    package func locations(from position: Position) async throws(EstoqueError) -> [Location] {
+        var request = PageRequest(size: 1_000, minPosition: position)
+        var all: [Location] = []
+        repeat {
+            let page = try await locations(request).value
+            all += page.rows
+            request.token = page.nextPageToken
+        } while request.token != nil
+        return all
+    }
+
+    package func lastRow(from position: Position) async throws(EstoqueError) -> JournalMark? {
+        let question = HistoryQuestion(.all, pageSize: 1, minPosition: position)
+        return try await history(question).value.rows.first.map {
+            JournalMark(sequence: $0.sequence, time: $0.logTime)
+        }
+    }
+
+    package func firstRow(
+        since time: LogTime,
+        from position: Position
+    ) async throws(EstoqueError) -> JournalMark? {
+        let question = HistoryQuestion(
+            .all,
+            oldestFirst: true,
+            from: time,
+            pageSize: 1,
+            minPosition: position
+        )
+        return try await history(question).value.rows.first.map {
+            JournalMark(sequence: $0.sequence, time: $0.logTime)
+        }
+    }
+
+    package func hasRow(
+        before time: LogTime,
+        from position: Position
+    ) async throws(EstoqueError) -> Bool {
+        let question = HistoryQuestion(.all, until: time, pageSize: 1, minPosition: position)
+        return try await !history(question).value.rows.isEmpty
+    }
+
+    package func requests(
+        _ subject: HistoryQuestion.Subject,
+        in times: ClosedRange<LogTime>,
+        from position: Position
+    ) async throws(EstoqueError) -> [PastRequest] {
+        var question = HistoryQuestion(
+            subject,
+            from: times.lowerBound,
+            until: LogTime(microseconds: times.upperBound.microseconds + 1),
+            pageSize: 5_000,
+            minPosition: position
+        )
+        var all: [PastRequest] = []
+        repeat {
+            let page = try await history(question).value
+            all += page.rows.compactMap(PastRequest.init)
+            question.pageToken = page.nextPageToken
+        } while question.pageToken != nil
+        return all
+    }
+
+    package func refusal(of command: Command) async throws(EstoqueError) -> Refusal? {
+        do {
+            _ = try await validate(Request(id: .mint(), actor: actor, command: command))
+            return nil
+        } catch {
+            guard let refusal = error.refusal else { throw error }
+            return refusal
+        }
+    }
+
+    package func denial(of command: Command) async throws(EstoqueError) -> Rejection? {
+        do {
+            _ = try await refusal(of: command)
+            return nil
+        } catch  where error.reason == .role || error.reason == .storeScope {
+            return Rejection(reason: error.reason.rawValue, message: error.explanation)
+        }
+    }
+}
+
+extension PastRequest {
+    /// Nil for what nobody has requested.
+    fileprivate init?(_ entry: JournalEntry) {
+        guard let id = entry.request else { return nil }
+        let isRefused = if case .refused = entry.result { true } else { false }
+        self.init(
+            id: id,
+            position: entry.position,
+            isRefused: isRefused,
+            lines: entry.movements.map { movement in
+                PastLine(
+                    kind: entry.kind,
+                    sku: movement.sku,
+                    location: movement.location,
+                    change: movement.change.onHand
+                )
+            },
+            document: entry.document,
+            time: entry.logTime,
+            actor: entry.actor
+        )
+    }
+}

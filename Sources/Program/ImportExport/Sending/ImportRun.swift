@@ -1,0 +1,209 @@
+import CLIOutput
+package import Ledger
+import LedgerAPI
+package import LedgerClient
+import Synchronization
+
+/// What takes an import's commands to the ledger.
+package protocol BatchSender: Sendable {
+    /// A position that includes everything acknowledged so far.
+    func position() async throws(EstoqueError) -> Position
+
+    /// Sends requests together, each for itself; says what became of each, in their order.
+    func batch(
+        _ requests: [Request],
+        timeout: Duration?
+    ) async throws(EstoqueError) -> [Result<Answer, EstoqueError>]
+}
+
+/// Sends the lines of a source, several batches at a time, and tells in the file's order what became
+/// of them.
+package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
+    let sender: Sender
+    let actor: Ledger.Actor
+    let delivery: DeliveryName
+    let limits: ImportLimits
+
+    package init(sender: Sender, actor: Ledger.Actor, delivery: DeliveryName, limits: ImportLimits)
+    {
+        self.sender = sender
+        self.actor = actor
+        self.delivery = delivery
+        self.limits = limits
+    }
+
+    private struct Finished: Sendable {
+        var number: Int
+        var batch: ImportBatch
+        var outcomes: [EntryOutcome]
+    }
+
+    /// What the batches that are on their way have in common.
+    private final class SharedPace: Sendable {
+        let pace: Mutex<ImportPace>
+
+        init(_ pace: ImportPace) { self.pace = Mutex(pace) }
+
+        var step: ImportPace.Step { pace.withLock { $0.step } }
+    }
+
+    /// Runs until the source ends or the cluster stays silent.
+    ///
+    /// - Throws: `FileError` before anything is sent, if nobody can tell whether it is to be.
+    package func run(
+        _ source: some EntrySource,
+        onNotice: (String) -> Void = { _ in },
+        onBatch: (ImportBatch, [EntryOutcome]) throws -> Void
+    ) async throws {
+        // Replays from behind it are this run's own, asked again after a lost answer.
+        let start = try await sender.position()
+        let comparison = ImportComparison(sender, at: start, delivery)
+        let first = try await source.next(.gentle)
+        let pace = SharedPace(ImportPace(after: start, limits: limits, now: .now))
+        if let first, let notice = try await comparison.begin(first, pace.step) { onNotice(notice) }
+        try await withThrowingTaskGroup(of: Finished.self) { group in
+            var sent = 0
+            var told = 0
+            var finished: [Int: Finished] = [:]
+            var next = first
+            var isSilent = false
+            while next != nil || told < sent {
+                if let batch = next, !isSilent, sent - told < pace.step.batchesInFlightMax {
+                    let number = sent
+                    group.addTask {
+                        Finished(
+                            number: number,
+                            batch: batch,
+                            outcomes: await deliver(batch, comparison, pace, after: start)
+                        )
+                    }
+                    sent += 1
+                    next = try await source.next(pace.step)
+                    continue
+                }
+                guard let done = try await group.next() else { break }
+                finished[done.number] = done
+                while let oldest = finished.removeValue(forKey: told) {
+                    told += 1
+                    try onBatch(oldest.batch, oldest.outcomes)
+                    isSilent = isSilent || oldest.outcomes.contains { $0.isUnanswered }
+                }
+                // What has been read already is told too, so that the books balance.
+                if isSilent, told == sent, let batch = next {
+                    try onBatch(batch, batch.abandoned(nil, "not sent"))
+                    next = nil
+                }
+            }
+        }
+    }
+
+    /// Sends what is left to be done of a batch until each of its commands is answered or patience is over.
+    private func deliver(
+        _ batch: ImportBatch,
+        _ comparison: ImportComparison<Sender>,
+        _ pace: SharedPace,
+        after start: Position
+    ) async -> [EntryOutcome] {
+        var delivery: BatchDelivery?
+        var silence = ContinuousClock.now
+        var pause = limits.pauseMin
+        while true {
+            let problem: EstoqueError?
+            do {
+                // Taken out, or each call would copy what is known of all lines.
+                guard var open = delivery.take() else {
+                    let rest = try await comparison.compare(batch, exactly: false, pace.step).rest
+                    // Before anything can fail: comparing uses up the earlier lines that it finds.
+                    delivery = BatchDelivery(rest, start: start, limits: limits)
+                    if batch.hasCommands, !rest.hasCommands, pace.pace.withLock(\.heedsOthers) {
+                        // No call will show whether others write.
+                        let position = try await sender.position()
+                        pace.pace.withLock { $0.see(position, now: .now) }
+                    }
+                    continue
+                }
+                defer { delivery = open }
+                if !open.outdated.isEmpty {
+                    let again = ImportBatch(entries: open.outdated.map { batch.entries[$0] })
+                    open.take(
+                        try await comparison.compare(again, exactly: true, pace.step).rest.entries
+                    )
+                }
+                let requests = open.requests(actor: actor, atMost: pace.step.requestsPerCallMax)
+                guard !requests.isEmpty else {
+                    return await comparison.explained(batch, open.outcomes, pace.step)
+                }
+                problem = open.take(try await send(requests, pace))
+            } catch let error as EstoqueError {
+                problem = error
+            } catch {
+                return batch.abandoned(delivery, "\(error)")
+            }
+            guard let problem else {
+                (silence, pause) = (.now, limits.pauseMin)
+                continue
+            }
+            guard problem.isUnavailable, ContinuousClock.now - silence < limits.patience else {
+                return batch.abandoned(delivery, "\(problem.reason): \(problem.explanation)")
+            }
+            do {
+                try await Task.sleep(for: pause)
+            } catch {
+                return batch.abandoned(delivery, "cancelled")
+            }
+            pause = min(pause * 2, limits.pauseMax)
+        }
+    }
+
+    /// One call, and the rest after it.
+    private func send(
+        _ requests: [Request],
+        _ shared: SharedPace
+    ) async throws(EstoqueError) -> [Result<Answer, EstoqueError>] {
+        let floor = shared.pace.withLock { $0.begin() }
+        let sent = ContinuousClock.now
+        let results: [Result<Answer, EstoqueError>]
+        do {
+            results = try await sender.batch(requests, timeout: limits.patience)
+        } catch {
+            shared.pace.withLock { $0.end(floor, at: [], now: .now) }
+            throw error
+        }
+        let weight = requests.reduce(0) { $0 + $1.command.weight }
+        shared.pace.withLock { $0.note(weight, took: .now - sent) }
+        let positions = results.compactMap { result in
+            switch result {
+            case .success(let answer): answer.position
+            case .failure(let error): error.refused?.position
+            }
+        }
+        shared.pace.withLock { $0.end(floor, at: positions, now: .now) }
+        if shared.step.rests {
+            // What was answered counts, though the import is cancelled meanwhile.
+            try? await Task.sleep(for: min(.now - sent, limits.pauseMax))
+        }
+        return results
+    }
+}
+
+extension EntryOutcome {
+    var isUnanswered: Bool {
+        if case .unanswered = self { true } else { false }
+    }
+}
+
+extension ImportBatch {
+    fileprivate var hasCommands: Bool { entries.contains { $0.command != nil } }
+
+    /// What is told of lines that were read, and maybe sent, when nobody answers any more.
+    fileprivate func abandoned(_ delivery: BatchDelivery?, _ reason: String) -> [EntryOutcome] {
+        delivery?.abandoned(reason)
+            ?? entries.map { entry in
+                if case .settled(let outcome) = entry.content {
+                    outcome
+                } else {
+                    .unanswered(reason)
+                }
+            }
+    }
+}

@@ -1,0 +1,59 @@
+import Foundation
+
+/// The directory of a local cluster: a temporary one that is removed afterwards, or one that the
+/// caller named and keeps.
+package struct WorkDirectory: Sendable {
+    package let path: String
+    let isTemporary: Bool
+    private var sweeper: ChildProcess?
+
+    /// A temporary one that goes however this process ends: a copy of a ledger is large, and names customers.
+    package static func forCopy() throws -> WorkDirectory {
+        var directory = try WorkDirectory(named: nil)
+        directory.sweeper = try? ChildProcess.start(
+            "/bin/sh",
+            ["-c", #"read -r nothing; rm -rf -- "$1""#, "sh", directory.path],
+            environment: [:],
+            output: "/dev/null"
+        )
+        return directory
+    }
+
+    /// Makes it; one that was named must be empty or not there yet.
+    package init(named name: String?) throws {
+        guard let name else {
+            let parent = FileManager.default.temporaryDirectory
+            var template = Array(parent.appendingPathComponent("estoque-XXXXXX").path.utf8CString)
+            guard let made = mkdtemp(&template) else {
+                throw CommandFailure(
+                    "no temporary directory: \(String(cString: strerror(errno)))"
+                )
+            }
+            path = String(cString: made)
+            isTemporary = true
+            return
+        }
+        let files = FileManager.default
+        path = URL(fileURLWithPath: name).path
+        isTemporary = false
+        do {
+            try files.createDirectory(atPath: path, withIntermediateDirectories: true)
+            guard try files.contentsOfDirectory(atPath: path).allSatisfy({ $0 == "lost+found" })
+            else {
+                throw CommandFailure(
+                    "\(path) is not empty: give the name of a new or an empty directory"
+                )
+            }
+        } catch let failure as CommandFailure {
+            throw failure
+        } catch {
+            throw CommandFailure("\(path): \(error.localizedDescription)")
+        }
+    }
+
+    package func removeIfTemporary() {
+        guard isTemporary else { return }
+        // The sweeper begins as soon as it is let go of.
+        withExtendedLifetime(sweeper) { try? FileManager.default.removeItem(atPath: path) }
+    }
+}

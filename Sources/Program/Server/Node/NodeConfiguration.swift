@@ -1,0 +1,353 @@
+import ArgumentParser
+import Backup
+import ChangeFeed
+import Foundation
+import GRPCWire
+import LedgerDatabase
+import Logging
+import Node
+import NodeHTTP
+import NodeRPC
+import ProcessSupport
+package import Raft
+package import RaftTransport
+import SecureWire
+import WebAssets
+
+/// The settings of one node, checked.
+package struct NodeConfiguration {
+    var node: NodeSettings
+    /// The flag that says where it listens for other nodes.
+    var peerListenFlag: String
+    var rpc: PeerAddress
+    var http: PeerAddress
+    /// Where staff import files; nil: nowhere.
+    var staff: PeerAddress?
+    /// What secures each port; nil: nothing.
+    var wire: SecureWire?
+    /// Callers may do what they were granted, and nothing else.
+    var hasRoles: Bool
+    var archive: ArchiveSettings?
+    /// Nil: they are in the data directory.
+    var volumes: VolumesDirectory?
+    var logLevel: Logger.Level
+    var logsJSON: Bool
+    var hasAccessLog = false
+    var httpLimits = HTTPLimits()
+    /// Who is believed over HTTP when it says for whom it asks.
+    var trustedProxies = TrustedProxies()
+    var storefront = Storefront()
+    var rpcLimits = LedgerServiceLimits()
+    var wireLimits = GRPCLimits()
+
+    init(_ settings: Settings) throws {
+        let id = try Self.nodeID(try settings.required("id", flag: "--id"), "--id")
+        let peer = try Self.address(
+            try settings.required("peerAddress", flag: "--peer-address"),
+            "--peer-address"
+        )
+        let listen = try settings.text("peerListen").map { try Self.address($0, "--peer-listen") }
+        peerListenFlag = listen == nil ? "--peer-address" : "--peer-listen"
+        rpc = try Self.address(
+            try settings.required("rpcAddress", flag: "--rpc-address"),
+            "--rpc-address"
+        )
+        http = try Self.address(
+            try settings.required("httpAddress", flag: "--http-address"),
+            "--http-address"
+        )
+        staff = try settings.text("staffAddress").map { try Self.address($0, "--staff-address") }
+        node = NodeSettings(
+            id: id,
+            dataDirectory: try settings.required("data", flag: "--data"),
+            peerListen: listen ?? peer,
+            members: try Self.members(try settings.required("members", flag: "--members")),
+            clusterName: settings.text("cluster") ?? "estoque"
+        )
+        // An address for everybody is none to be reached at.
+        node.peerAddress = peer.isWildcard ? node.members.first { $0.id == id }?.address : peer
+        node.isJoining = try settings.flag("join")
+        let isNamed = node.members.contains { $0.id == id }
+        guard isNamed != node.isJoining else {
+            throw ValidationError(
+                isNamed
+                    ? "--id \(id) is among --members: a node that joins is none of them yet"
+                    : "--id \(id) is not among --members (a new node joins with --join)"
+            )
+        }
+        guard !node.isJoining || settings.text("clusterID") != nil else {
+            throw ValidationError(
+                "--join needs --cluster-id: `estoque cluster status` of the cluster prints it"
+            )
+        }
+        guard NodeID(node.clusterName) != nil else {
+            throw ValidationError("--cluster must be 1 to 64 printable characters without spaces")
+        }
+        if let text = settings.text("clusterID") {
+            guard let clusterID = ClusterID(text) else {
+                throw ValidationError("--cluster-id must be 32 lower-case hexadecimal digits")
+            }
+            node.clusterID = clusterID
+        }
+        if let watchers = try settings.number(
+            "watchersMax",
+            in: 1...100_000,
+            flag: "--watchers-max"
+        ) {
+            httpLimits.feed.watchersMax = watchers
+            // Reads need connections too.
+            httpLimits.connectionsMax = max(httpLimits.connectionsMax, 2 * watchers)
+        }
+        if let kept = try settings.number(
+            "changesKept",
+            in: 16...10_000_000,
+            flag: "--changes-kept"
+        ) {
+            httpLimits.feed.recordsMax = kept
+        }
+        if let most = try settings.number(
+            "connectionsMax",
+            in: 8...30_000,
+            flag: "--connections-max"
+        ) {
+            wireLimits.connectionsMax = most
+        }
+        if let share = try settings.number("factsShare", in: 1...100, flag: "--facts-share") {
+            rpcLimits.facts.share = share
+        }
+        let mebibytes = try settings.number("readMemory", in: 16...65_536, flag: "--read-memory")
+        node.limits.viewBytesMax =
+            mebibytes.map { $0 << 20 }
+            ?? min(max(node.limits.viewBytesMax, MemoryLimit.bytes() / 8), 4 << 30)
+        // Anybody can ask for items that don't exist; those take a small part of it.
+        node.limits.viewItemsMax = max(node.limits.viewItemsMax, node.limits.viewBytesMax / 4_096)
+        let buffers = try settings.number("bufferMemory", in: 1...65_536, flag: "--buffer-memory")
+        httpLimits.bufferBytesMax =
+            buffers.map { $0 << 20 }
+            ?? min(max(httpLimits.bufferBytesMax, MemoryLimit.bytes() / 16), 4 << 30)
+        wireLimits.bufferBytesMax = httpLimits.bufferBytesMax
+        switch settings.text("access") ?? "open" {
+        case "open": hasRoles = false
+        case "roles": hasRoles = true
+        case let other: throw ValidationError("--access '\(other)' is neither open nor roles")
+        }
+        httpLimits.visitors = try Self.visitors(settings, hasRoles: hasRoles)
+        if let proxies = settings.text("trustedProxies") {
+            do {
+                trustedProxies = try TrustedProxies(proxies)
+            } catch {
+                throw ValidationError(
+                    "--trusted-proxies: '\(error.part)' is neither an address nor a network such as 10.0.0.0/8"
+                )
+            }
+        }
+        if let path = settings.text("storefront") { storefront = try Self.storefront(path) }
+        archive = try Self.archive(settings)
+        node.isArchived = archive != nil
+        if let directory = settings.text("volumes") {
+            volumes = try VolumesDirectory(
+                directory,
+                of: DataDirectory(path: node.dataDirectory),
+                patience: node.limits.store.volumeReadTimeout
+            )
+            node.shelf = VolumeArchive(directory: directory)
+        }
+        node.shelf.days = try settings.number("volumesDays", in: 0...36_500, flag: "--volumes-days")
+            .map(UInt32.init)
+        node.version = ProgramVersion.text
+        wire = try Self.wire(settings)
+        node.peerSecurity = wire.map { PeerSecurity($0) }
+        let level = settings.text("logLevel") ?? "notice"
+        guard let logLevel = Logger.Level(rawValue: level) else {
+            throw ValidationError(
+                "--log-level '\(level)' is not one of "
+                    + Logger.Level.allCases.map(\.rawValue).joined(separator: ", ")
+            )
+        }
+        self.logLevel = logLevel
+        switch settings.text("logFormat") ?? "text" {
+        case "text": logsJSON = false
+        case "json": logsJSON = true
+        case let other: throw ValidationError("--log-format '\(other)' is neither text nor json")
+        }
+        hasAccessLog = try settings.flag("accessLog")
+        node.ports = ports
+        let reached = PeerAddress(
+            host: http.isWildcard ? (node.peerAddress ?? node.peerListen).host : http.host,
+            port: http.port
+        )
+        node.url = "\(wire == nil ? "http" : "https")://\(reached)"
+        try checkCertificate()
+    }
+
+    /// One port speaks gRPC and HTTP.
+    var sharesPort: Bool { rpc == http && rpc.port != 0 }
+
+    /// How the node's ports are secured, at any time.
+    var ports: @Sendable () -> PortStatus {
+        let beyond = [node.peerListen, rpc, sharesPort ? nil : http, staff].compactMap { $0 }
+            .filter { !LoopbackHost.isOne($0.host) }
+            .map(\.description)
+        var ports = PortStatus()
+        if wire?.allowsPlaintext ?? true { ports.plaintext = beyond }
+        if !hasRoles { ports.unguarded = beyond }
+        return { [ports, wire] in
+            var ports = ports
+            ports.certificatesEnd = wire.map { Int64($0.validUntil.timeIntervalSince1970) }
+            return ports
+        }
+    }
+
+    /// What `check-config` prints.
+    package var summary: String {
+        """
+        id            \(node.id)
+        data          \(node.dataDirectory)
+        peer address  \(node.peerAddress ?? node.peerListen)
+        peer listen   \(node.peerListen)
+        rpc address   \(rpc)
+        http address  \(http)
+        staff address \(staff.map { "\($0)" } ?? "none")
+        members       \(node.members.map { "\($0.id)=\($0.address)" }.joined(separator: ","))
+        cluster       \(node.clusterName)
+        joining       \(node.isJoining ? "yes" : "no")
+        facts' share  \(rpcLimits.facts.share) %
+        access        \(hasRoles ? "roles" : "open")
+        visitors      \(Self.text(httpLimits.visitors))
+        proxies       \(trustedProxies)
+        storefront    \(storefront.name)
+        archive       \(archive?.description ?? "none")
+        volumes       in \(node.shelf.directory), \(node.shelf.days.map { "dropped after \($0) days" } ?? "for good")
+        certificates  \(certificateSummary)
+        """
+    }
+
+    private static func storefront(_ path: String) throws -> Storefront {
+        let file = URL(fileURLWithPath: path).absoluteURL
+        guard let json = try? Data(contentsOf: file) else {
+            throw ValidationError(
+                "--storefront \(path): there is no such file, or it can't be read"
+            )
+        }
+        do {
+            return try Storefront(Array(json)) { name in
+                let named = URL(fileURLWithPath: name, relativeTo: file.deletingLastPathComponent())
+                return (try? Data(contentsOf: named.absoluteURL)).map { Array($0) }
+            }
+        } catch {
+            throw ValidationError("--storefront \(path): \(error)")
+        }
+    }
+
+    /// An open node knows no names, so that everybody would be a visitor.
+    private static func visitors(_ settings: Settings, hasRoles: Bool) throws -> VisitorLimits {
+        let usual = hasRoles ? VisitorLimits.usual : VisitorLimits()
+        let holds = 1...VisitorLimits.countedMax
+        return VisitorLimits(
+            holdsPerClientMax: try settings.limit(
+                "visitorHolds",
+                in: holds,
+                usual: usual.holdsPerClientMax,
+                flag: "--visitor-holds"
+            ),
+            sharePercentMax: try settings.limit(
+                "visitorShare",
+                in: 1...100,
+                usual: usual.sharePercentMax,
+                flag: "--visitor-share"
+            ),
+            holdsMax: try settings.limit(
+                "visitorHoldsAll",
+                in: holds,
+                usual: usual.holdsMax,
+                flag: "--visitor-holds-all"
+            )
+        )
+    }
+
+    private static func text(_ limits: VisitorLimits) -> String {
+        let parts = [
+            limits.holdsPerClientMax.map { "\($0) holds an address" },
+            limits.sharePercentMax.map { "\($0) % of an item" },
+            limits.holdsMax.map { "\($0) holds in all" },
+        ]
+        .compactMap { $0 }
+        return parts.isEmpty ? "no limits" : parts.joined(separator: ", ")
+    }
+
+    private static func archive(_ settings: Settings) throws -> ArchiveSettings? {
+        let seconds = try settings.number("archiveSeconds", in: 1...60, flag: "--archive-seconds")
+        let destination: ArchiveSettings.Destination
+        switch (settings.text("archive"), settings.text("archiveCommand")) {
+        case (let directory?, nil): destination = .directory(directory)
+        case (nil, let command?): destination = .command(command)
+        case (nil, nil) where seconds == nil: return nil
+        default: throw ValidationError("an archive needs one of --archive and --archive-command")
+        }
+        return ArchiveSettings(destination: destination, seconds: seconds ?? 1)
+    }
+
+    private static func wire(_ settings: Settings) throws -> SecureWire? {
+        let allowsPlaintext = try settings.flag("allowPlaintext")
+        guard let folder = settings.text("certificates") else {
+            guard !allowsPlaintext else {
+                throw ValidationError("--allow-plaintext is for nodes with --certificates")
+            }
+            return nil
+        }
+        do {
+            let wire = try SecureWire(
+                folder: CertificateFolder(path: folder),
+                allowsPlaintext: allowsPlaintext
+            )
+            guard wire.canServe else {
+                throw CertificateProblem("\(folder) has no \(CertificateFolder.certificate)")
+            }
+            return wire
+        } catch {
+            throw ValidationError("--certificates: \(error)")
+        }
+    }
+
+    // MARK: - Parsing
+
+    package static func nodeID(_ text: String, _ flag: String) throws -> NodeID {
+        guard let id = NodeID(text) else {
+            throw ValidationError(
+                "\(flag) '\(text)' must be 1 to 64 printable ASCII characters without spaces"
+            )
+        }
+        return id
+    }
+
+    /// `HOST:PORT`, with an IPv6 host in brackets.
+    package static func address(_ text: String, _ flag: String) throws -> PeerAddress {
+        guard let address = PeerAddress(text) else {
+            throw ValidationError("\(flag) '\(text)' must be HOST:PORT")
+        }
+        return address
+    }
+
+    static func members(_ text: String) throws -> [(id: NodeID, address: PeerAddress)] {
+        var members: [(id: NodeID, address: PeerAddress)] = []
+        for part in text.split(separator: ",", omittingEmptySubsequences: false) {
+            let pair = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+            guard pair.count == 2 else {
+                throw ValidationError("--members: '\(part)' must be ID=HOST:PORT")
+            }
+            let id = try nodeID(String(pair[0]), "--members")
+            let address = try address(String(pair[1]), "--members")
+            guard address.port > 0 else {
+                throw ValidationError("--members: the port of \(id) must not be 0")
+            }
+            guard !members.contains(where: { $0.id == id || $0.address == address }) else {
+                throw ValidationError("--members names \(id) or its address twice")
+            }
+            members.append((id, address))
+        }
+        guard members.count <= 5 else {
+            throw ValidationError("--members: at most five voters")
+        }
+        return members
+    }
+}

@@ -1,0 +1,300 @@
+import ArgumentParser
+import Backup
+import CProgram
+import Foundation
+import GRPCWire
+import Ledger
+import LedgerAPI
+import Logging
+import NIOCore
+import NIOPosix
+import Node
+import NodeHTTP
+import NodeRPC
+import ProcessSupport
+import RaftTransport
+import SecureWire
+import ServiceLifecycle
+import UnixSignals
+
+/// One node as a process: the replica, its gRPC server on the same loop, its HTTP server on others.
+package struct NodeProcess {
+    let configuration: NodeConfiguration
+
+    package init(_ configuration: NodeConfiguration) {
+        self.configuration = configuration
+    }
+
+    /// Runs until SIGINT or SIGTERM, or until the node must halt.
+    package func run() async throws {
+        estoque_keep_freed_memory()
+        let configuration = configuration
+        LoggingSystem.bootstrap { _ in
+            let handler: any LogHandler =
+                configuration.logsJSON
+                ? JSONLogHandler(level: configuration.logLevel)
+                : TextLogHandler(level: configuration.logLevel)
+            return handler
+        }
+        var logger = Logger(label: "estoque")
+        logger[metadataKey: "node"] = "\(configuration.node.id)"
+
+        var shares = ConnectionShares(
+            http: configuration.httpLimits,
+            rpc: configuration.wireLimits,
+            hasStaff: configuration.staff != nil
+        )
+        shares.fit(logger: logger)
+
+        let loops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        let httpLoops = MultiThreadedEventLoopGroup(numberOfThreads: 2)
+        let halts = AsyncStream.makeStream(of: ReplicaHalt.self)
+        let node: ReplicaNode
+        do {
+            node = try await ReplicaNode.start(
+                configuration.node,
+                on: loops.next(),
+                logger: logger,
+                onHalt: { halts.continuation.yield($0) }
+            )
+        } catch {
+            if case .listen = error {
+                let peers = (configuration.node.peerListen, configuration.peerListenFlag)
+                try TakenAddress.refuse("the node", [peers])
+            }
+            let hasHalted = if case .halted = error { true } else { false }
+            throw CommandFailure("the node can't start: \(error)", hasHalted ? .halted : .failed)
+        }
+        do {
+            try TakenAddress.refuse(
+                "the node",
+                [
+                    (configuration.rpc, "--rpc-address"), (configuration.http, "--http-address"),
+                    (configuration.staff, "--staff-address"),
+                ]
+            )
+        } catch {
+            await node.shutdown()
+            throw error
+        }
+        var http = NodeHTTPConfiguration(
+            host: configuration.http.host,
+            port: configuration.http.port
+        )
+        http.prepareChannel = configuration.wire?.preparation(
+            for: configuration.sharesPort ? .rpcAndHTTP : .http
+        )
+        let doorkeeper =
+            try configuration.hasRoles
+            ? Doorkeeper(
+                of: node,
+                admin: AdminToken.prepare(in: configuration.node.dataDirectory),
+                logger
+            ) : nil
+        http.doorkeeper = doorkeeper
+        http.storefront = configuration.storefront
+        http.trustedProxies = configuration.trustedProxies
+        http.limits = shares.http
+        let carts = CartService(node: node, limits: shares.http, logger: logger)
+        let requestLog = RequestLog(logger, isAccessLogOn: configuration.hasAccessLog)
+        let openLedger = OpenLedgerWarning(
+            node.access,
+            enforcesRoles: configuration.hasRoles,
+            logger: logger
+        )
+        http.carts = carts
+        http.requestLog = requestLog
+        let services = LedgerServices(
+            node: node,
+            books: node,
+            access: node.access,
+            doorkeeper: doorkeeper,
+            carts: carts,
+            trustedProxies: configuration.trustedProxies,
+            requestLog: requestLog,
+            limits: configuration.rpcLimits
+        )
+        let health = ServiceHealth(of: node)
+        var router = try GRPCRouter(services, health, on: loops.next())
+        router.whenFull = { services.fullStatus(room: node.rooms.others) }
+        let acceptor = GRPCAcceptor(router: router, limits: shares.rpc)
+        node.rooms.measure { acceptor.room }
+        var rpc = RPCService.listening(
+            acceptor,
+            at: configuration.rpc,
+            configuration.wire,
+            on: loops
+        )
+        if configuration.sharesPort {
+            http.takeHTTP2 = { try acceptor.take($0) }
+            rpc = .sharing(acceptor)
+        }
+        let data = DataDirectory(path: configuration.node.dataDirectory)
+        let archive = configuration.archive.map {
+            ArchiveService($0, of: node, in: data, logger: logger)
+        }
+        // Stopped in reverse order: others are sent elsewhere, the calls in flight end, then the node does.
+        var running: [any Service] = [
+            ReplicaService(node: node),
+            NodeHTTPServer(
+                node: node,
+                configuration: http,
+                eventLoopGroup: httpLoops,
+                logger: logger,
+                samples: { [wire = configuration.wire] in
+                    let optional = [
+                        doorkeeper?.samples, archive?.samples, wire?.samples,
+                        MachineSamples.read(disk: data.path),
+                    ]
+                    let connections = NodeMetrics.Sample(
+                        "estoque_rpc_connections",
+                        .gauge,
+                        Double(acceptor.connectionCount),
+                        help: "Connections that this node holds for gRPC."
+                    )
+                    let shared =
+                        acceptor.limiter.samples(of: "rpc") + acceptor.buffers.samples(of: "rpc")
+                    return services.samples + [connections] + shared
+                        + optional.flatMap { $0 ?? [] } + [Self.versionSample, openLedger.sample]
+                }
+            ),
+        ]
+        // The HTTP server waits for the end of all connections that it has accepted.
+        running.insert(rpc, at: configuration.sharesPort ? 2 : 1)
+        if let archive { running.insert(archive, at: 1) }
+        if let wire = configuration.wire {
+            running.append(configuration.certificateWatch(wire, of: node, logger: logger))
+        }
+        warn(of: configuration.ports(), logger)
+        configuration.volumes?.noteStart(logger)
+        if let staff = configuration.staff {
+            running.append(
+                StaffService(
+                    at: staff,
+                    limits: shares.people,
+                    security: configuration.wire,
+                    directory: configuration.node.dataDirectory,
+                    node: node,
+                    ledger: configuration.rpc,
+                    doorkeeper: doorkeeper,
+                    trustedProxies: configuration.trustedProxies,
+                    requestLog: requestLog,
+                    on: httpLoops,
+                    logger: logger
+                )
+            )
+        }
+        running += [
+            HaltService(halts: halts.stream, logger: logger),
+            FarewellService(node: node, health: health),
+        ]
+        let group = ServiceGroup(
+            configuration: ServiceGroupConfiguration(
+                services: running.map { .init(service: $0) },
+                gracefulShutdownSignals: [.sigterm, .sigint],
+                logger: logger
+            )
+        )
+        logger.notice(
+            "node started",
+            metadata: [
+                "peer.address": "\(configuration.node.peerListen)",
+                "rpc.address": "\(configuration.rpc)", "http.address": "\(configuration.http)",
+            ]
+        )
+        do {
+            try await group.run()
+        } catch {
+            let remedy = (error as? HaltService.Halted)?.halt.remedy ?? .restart
+            throw CommandFailure(
+                "the node stopped: \(error)",
+                remedy == .restart ? .failed : .halted
+            )
+        }
+        try? await httpLoops.shutdownGracefully()
+        try? await loops.shutdownGracefully()
+    }
+
+    private static let versionSample = NodeMetrics.Sample(
+        "estoque_build_info",
+        .gauge,
+        1,
+        help: "The version of the program.",
+        labels: [("version", ProgramVersion.text)]
+    )
+
+    private func warn(of ports: PortStatus, _ logger: Logger) {
+        if !ports.plaintext.isEmpty {
+            logger.warning(
+                "no certificates: whoever is on the way to these ports reads and changes what passes",
+                metadata: ["addresses": "\(ports.plaintext.joined(separator: ", "))"]
+            )
+        }
+        if !ports.unguarded.isEmpty {
+            logger.warning(
+                "no roles: whoever reaches these ports reads and changes everything",
+                metadata: ["addresses": "\(ports.unguarded.joined(separator: ", "))"]
+            )
+        }
+    }
+}
+
+extension Doorkeeper {
+    /// Whoever has the token of this machine is an admin here; all others are in the ledger.
+    convenience init(of node: ReplicaNode, admin token: BearerToken, _ logger: Logger) {
+        node.access.admit(token.digest, as: Ledger.Actor(unchecked: "admin"))
+        self.init(node.access, logger: logger) {
+            node.status.isReady ? nil : "the node has no state yet, and so knows nobody"
+        } certificateName: { channel in
+            SecureWire.callerName(on: channel).flatMap { Ledger.Actor($0) }
+        }
+    }
+}
+
+/// Closes the node's files in good order when the process stops.
+private struct ReplicaService: Service {
+    let node: ReplicaNode
+
+    func run() async throws {
+        try? await gracefulShutdown()
+        await node.shutdown()
+    }
+}
+
+/// Sends others elsewhere before anything ends: those who watch the node's health, and the cluster if it leads.
+private struct FarewellService: Service {
+    let node: ReplicaNode
+    let health: ServiceHealth
+
+    func run() async throws {
+        try? await gracefulShutdown()
+        health.shutDown()
+        await node.handOverLeadership(within: .seconds(1))
+    }
+}
+
+/// Ends the process when the node must not go on.
+private struct HaltService: Service {
+    struct Halted: Error, CustomStringConvertible {
+        let halt: ReplicaHalt
+        var description: String { "halted: \(halt.explanation)" }
+    }
+
+    private static let stopSeconds = 8
+
+    let halts: AsyncStream<ReplicaHalt>
+    let logger: Logger
+
+    func run() async throws {
+        for await halt in halts.cancelOnGracefulShutdown() {
+            throw Halted(halt: halt)
+        }
+        // This is the first to be told to stop. A disk that doesn't answer holds whoever waits for it; what
+        // was acknowledged is safe without a good end.
+        let seconds = Self.stopSeconds
+        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(seconds)) { [logger] in
+            logger.warning("files did not close in \(seconds) s: ends without that")
+            _exit(0)
+        }
+    }
+}

@@ -1,0 +1,131 @@
+import ArgumentParser
+import CLIArguments
+import Foundation
+
+/// A node's settings as text, by their names in the settings file.
+///
+/// A flag overrides the environment, and the environment overrides the file. An empty value unsets a setting.
+struct Settings {
+    private let values: [String: String]
+
+    /// `flags` has a key for every known setting.
+    ///
+    /// Any other name in the environment or the file is an error.
+    init(flags: [String: String?], environment: [String: String], file: String?) throws {
+        let names = Set(flags.keys)
+        let fromEnvironment = try Self.read(environment: environment, names)
+        let fromFile = try file.map { try Self.read(file: $0, names) } ?? [:]
+        values = fromFile.merging(fromEnvironment) { $1 }.merging(flags.compactMapValues { $0 }) {
+            $1
+        }
+    }
+
+    func text(_ name: String) -> String? { values[name].flatMap { $0.isEmpty ? nil : $0 } }
+
+    /// A setting that is true, false or left out.
+    func flag(_ name: String) throws -> Bool {
+        switch text(name) {
+        case nil, "false": return false
+        case "true": return true
+        case let other?: throw ValidationError("'\(name)' is \(other), and must be true or false")
+        }
+    }
+
+    /// A number within bounds, if it is set.
+    func number(_ name: String, in bounds: ClosedRange<Int>, flag: String) throws -> Int? {
+        guard let text = text(name) else { return nil }
+        guard let number = Int(text), bounds.contains(number) else {
+            throw ValidationError(
+                "\(flag) is \(text), and must be \(bounds.lowerBound) to \(bounds.upperBound)"
+            )
+        }
+        return number
+    }
+
+    /// A limit within bounds that `none` switches off, or the usual one if it isn't set.
+    func limit(
+        _ name: String,
+        in bounds: ClosedRange<Int>,
+        usual: Int?,
+        flag: String
+    ) throws -> Int? {
+        guard let text = text(name) else { return usual }
+        if text == "none" { return nil }
+        guard let number = Int(text), bounds.contains(number) else {
+            throw ValidationError(
+                "\(flag) is \(text), and must be \(bounds.lowerBound) to \(bounds.upperBound), or none"
+            )
+        }
+        return number
+    }
+
+    func required(_ name: String, flag: String) throws -> String {
+        guard let value = text(name) else {
+            throw ValidationError(
+                "\(flag) is missing (or '\(name)' in the file, or its variable in the environment)"
+            )
+        }
+        return value
+    }
+}
+
+extension Settings {
+    private static func read(
+        environment: [String: String],
+        _ names: Set<String>
+    ) throws -> [String: String] {
+        let known = Dictionary(uniqueKeysWithValues: names.map { (variableName(of: $0), $0) })
+        let ofClients = [ConnectionOptions.nodeVariable, TokenOptions.variable]
+        var values: [String: String] = [:]
+        for (variable, value) in environment.sorted(by: <)
+        where variable.hasPrefix("ESTOQUE_") && !ofClients.contains(variable) {
+            guard let name = known[variable] else {
+                throw ValidationError(
+                    "the environment has \(variable), which is no setting; known are "
+                        + known.keys.sorted().joined(separator: ", ")
+                )
+            }
+            values[name] = value
+        }
+        return values
+    }
+
+    private static func read(file path: String, _ names: Set<String>) throws -> [String: String] {
+        let object: Any
+        do {
+            let data = try Data(contentsOf: URL(fileURLWithPath: path))
+            object = try JSONSerialization.jsonObject(with: data)
+        } catch {
+            throw ValidationError("--config \(path): \(error.localizedDescription)")
+        }
+        guard let settings = object as? [String: Any] else {
+            throw ValidationError("--config \(path): must be one JSON object")
+        }
+        var values: [String: String] = [:]
+        for (key, value) in settings.sorted(by: { $0.key < $1.key }) {
+            guard names.contains(key) else {
+                throw ValidationError(
+                    "--config \(path): '\(key)' is no setting; known are "
+                        + names.sorted().joined(separator: ", ")
+                )
+            }
+            guard let text = value as? String else {
+                throw ValidationError("--config \(path): '\(key)' must be a string")
+            }
+            values[key] = text
+        }
+        return values
+    }
+
+    /// `peerAddress` is `ESTOQUE_PEER_ADDRESS`.
+    private static func variableName(of name: String) -> String {
+        var result = "ESTOQUE_"
+        var previousIsLower = false
+        for character in name {
+            if character.isUppercase, previousIsLower { result.append("_") }
+            result.append(character.uppercased())
+            previousIsLower = character.isLowercase
+        }
+        return result
+    }
+}

@@ -1,0 +1,98 @@
+import Foundation
+import Glibc
+import Ledger
+import ProcessSupport
+import SystemPackage
+
+/// Who may do what at a store, as the cluster said it last: its agent goes on with that while it is cut off.
+struct AccessFile {
+    /// Why it can't be used; the cluster is asked again in any case.
+    struct Unusable: Error, CustomStringConvertible {
+        let description: String
+    }
+
+    private struct Contents: Codable {
+        struct Grant: Codable {
+            var name: String
+            var role: String
+            /// SHA-256 of each.
+            var tokens: [Data]
+        }
+
+        var version: Int
+        var location: String
+        var grants: [Grant]
+    }
+
+    private struct Form: Decodable {
+        var version: Int
+    }
+
+    private static let version = 1
+
+    let path: String
+    let location: LocationID
+
+    init(in directory: String, of location: LocationID) {
+        path = "\(directory)/access.json"
+        self.location = location
+    }
+
+    /// Nil when there is none.
+    func read() throws(Unusable) -> [AccessGrant]? {
+        guard FileManager.default.fileExists(atPath: path) else { return nil }
+        do {
+            let data = try Data(contentsOf: URL(filePath: path))
+            let version = try JSONDecoder().decode(Form.self, from: data).version
+            guard version == Self.version else {
+                throw Unusable(
+                    description:
+                        "\(path) has version \(version), and only \(Self.version) is known here"
+                )
+            }
+            let contents = try JSONDecoder().decode(Contents.self, from: data)
+            guard contents.location == location.text else {
+                throw Unusable(description: "\(path) is of another store, \(contents.location)")
+            }
+            return try contents.grants.map(grant)
+        } catch let problem as Unusable {
+            throw problem
+        } catch is DecodingError {
+            throw Unusable(description: "\(path) is damaged")
+        } catch {
+            throw Unusable(description: "\(path) can't be read: \(error.localizedDescription)")
+        }
+    }
+
+    private func grant(_ kept: Contents.Grant) throws(Unusable) -> AccessGrant {
+        let tokens = kept.tokens.compactMap { TokenDigest(bytes: $0) }
+        guard let name = Ledger.Actor(kept.name), tokens.count == kept.tokens.count,
+            let role = AccessRole.allCases.first(where: { "\($0)" == kept.role })
+        else { throw Unusable(description: "\(path) is damaged") }
+        return AccessGrant(
+            name: name,
+            role: role,
+            locations: role == .store ? [location] : [],
+            tokens: tokens
+        )
+    }
+
+    /// Keeps all of it, or what was there before.
+    func write(_ grants: [AccessGrant]) throws {
+        let contents = Contents(
+            version: Self.version,
+            location: location.text,
+            grants: grants.map { grant in
+                Contents.Grant(
+                    name: grant.name.text,
+                    role: "\(grant.role)",
+                    tokens: grant.tokens.map { Data($0.bytes) }
+                )
+            }
+        )
+        let file = try FreshFile(path)
+        guard fchmod(file.descriptor.rawValue, 0o600) == 0 else { throw Errno(rawValue: errno) }
+        try file.descriptor.writeAll(JSONEncoder().encode(contents))
+        try file.finish()
+    }
+}

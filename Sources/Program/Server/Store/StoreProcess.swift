@@ -1,0 +1,226 @@
+import AgentCore
+import Foundation
+import GRPCWire
+import Ledger
+import LedgerAPI
+import LedgerClient
+import LedgerDatabase
+import Logging
+import NIOCore
+import NIOPosix
+import Node
+import NodeHTTP
+import NodeRPC
+import ProcessSupport
+import RaftTransport
+import SecureWire
+import ServiceLifecycle
+import StoreAgent
+import TillHTTP
+import UnixSignals
+
+/// A store's agent as a process: its database on a thread of its own, tills over HTTP and gRPC, and the
+/// cluster through a client.
+package struct StoreProcess {
+    let configuration: StoreConfiguration
+
+    package init(_ configuration: StoreConfiguration) { self.configuration = configuration }
+
+    /// Runs until SIGINT or SIGTERM, or until the disk fails.
+    package func run() async throws {
+        let configuration = configuration
+        LoggingSystem.bootstrap { _ in
+            let handler: any LogHandler =
+                configuration.logsJSON
+                ? JSONLogHandler(level: configuration.logLevel)
+                : TextLogHandler(level: configuration.logLevel)
+            return handler
+        }
+        var logger = Logger(label: "estoque")
+        logger[metadataKey: "location"] = "\(configuration.location)"
+        var shares = ConnectionShares()
+        shares.fit(logger: logger)
+
+        let loops = MultiThreadedEventLoopGroup(numberOfThreads: 2)
+        let nodes = configuration.nodes
+        let actor = Ledger.Actor(unchecked: configuration.location.text)
+        // The client gives up before the agent does, and so knows what it gave up.
+        let callTimeout = Duration.milliseconds(
+            Int64(clamping: configuration.settings.callTimeout.rawValue / 5 * 4)
+        )
+        var options = ClientOptions()
+        options.spreadBy = configuration.location.text
+        options.certificates = configuration.wire.map { ClientCertificates($0) }
+        options.token = configuration.token
+        // Two seconds of a line of 128 kbit/s: behind a long feed every call would else time out.
+        options.aheadBytesMax = 32 << 10
+        let binding = LedgerBinding(in: configuration.data)
+        let cluster = GRPCClusterConnection(
+            at: configuration.location,
+            timeout: callTimeout,
+            binding: binding
+        ) { [options] in
+            EstoqueClient(nodes: nodes, actor: actor, options: options)
+        }
+        let directory = try takeDirectory()
+        try TakenAddress.refuse(
+            "the agent",
+            [(configuration.rpc, "--rpc-address"), (configuration.http, "--http-address")]
+        )
+        let agent = try makeAgent(cluster, binding, directory)
+        let desk = AgentTillService(of: agent, settings: configuration.settings)
+        let forward: TillServer.Forward = { await Self.forward($0, $1, through: cluster) }
+        let till = TillNode(desk: desk, on: loops.next(), forward: forward)
+        let health = ServiceHealth(of: till, needsLeader: false)
+        let access =
+            try configuration.hasRoles
+            ? StoreAccess(
+                of: configuration.location,
+                in: configuration.data,
+                cluster,
+                logger: logger
+            ) : nil
+        let doorkeeper = access?.doorkeeper
+        let rpc = try await startRPC(till, health, doorkeeper, shares.rpc, on: loops)
+        let rpcAddress =
+            "\(configuration.rpc.host):\(rpc.localAddress.port ?? configuration.rpc.port)"
+        let http = TillServer(
+            desk: desk,
+            host: configuration.http.host,
+            port: configuration.http.port,
+            limits: TillLimits(listener: shares.people),
+            doorkeeper: doorkeeper,
+            prepareChannel: try preparation(of: configuration.http, for: .http),
+            forward: forward,
+            eventLoopGroup: loops
+        ) { [logger] address in
+            logger.notice(
+                "store agent started",
+                metadata: [
+                    "rpc.address": "\(rpcAddress)",
+                    "http.address": "\(configuration.http.host):\(address.port ?? 0)",
+                    "data": "\(configuration.data)",
+                ]
+            )
+        }
+        // Stopped in reverse order: no new work, then the calls in flight, then the agent.
+        var running: [any Service] = [
+            agent, till, TillRPCService(server: rpc, health: health), http,
+            ShopWatch(cluster: cluster, agent: agent), StateLog(agent: agent, logger: logger),
+        ]
+        if let access { running.append(access) }
+        if let wire = configuration.wire {
+            running.append(CertificateWatch(wire: wire, logger: logger))
+        }
+        running.append(StopLimit(logger: logger))
+        let group = ServiceGroup(
+            configuration: ServiceGroupConfiguration(
+                services: running.map { .init(service: $0) },
+                gracefulShutdownSignals: [.sigterm, .sigint],
+                logger: logger
+            )
+        )
+        do {
+            try await group.run()
+        } catch {
+            throw CommandFailure("the agent stopped: \(error)")
+        }
+        await cluster.close()
+        try? await loops.shutdownGracefully()
+        directory.release()
+    }
+
+    /// Tills on this machine need no TLS; those elsewhere do, if the cluster has it.
+    private func preparation(
+        of address: PeerAddress,
+        for callers: SecureWire.Callers
+    ) throws -> (@Sendable (any Channel) throws -> Void)? {
+        guard let wire = configuration.wire, !LoopbackHost.isOne(address.host) else { return nil }
+        guard wire.canServe else {
+            throw CommandFailure(
+                "the agent can't start: tills on other machines need TLS, and "
+                    + "\(wire.folder.path) has no \(CertificateFolder.certificate)"
+            )
+        }
+        return wire.preparation(for: callers)
+    }
+
+    /// Before anything else: a second agent is to touch nothing.
+    private func takeDirectory() throws -> LockedAgentDirectory {
+        do throws(DatabaseError) {
+            return try AgentDirectory(configuration.data).take()
+        } catch {
+            throw CommandFailure("the agent can't start: \(error)")
+        }
+    }
+
+    private func makeAgent(
+        _ cluster: GRPCClusterConnection,
+        _ binding: LedgerBinding,
+        _ directory: LockedAgentDirectory
+    ) throws -> AgentService<ProtobufFactCodec> {
+        do throws(DatabaseError) {
+            let rows = try directory.open(configuration.location)
+            if try rows.head().cluster == nil { binding.reset() }
+            return try AgentService(
+                rows: rows,
+                codec: ProtobufFactCodec(),
+                cluster: cluster,
+                settings: configuration.settings,
+                takesOver: configuration.takesOver
+            )
+        } catch {
+            throw CommandFailure("the agent can't start: \(error)")
+        }
+    }
+
+    private func startRPC(
+        _ till: TillNode,
+        _ health: ServiceHealth,
+        _ doorkeeper: Doorkeeper?,
+        _ limits: GRPCLimits,
+        on loops: any EventLoopGroup
+    ) async throws -> GRPCServer {
+        let services = LedgerServices(node: till, books: nil, doorkeeper: doorkeeper)
+        let router = try GRPCRouter(services, health, on: loops.next())
+        let prepareChannel = try preparation(of: configuration.rpc, for: .rpc)
+        do {
+            return try await GRPCServer.start(
+                on: loops,
+                host: configuration.rpc.host,
+                port: configuration.rpc.port,
+                router: router,
+                limits: limits,
+                prepareChannel: prepareChannel
+            )
+        } catch {
+            throw CommandFailure("the agent can't start: gRPC: \(error)")
+        }
+    }
+
+    /// What only the cluster can answer.
+    private static func forward(
+        _ request: Request,
+        _ timeout: Duration,
+        through cluster: GRPCClusterConnection
+    ) async -> SubmitResult {
+        do throws(EstoqueError) {
+            return .answered(try await cluster.send(request, timeout: timeout))
+        } catch {
+            if let answer = error.refused { return .answered(answer) }
+            return error.isOutcomeUnknown ? .unknown : .noLeader
+        }
+    }
+}
+
+/// The gRPC server of a store.
+private struct TillRPCService: Service {
+    let server: GRPCServer
+    let health: ServiceHealth
+
+    func run() async throws {
+        try? await gracefulShutdown()
+        health.shutDown()
+        await server.shutdown(within: .seconds(2))
+    }
+}

@@ -1,0 +1,69 @@
+package import ProcessSupport
+import SystemPackage
+import Threads
+
+/// Writes a CSV file (RFC 4180, lines that end with LF) in constant memory.
+package struct CSVWriter {
+    private let file: FreshFile
+    private let name: String
+    private var buffer: [UInt8] = []
+
+    private static let bufferBytes = 256 * 1_024
+
+    /// Begins the file, which takes the place of one that is there when it is closed; `-` is standard output.
+    package init(_ path: String) throws(FileError) {
+        name = path
+        file = try FreshFile(path)
+    }
+
+    /// Appends a record; fields are quoted where they must be.
+    package mutating func write(_ fields: [String]) throws(FileError) {
+        for (index, field) in fields.enumerated() {
+            if index > 0 { buffer.append(UInt8(ascii: ",")) }
+            append(field)
+        }
+        buffer.append(UInt8(ascii: "\n"))
+        if buffer.count >= Self.bufferBytes { try flush() }
+    }
+
+    /// Appends what is no record, but a part of another kind of file.
+    package mutating func write(bytes: [UInt8]) throws(FileError) {
+        buffer += bytes
+        if buffer.count >= Self.bufferBytes { try flush() }
+    }
+
+    private mutating func append(_ field: String) {
+        let bytes = field.utf8
+        let isQuoted =
+            bytes.contains { byte in
+                byte == UInt8(ascii: ",") || byte == UInt8(ascii: "\"")
+                    || byte == UInt8(ascii: "\n") || byte == UInt8(ascii: "\r")
+            } || bytes.first == UInt8(ascii: " ") || bytes.last == UInt8(ascii: " ")
+        guard isQuoted else {
+            buffer.append(contentsOf: bytes)
+            return
+        }
+        buffer.append(UInt8(ascii: "\""))
+        for byte in bytes {
+            if byte == UInt8(ascii: "\"") { buffer.append(byte) }
+            buffer.append(byte)
+        }
+        buffer.append(UInt8(ascii: "\""))
+    }
+
+    private mutating func flush() throws(FileError) {
+        do {
+            try file.descriptor.writeAll(buffer)
+        } catch {
+            throw FileError("\(name) can't be written: \(error)")
+        }
+        SharedDisk.beginWriteback(file.descriptor.rawValue)
+        buffer.removeAll(keepingCapacity: true)
+    }
+
+    /// Writes what is left; only then is the file there, or another than it was.
+    package mutating func close() throws(FileError) {
+        try flush()
+        try file.finish()
+    }
+}

@@ -1,0 +1,61 @@
+import SystemPackage
+
+/// A file of rows, whatever it is: text, packed or not, or a workbook.
+package struct TableFile: Sendable {
+    package let input: any TableInput
+    /// How many bytes it has, packed if it is; nil where that says nothing about how far reading is.
+    package let bytes: Int?
+
+    /// Opens a file, or with `-` standard input, and of a workbook one sheet, the first if none is named.
+    ///
+    /// Files are read several times, so what comes through a pipe is kept aside.
+    package init(_ path: String, sheet: String? = nil) throws(ByteSourceError) {
+        var file = try OwnedFile(path)
+        var kept: KeptFile?
+        if path == "-" || file.bytes == nil {
+            let copy = try KeptFile()
+            var buffer: [UInt8] = []
+            while try file.read(into: &buffer, max: 256 * 1_024) > 0 {
+                try copy.append(buffer)
+                buffer.removeAll(keepingCapacity: true)
+            }
+            file = try copy.open()
+            kept = copy
+        }
+        let size = file.bytes
+        var head: [UInt8] = []
+        _ = try file.read(into: &head, max: 4)
+        if ZipArchive.begins(head) {
+            input = try Self.sheet(path, kept, sheet)
+            bytes = nil
+            return
+        }
+        guard sheet == nil else {
+            throw ByteSourceError(description: "\(path) is no workbook, and has no sheets")
+        }
+        bytes = size
+        input = TextInput { [kept] () throws(ByteSourceError) -> OwnedFile in
+            if let kept { return try kept.open() }
+            return try OwnedFile(path)
+        }
+    }
+
+    private static func sheet(
+        _ path: String,
+        _ kept: KeptFile?,
+        _ sheet: String?
+    ) throws(ByteSourceError) -> SheetInput {
+        let file: FileDescriptor
+        do {
+            file = try FileDescriptor.open(
+                FilePath(kept?.path ?? path),
+                .readOnly,
+                options: .closeOnExec
+            )
+        } catch {
+            throw ByteSourceError(description: "\(path) can't be opened: \(error)")
+        }
+        defer { try? file.close() }
+        return try SheetInput(file, name: path, sheet: sheet)
+    }
+}

@@ -1,0 +1,83 @@
+import ProcessSupport
+import SystemPackage
+
+/// One sheet of a workbook, unpacked into a file that nobody else sees.
+struct SheetInput: TableInput {
+    let separators = [UInt8(ascii: ",")]
+    let notes: [String]
+    private let rows: KeptFile
+
+    /// Unpacks the sheet of a name, or the first that is shown.
+    init(
+        _ file: FileDescriptor,
+        name: String,
+        sheet wanted: String?
+    ) throws(ByteSourceError) {
+        let workbook = try Workbook(try ZipArchive(file, name: name), name: name)
+        let sheet = try workbook.sheet(named: wanted, in: name)
+        let kept = try KeptFile()
+        var sheetRows = SheetRows(workbook)
+        var lines: [UInt8] = []
+        try workbook.read(sheet.path) { event in
+            guard let line = try sheetRows.take(event) else { return }
+            lines += line
+            guard lines.count > 256 * 1_024 else { return }
+            try kept.append(lines)
+            lines.removeAll(keepingCapacity: true)
+        }
+        try kept.append(lines)
+        rows = kept
+        let hidden = sheetRows.hiddenRows
+        var notes: [String] = []
+        if workbook.sheets.count > 1 {
+            notes.append(
+                "sheet \(sheet.name) of \(workbook.sheets.count), --sheet NAME takes another"
+            )
+        }
+        if hidden > 0 { notes.append("\(hidden) hidden rows were read too") }
+        if let range = sheetRows.mergedRows {
+            notes.append(
+                "merged cells, such as \(Printable.shortened(range)), count only in their first row"
+            )
+        }
+        self.notes = notes
+    }
+
+    func reader(
+        separator: UInt8,
+        encoding: TextEncoding?
+    ) throws(ByteSourceError) -> any TableReader {
+        SheetReader(try rows.open())
+    }
+}
+
+/// Reads the rows that `SheetRows` wrote.
+private struct SheetReader: TableReader {
+    private var reader: CSVReader<OwnedFile>
+    private var line = TableRow()
+
+    init(_ file: OwnedFile) { reader = CSVReader(file) }
+
+    var bytesConsumed: Int { reader.bytesConsumed }
+    var fileBytesConsumed: Int { reader.fileBytesConsumed }
+    var encoding: TextEncoding { .utf8 }
+
+    mutating func next(_ row: inout TableRow) throws(ByteSourceError) -> Bool {
+        guard try reader.next(&line) else { return false }
+        row.reset()
+        row.line = Int(line[0]) ?? 0
+        row.problem = line.problem
+        row.mayBeShort = true
+        guard line.problem == nil else { return true }
+        let cells = line.fields.dropFirst()
+        for text in cells.isEmpty ? [""] : cells {
+            let mark = text.utf8.first
+            row.append(
+                field: String(decoding: text.utf8.dropFirst(), as: UTF8.self),
+                isNumber: mark == SheetRows.numberMark,
+                problem: mark.flatMap(CellProblem.init)
+            )
+        }
+        return true
+    }
+}
