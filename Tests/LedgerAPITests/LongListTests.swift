@@ -52,7 +52,7 @@ struct LongListTests {
         #expect(throws: Problem(invalid)) {
             try CommandMethod.reserve.request(from: long.span.bytes)
         }
-        let batch = block(1, block(CommandMethod.reserve.rawValue, long))
+        let batch = block(1, block(CommandMethod.reserve.field, long))
         let requests = try SessionCodec.batchRequests(from: batch.span.bytes)
         #expect(throws: invalid) { try requests.first?.request.get() }
     }

@@ -238,7 +238,7 @@ import Testing
         message.conflictID = name
         let changed: [UInt8] = message.wireBytes
         let problem = #expect(throws: Problem.self) {
-            try CommandMethod.resolveConflict.request(from: changed.span.bytes)
+            try CommandMethod(Samples.storeCommands[7]).request(from: changed.span.bytes)
         }
         #expect(problem?.violations.map(\.field) == [field])
     }
@@ -248,7 +248,7 @@ import Testing
             #expect(ProtoCommand(Samples.request(command)).command == nil)
             let batch = Samples.request(.batch(Batch(commands: [command])))
             let problem = #expect(throws: Problem.self) {
-                try CommandMethod.atomicBatch.request(from: batch.methodBytes.span.bytes)
+                try CommandMethod(batch.command).request(from: batch.methodBytes.span.bytes)
             }
             #expect(problem?.violations.first?.field == "commands[0].command")
         }

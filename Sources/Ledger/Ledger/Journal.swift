@@ -35,47 +35,6 @@ public struct JournalRow: Equatable, Sendable {
     /// The name of the sale that the row made, when it was given one of its own; see `saleID`.
     public var sale: SaleID?
 
-    /// The command's name in the journal.
-    public enum Kind: UInt8, CaseIterable, Sendable {
-        case upsertItem = 1
-        case upsertLocation = 2
-        case receive = 3
-        case adjust = 4
-        case sell = 5
-        case reserve = 6
-        case extend = 7
-        case confirm = 8
-        case fulfill = 9
-        case release = 10
-        case expire = 11
-        case markUnavailable = 12
-        case writeOff = 13
-        case setStockPolicy = 14
-        case returnGoods = 15
-        case count = 16
-        case createTransfer = 17
-        case shipTransfer = 18
-        case receiveTransfer = 19
-        case cancelTransfer = 20
-        case setOffer = 21
-        case batch = 22
-        case registerStore = 23
-        case submitFacts = 24
-        case grantAllotment = 25
-        case recallAllotment = 26
-        case revokeAllotment = 27
-        case resolveConflict = 28
-        case replayFact = 29
-        case returnAllotment = 30
-        /// A fact that is kept as it is: nothing of it could be booked.
-        case setAsideFact = 31
-        case setAccess = 32
-        case setRetention = 33
-        /// A retired sale or reservation is known again, since goods come back to it.
-        case reopen = 34
-        case disconnectStore = 35
-    }
-
     public init(
         sequence: UInt64,
         position: Position,

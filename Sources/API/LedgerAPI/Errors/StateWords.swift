@@ -50,45 +50,9 @@ extension Transfer.State {
 
 extension JournalRow.Kind {
     /// The kind in capitals, as people and programs get to see it.
-    package var word: String {
-        switch self {
-        case .upsertItem: "UPSERT_ITEM"
-        case .upsertLocation: "UPSERT_LOCATION"
-        case .receive: "RECEIVE"
-        case .adjust: "ADJUST"
-        case .sell: "SELL"
-        case .reserve: "RESERVE"
-        case .extend: "EXTEND"
-        case .confirm: "CONFIRM"
-        case .fulfill: "FULFILL"
-        case .release: "RELEASE"
-        case .expire: "EXPIRE"
-        case .markUnavailable: "MARK_UNAVAILABLE"
-        case .writeOff: "WRITE_OFF"
-        case .setStockPolicy: "SET_STOCK_POLICY"
-        case .returnGoods: "RETURN"
-        case .count: "COUNT"
-        case .createTransfer: "CREATE_TRANSFER"
-        case .shipTransfer: "SHIP_TRANSFER"
-        case .receiveTransfer: "RECEIVE_TRANSFER"
-        case .cancelTransfer: "CANCEL_TRANSFER"
-        case .setOffer: "SET_OFFER"
-        case .batch: "BATCH"
-        case .registerStore: "REGISTER_STORE"
-        case .submitFacts: "SUBMIT_FACTS"
-        case .grantAllotment: "GRANT_ALLOTMENT"
-        case .recallAllotment: "RECALL_ALLOTMENT"
-        case .revokeAllotment: "REVOKE_ALLOTMENT"
-        case .resolveConflict: "RESOLVE_CONFLICT"
-        case .replayFact: "REPLAY_FACT"
-        case .returnAllotment: "RETURN_ALLOTMENT"
-        case .setAsideFact: "SET_ASIDE_FACT"
-        case .setAccess: "SET_ACCESS"
-        case .setRetention: "SET_RETENTION"
-        case .reopen: "REOPEN"
-        case .disconnectStore: "DISCONNECT_STORE"
-        }
-    }
+    package var word: String { Self.words[Int(rawValue) - 1] }
+
+    private static let words = allCases.map { $0 == .returnGoods ? "RETURN" : $0.label.uppercased() }
 }
 
 extension Owner.Kind {

@@ -33,7 +33,7 @@ public enum FactPayload {
         proto.prices = fact.prices.map(ProtoMoney.init)
         proto.what = member
         if let payment = fact.payment { proto.payment = ProtoPayment(payment) }
-        return (member.kind, proto.version, proto.wireBytes)
+        return (UInt32(fact.command.kind.rawValue), proto.version, proto.wireBytes)
     }
 
     /// Reads what a fact of a store says.
@@ -61,8 +61,8 @@ public enum FactPayload {
 
     static func anyFact(kind: UInt32, version: UInt32, bytes: [UInt8]) -> Fact? {
         guard let proto = try? ProtoFactPayload(serializedBytes: bytes), version == proto.version,
-            let member = proto.what, member.kind == kind, proto.isWhole, member.isWhole,
-            let command = member.command
+            let member = proto.what, proto.isWhole, member.isWhole,
+            let command = member.command, command.kind.rawValue == kind
         else { return nil }
         return Fact(
             command: command,
@@ -86,25 +86,6 @@ extension ProtoFactPayload {
 }
 
 extension ProtoFactPayload.OneOf_What {
-    /// The number of the member.
-    fileprivate var kind: UInt32 {
-        let kind: JournalRow.Kind =
-            switch self {
-            case .receive: .receive
-            case .adjust: .adjust
-            case .sell: .sell
-            case .fulfill: .fulfill
-            case .markUnavailable: .markUnavailable
-            case .writeOff: .writeOff
-            case .return: .returnGoods
-            case .count: .count
-            case .shipTransfer: .shipTransfer
-            case .receiveTransfer: .receiveTransfer
-            case .returnAllotment: .returnAllotment
-            }
-        return UInt32(kind.rawValue)
-    }
-
     /// Nil for a command that tells of nothing physical.
     fileprivate init?(_ command: Command) {
         switch command {

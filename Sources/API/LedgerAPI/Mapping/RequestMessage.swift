@@ -9,9 +9,12 @@ package protocol RequestMessage: Message {
     var validateOnly: Bool { get set }
 }
 
-/// A message that says what is asked.
+/// The mapping between a command and its message, in both directions.
 protocol CommandMessage: RequestMessage {
-    /// The command; what is wrong with its fields is told to the reader.
+    associatedtype Payload
+
+    init(_ command: Payload)
+    /// Returns the command, and reports malformed fields to the reader.
     func command(_ reader: inout FieldReader) -> Command
 }
 
@@ -52,35 +55,5 @@ extension Request {
         let actor: Actor = reader.identifier(message.actor, "actor")
         self.init(id: id, actor: actor, command: message.command(&reader))
         try reader.finish(self)
-    }
-}
-
-extension ProtoCommand {
-    /// The message in it; nil when there is none, or one of a kind that is unknown here.
-    var message: (any CommandMessage)? {
-        switch command {
-        case .upsertItem(let message): message
-        case .upsertLocation(let message): message
-        case .receive(let message): message
-        case .adjust(let message): message
-        case .sell(let message): message
-        case .reserve(let message): message
-        case .extend(let message): message
-        case .confirm(let message): message
-        case .fulfill(let message): message
-        case .release(let message): message
-        case .markUnavailable(let message): message
-        case .writeOff(let message): message
-        case .setStockPolicy(let message): message
-        case .return(let message): message
-        case .count(let message): message
-        case .createTransfer(let message): message
-        case .shipTransfer(let message): message
-        case .receiveTransfer(let message): message
-        case .cancelTransfer(let message): message
-        case .setOffer(let message): message
-        case .atomicBatch(let message): message
-        case nil: nil
-        }
     }
 }

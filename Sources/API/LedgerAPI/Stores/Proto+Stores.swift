@@ -162,27 +162,3 @@ extension IncomingRequest {
         }
     }
 }
-
-extension Request {
-    /// The message of a command that is only unary; nil for other commands.
-    var unaryMessage: (any CommandMessage)? {
-        func stamped(_ message: some CommandMessage) -> any CommandMessage {
-            var message = message
-            message.requestID = id.text
-            message.actor = actor.text
-            return message
-        }
-        return switch command {
-        case .registerStore(let inner): stamped(ProtoRegisterStoreRequest(inner))
-        case .submitFacts(let inner): stamped(ProtoSubmitFactsRequest(inner))
-        case .grantAllotment(let inner): stamped(ProtoGrantAllotmentRequest(inner))
-        case .recallAllotment(let inner): stamped(ProtoRecallAllotmentRequest(inner))
-        case .revokeAllotment(let inner): stamped(ProtoRevokeAllotmentRequest(inner))
-        case .resolveConflict(let inner): stamped(ProtoResolveConflictRequest(inner))
-        case .replayFact(let inner): stamped(ProtoReplayFactRequest(inner))
-        case .setAccess(let inner): stamped(ProtoSetAccessRequest(inner))
-        case .setRetention(let inner): stamped(ProtoSetRetentionRequest(inner))
-        default: nil
-        }
-    }
-}

@@ -25,12 +25,7 @@ extension Request {
         (CommandMethod(command).kind, try message.jsonString())
     }
 
-    private var message: any CommandMessage {
-        guard let message = ProtoCommand(self).message ?? unaryMessage else {
-            preconditionFailure("every command that somebody can ask for has a message")
-        }
-        return message
-    }
+    private var message: any CommandMessage { CommandMethod(command).message(command, of: self) }
 
     private func bytes(of reserve: Reserve) -> [UInt8] {
         let bytesMax =

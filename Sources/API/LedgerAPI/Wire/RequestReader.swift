@@ -31,8 +31,8 @@ enum RequestReader {
         var cursor = ProtobufCursor(range)
         let method: CommandMethod =
             switch try cursor.key(bytes) {
-            case FieldKey.block(CommandMethod.reserve.rawValue): .reserve
-            case FieldKey.block(CommandMethod.sell.rawValue): .sell
+            case FieldKey.block(6): .reserve
+            case FieldKey.block(5): .sell
             default: throw UnusualMessage()
             }
         let inner = try cursor.block(bytes)

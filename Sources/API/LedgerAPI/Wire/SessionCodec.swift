@@ -52,7 +52,7 @@ package enum SessionCodec {
         tag: UInt64,
         to bytes: inout [UInt8]
     ) {
-        let field = CommandMethod(request.command).rawValue
+        let field = CommandMethod(request.command).field
         let message = request.methodBytes
         let bytesMax = 3 * FieldBytes.message + FieldBytes.number + message.count
         bytes.append(addingCapacity: bytesMax) {
@@ -65,7 +65,7 @@ package enum SessionCodec {
 
     /// Appends a command to a `BatchRequest`.
     package static func append(_ request: Request, to bytes: inout [UInt8]) {
-        let field = CommandMethod(request.command).rawValue
+        let field = CommandMethod(request.command).field
         let message = request.methodBytes
         bytes.append(addingCapacity: 2 * FieldBytes.message + message.count) {
             $0.append(field: 1) { $0.append(field: field, bytes: message) }

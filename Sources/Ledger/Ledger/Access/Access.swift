@@ -53,29 +53,6 @@ extension Request {
     }
 }
 
-/// Gives a name a role, changes it, or takes everything from it.
-public struct SetAccess: Equatable, Sendable {
-    /// Whose access.
-    public var name: Actor
-    /// Nil: none any more.
-    public var role: AccessRole?
-    /// Of a store: where it may act.
-    public var locations: [LocationID]
-    /// A further token; nil: those that there are.
-    public var token: TokenDigest?
-    public init(
-        name: Actor,
-        role: AccessRole?,
-        locations: [LocationID] = [],
-        token: TokenDigest? = nil
-    ) {
-        self.name = name
-        self.role = role
-        self.locations = locations
-        self.token = token
-    }
-}
-
 extension StoreRecordKey {
     /// Grants are kept in so many rows: each is small, and all are found without a list of them.
     public static let accessRows = 256

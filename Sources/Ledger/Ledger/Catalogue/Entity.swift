@@ -42,7 +42,8 @@ extension EntityEdit {
         return next
     }
 
-    var level: EntryLevel {
+    /// The feature version that introduced the newest field that the edit uses.
+    var fieldsVersion: EntryLevel {
         Values.fields.last { names($0) || $0.isPresent(in: values) }?.level ?? .first
     }
 }

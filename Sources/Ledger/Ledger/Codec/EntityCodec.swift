@@ -146,7 +146,7 @@ extension Location: LedgerRecord {
     }
 }
 
-extension EntityEdit {
+extension EntityEdit where Self: LedgerCommand {
     var hasOptions: Bool { !fields.isEmpty || values.laterBits != 0 }
 
     func write(to bytes: inout [UInt8]) {
@@ -161,18 +161,13 @@ extension EntityEdit {
         }
     }
 
-    static func read(
-        _ cursor: inout ByteCursor,
-        _ bytes: RawSpan,
-        options: Bool
-    ) throws(LedgerCodecError) -> Self {
-        var edit = Self(values: try Values(first: &cursor, bytes))
-        edit.expectedVersion = try cursor.versionIfAny(bytes)
-        guard options else { return edit }
-        edit.fields = Fields(rawValue: try Values.bits(&cursor, bytes))
-        guard edit.fields.isEmpty else { return edit }
-        edit.fields = Fields(rawValue: try Values.bits(&cursor, bytes))
-        try edit.values.readLater(&cursor, bytes)
-        return edit
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        self.init(values: try Values(first: &cursor, bytes))
+        expectedVersion = try cursor.versionIfAny(bytes)
+        guard options else { return }
+        fields = Fields(rawValue: try Values.bits(&cursor, bytes))
+        guard fields.isEmpty else { return }
+        fields = Fields(rawValue: try Values.bits(&cursor, bytes))
+        try values.readLater(&cursor, bytes)
     }
 }

@@ -125,7 +125,7 @@ extension ByteCursor {
 
     /// What a fact tells is a command that is in no batch, so that no bytes make this go deeper.
     mutating func fact(_ bytes: RawSpan) throws(LedgerCodecError) -> Fact {
-        let command = try Command.read(&self, bytes, inBatch: true)
+        let command = try Command.read(&self, bytes, isNested: true)
         guard command.isPhysical else { throw .unknownKind(command.kind.rawValue) }
         let flagged = try varint(bytes)
         guard let rightsEpoch = UInt32(exactly: flagged & ~paidFlag) else { throw .outOfRange }

@@ -1,33 +1,3 @@
-/// A command of a client, with its identity.
-public struct Request: Equatable, Sendable {
-    /// The identity that the client chose.
-    public var id: RequestID
-    public var actor: Actor
-    public var command: Command
-    /// Added by the node that takes it; no part of what the client has asked.
-    package var copies: [DocumentCopy]
-    /// Set by that node too: a hold that replaces another has movements for the lines that stay as they were.
-    ///
-    /// Promises are found by their movements. Entries without it must go on being applied as earlier programs do.
-    package var movesKeptLines: Bool
-    /// Set by that node once the request has waited long enough for stores to return their allotments.
-    package var skipsRecall = false
-    public init(id: RequestID, actor: Actor, command: Command) {
-        self.init(id: id, actor: actor, command: command, copies: [], movesKeptLines: false)
-    }
-
-    init(
-        id: RequestID,
-        actor: Actor,
-        command: Command,
-        copies: [DocumentCopy],
-        movesKeptLines: Bool
-    ) {
-        (self.id, self.actor, self.command) = (id, actor, command)
-        (self.copies, self.movesKeptLines) = (copies, movesKeptLines)
-    }
-}
-
 /// Everything that a client can ask the ledger to change.
 ///
 /// Indirect: inline, each of the many hands that a command goes through would copy all fields of the largest.
@@ -68,14 +38,178 @@ public indirect enum Command: Equatable, Sendable {
     case returnAllotment(ReturnAllotment)
 }
 
-/// A quantity of one item at one location.
-public struct StockLine: Equatable, Sendable {
-    public var sku: SKU
-    public var location: LocationID
-    public var quantity: Quantity
-    public init(sku: SKU, location: LocationID, quantity: Quantity) {
-        self.sku = sku
-        self.location = location
-        self.quantity = quantity
+extension JournalRow {
+    /// What a row records: a command, or something that the ledger did by itself.
+    ///
+    /// The numbers are stored, in rows and as the tags of commands in the log.
+    public enum Kind: UInt8, CaseIterable, Sendable {
+        case upsertItem = 1
+        case upsertLocation = 2
+        case receive = 3
+        case adjust = 4
+        case sell = 5
+        case reserve = 6
+        case extend = 7
+        case confirm = 8
+        case fulfill = 9
+        case release = 10
+        case expire = 11
+        case markUnavailable = 12
+        case writeOff = 13
+        case setStockPolicy = 14
+        case returnGoods = 15
+        case count = 16
+        case createTransfer = 17
+        case shipTransfer = 18
+        case receiveTransfer = 19
+        case cancelTransfer = 20
+        case setOffer = 21
+        case batch = 22
+        case registerStore = 23
+        case submitFacts = 24
+        case grantAllotment = 25
+        case recallAllotment = 26
+        case revokeAllotment = 27
+        case resolveConflict = 28
+        case replayFact = 29
+        case returnAllotment = 30
+        /// A fact that is kept as it is: nothing of it could be booked.
+        case setAsideFact = 31
+        case setAccess = 32
+        case setRetention = 33
+        /// A retired sale or reservation is known again, since goods come back to it.
+        case reopen = 34
+        case disconnectStore = 35
+    }
+}
+
+extension Command {
+    /// Passes the payload to the visitor under its concrete type.
+    @inline(__always)
+    func accept<Visitor: CommandVisitor>(_ visitor: inout Visitor) -> Visitor.Result {
+        switch self {
+        case .upsertItem(let command): visitor.visit(command)
+        case .upsertLocation(let command): visitor.visit(command)
+        case .receive(let command): visitor.visit(command)
+        case .adjust(let command): visitor.visit(command)
+        case .sell(let command): visitor.visit(command)
+        case .reserve(let command): visitor.visit(command)
+        case .extend(let command): visitor.visit(command)
+        case .confirm(let command): visitor.visit(command)
+        case .fulfill(let command): visitor.visit(command)
+        case .release(let command): visitor.visit(command)
+        case .markUnavailable(let command): visitor.visit(command)
+        case .writeOff(let command): visitor.visit(command)
+        case .setStockPolicy(let command): visitor.visit(command)
+        case .returnGoods(let command): visitor.visit(command)
+        case .count(let command): visitor.visit(command)
+        case .createTransfer(let command): visitor.visit(command)
+        case .shipTransfer(let command): visitor.visit(command)
+        case .receiveTransfer(let command): visitor.visit(command)
+        case .cancelTransfer(let command): visitor.visit(command)
+        case .setOffer(let command): visitor.visit(command)
+        case .batch(let command): visitor.visit(command)
+        case .registerStore(let command): visitor.visit(command)
+        case .submitFacts(let command): visitor.visit(command)
+        case .grantAllotment(let command): visitor.visit(command)
+        case .recallAllotment(let command): visitor.visit(command)
+        case .revokeAllotment(let command): visitor.visit(command)
+        case .resolveConflict(let command): visitor.visit(command)
+        case .replayFact(let command): visitor.visit(command)
+        case .setAccess(let command): visitor.visit(command)
+        case .setRetention(let command): visitor.visit(command)
+        case .disconnectStore(let command): visitor.visit(command)
+        case .returnAllotment(let command): visitor.visit(command)
+        }
+    }
+}
+
+extension JournalRow.Kind {
+    /// The command that makes rows of this kind, or nil if the ledger makes them by itself.
+    var commandType: (any LedgerCommand.Type)? {
+        switch self {
+        case .upsertItem: UpsertItem.self
+        case .upsertLocation: UpsertLocation.self
+        case .receive: Receive.self
+        case .adjust: Adjust.self
+        case .sell: Sell.self
+        case .reserve: Reserve.self
+        case .extend: Extend.self
+        case .confirm: Confirm.self
+        case .fulfill: Fulfill.self
+        case .release: Release.self
+        case .markUnavailable: MarkUnavailable.self
+        case .writeOff: WriteOff.self
+        case .setStockPolicy: SetStockPolicy.self
+        case .returnGoods: ReturnGoods.self
+        case .count: Count.self
+        case .createTransfer: CreateTransfer.self
+        case .shipTransfer: ShipTransfer.self
+        case .receiveTransfer: ReceiveTransfer.self
+        case .cancelTransfer: CancelTransfer.self
+        case .setOffer: SetOffer.self
+        case .batch: Batch.self
+        case .registerStore: RegisterStore.self
+        case .submitFacts: SubmitFacts.self
+        case .grantAllotment: GrantAllotment.self
+        case .recallAllotment: RecallAllotment.self
+        case .revokeAllotment: RevokeAllotment.self
+        case .resolveConflict: ResolveConflict.self
+        case .replayFact: ReplayFact.self
+        case .setAccess: SetAccess.self
+        case .setRetention: SetRetention.self
+        case .disconnectStore: DisconnectStore.self
+        case .returnAllotment: ReturnAllotment.self
+        case .expire, .setAsideFact, .reopen: nil
+        }
+    }
+}
+
+extension LedgerRules {
+    /// Runs the rule of a command, which finds all its refusals before its first write.
+    ///
+    /// The rules are generic over the state, which another module chooses. Direct calls let the compiler specialize
+    /// them there, so they are no requirement of ``LedgerCommand``.
+    static func execute<State: LedgerRows>(
+        _ command: Command,
+        _ origin: CommandOrigin,
+        _ state: inout State,
+        _ sheet: inout LevelSheet,
+        _ changes: inout LedgerChanges
+    ) throws(State.Failure) -> Outcome {
+        switch command {
+        case .registerStore(let command): try register(command, &state, &changes)
+        case .disconnectStore(let command): try disconnect(command, &state, &changes)
+        case .submitFacts(let command): try submit(command, origin, &state, &sheet, &changes)
+        case .grantAllotment(let command): try grant(command, origin, &state, &sheet)
+        case .recallAllotment(let command): try recall(command, &state)
+        case .revokeAllotment(let command): try revoke(command, &state, &sheet, &changes)
+        case .resolveConflict(let command): try resolve(command, &state, &sheet, &changes)
+        case .replayFact(let command): try replay(command, origin, &state, &changes)
+        case .setAccess(let command): try setAccess(command, &state, &changes)
+        case .setRetention(let command): try setRetention(command, &state)
+        case .upsertItem(let command): try upsert(command, &state, &changes)
+        case .upsertLocation(let command): try upsert(command, &state, &changes)
+        case .receive(let command): try receive(command, &state, &sheet)
+        case .adjust(let command): try adjust(command, &state, &sheet)
+        case .sell(let command): try sell(command, origin, &state, &sheet)
+        case .reserve(let command): try reserve(command, origin, &state, &sheet, &changes)
+        case .extend(let command): try extend(command, &state, &changes)
+        case .confirm(let command): try confirm(command, &state, &sheet, &changes)
+        case .fulfill(let command): try fulfill(command, &state, &sheet, &changes)
+        case .release(let command): try release(command, &state, &sheet, &changes)
+        case .markUnavailable(let command): try markUnavailable(command, &state, &sheet)
+        case .writeOff(let command): try writeOff(command, &state, &sheet)
+        case .setStockPolicy(let command): try setStockPolicy(command, &state, &sheet)
+        case .returnGoods(let command): try returnGoods(command, &state, &sheet, &changes)
+        case .count(let command): try count(command, origin, &state, &sheet)
+        case .createTransfer(let command): try createTransfer(command, &state)
+        case .shipTransfer(let command): try shipTransfer(command, &state, &sheet)
+        case .receiveTransfer(let command): try receiveTransfer(command, &state, &sheet)
+        case .cancelTransfer(let command): try cancelTransfer(command, &state, &sheet)
+        case .setOffer(let command): try setOffer(command, &state, &changes)
+        case .batch, .returnAllotment:
+            preconditionFailure("validation refuses what is no command of its own")
+        }
     }
 }

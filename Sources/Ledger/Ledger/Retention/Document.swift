@@ -83,30 +83,10 @@ package struct DocumentCopy: Equatable, Sendable {
 }
 
 extension Command {
-    /// The existing documents whose lines the command works on.
-    package var namedDocuments: [Document.Name] {
-        switch self {
-        case .extend(let command): [.reservation(command.reservation)]
-        case .confirm(let command): [.reservation(command.reservation)]
-        case .fulfill(let command): [.reservation(command.reservation)]
-        case .release(let command): [.reservation(command.reservation)]
-        case .returnGoods: returnedTo
-        case .shipTransfer(let command): [.transfer(command.transfer)]
-        case .receiveTransfer(let command): [.transfer(command.transfer)]
-        case .cancelTransfer(let command): [.transfer(command.transfer)]
-        case .batch(let batch): batch.commands.flatMap { $0.namedDocuments }
-        default: []
-        }
-    }
-
     /// What it brings goods back to.
     package var returnedTo: [Document.Name] {
         switch self {
-        case .returnGoods(let command):
-            switch command.origin {
-            case .sale(let id): [.sale(id)]
-            case .reservation(let id): [.reservation(id)]
-            }
+        case .returnGoods(let command): command.namedDocuments
         case .batch(let batch): batch.commands.flatMap(\.returnedTo)
         case .submitFacts(let command):
             command.facts.flatMap { fact -> [Document.Name] in

@@ -24,14 +24,6 @@ public struct Retention: Equatable, Sendable {
     }
 }
 
-/// Chooses how many days are kept in the database; it counts from the next midnight, UTC.
-public struct SetRetention: Equatable, Sendable {
-    /// Within ``Retention/days-swift.type.property``; 0: everything from now on.
-    public var days: UInt32
-
-    public init(days: UInt32) { self.days = days }
-}
-
 extension StoreRecordKey {
     public static let retention = Self(kind: .retention, place: 0, sequence: 0, line: 0)
 }

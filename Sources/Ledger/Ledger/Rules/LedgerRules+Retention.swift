@@ -68,14 +68,3 @@ extension LedgerRules {
             .filter { $0.takenAt >= horizon }
     }
 }
-
-extension Validation {
-    mutating func check(_ command: SetRetention) {
-        let days = Retention.days
-        require(
-            command.days == 0 || days.contains(command.days),
-            "days",
-            "must be \(days.lowerBound) to \(days.upperBound), or 0 to keep everything"
-        )
-    }
-}

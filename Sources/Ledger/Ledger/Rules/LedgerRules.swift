@@ -203,51 +203,6 @@ public enum LedgerRules {
         let movements = refused ? [] : sheet.changedMovements
         try append(command, origin, outcome, movements: movements, reason: sheet.reason, &state)
     }
-
-    /// Every command finds all its refusals before its first write, so a refusal has no effect.
-    private static func execute<State: LedgerRows>(
-        _ command: Command,
-        _ origin: CommandOrigin,
-        _ state: inout State,
-        _ sheet: inout LevelSheet,
-        _ changes: inout LedgerChanges
-    ) throws(State.Failure) -> Outcome {
-        switch command {
-        case .registerStore(let command): try register(command, &state, &changes)
-        case .disconnectStore(let command): try disconnect(command, &state, &changes)
-        case .submitFacts(let command):
-            try submit(command, origin, &state, &sheet, &changes)
-        case .grantAllotment(let command): try grant(command, origin, &state, &sheet)
-        case .recallAllotment(let command): try recall(command, &state)
-        case .revokeAllotment(let command): try revoke(command, &state, &sheet, &changes)
-        case .resolveConflict(let command): try resolve(command, &state, &sheet, &changes)
-        case .replayFact(let command): try replay(command, origin, &state, &changes)
-        case .setAccess(let command): try setAccess(command, &state, &changes)
-        case .setRetention(let command): try setRetention(command, &state)
-        case .upsertItem(let command): try upsert(command, &state, &changes)
-        case .upsertLocation(let command): try upsert(command, &state, &changes)
-        case .receive(let command): try receive(command, &state, &sheet)
-        case .adjust(let command): try adjust(command, &state, &sheet)
-        case .sell(let command): try sell(command, origin, &state, &sheet)
-        case .reserve(let command): try reserve(command, origin, &state, &sheet, &changes)
-        case .extend(let command): try extend(command, &state, &changes)
-        case .confirm(let command): try confirm(command, &state, &sheet, &changes)
-        case .fulfill(let command): try fulfill(command, &state, &sheet, &changes)
-        case .release(let command): try release(command, &state, &sheet, &changes)
-        case .markUnavailable(let command): try markUnavailable(command, &state, &sheet)
-        case .writeOff(let command): try writeOff(command, &state, &sheet)
-        case .setStockPolicy(let command): try setStockPolicy(command, &state, &sheet)
-        case .returnGoods(let command): try returnGoods(command, &state, &sheet, &changes)
-        case .count(let command): try count(command, origin, &state, &sheet)
-        case .createTransfer(let command): try createTransfer(command, &state)
-        case .shipTransfer(let command): try shipTransfer(command, &state, &sheet)
-        case .receiveTransfer(let command): try receiveTransfer(command, &state, &sheet)
-        case .cancelTransfer(let command): try cancelTransfer(command, &state, &sheet)
-        case .setOffer(let command): try setOffer(command, &state, &changes)
-        case .batch, .returnAllotment:
-            preconditionFailure("validation refuses what is no command of its own")
-        }
-    }
 }
 
 extension LedgerHeader {

@@ -2,23 +2,13 @@
 ///
 /// It holds for the commands that neither stock nor a document limits, and never for facts.
 extension Command {
-    /// Whether it says "yes, really"; nil where no bound holds.
-    var isMeant: Bool? {
-        switch self {
-        case .receive(let command): command.really
-        case .adjust(let command): command.really
-        case .count(let command): command.really
-        default: nil
-        }
-    }
-
     /// The refusal of the first line beyond its location's bound, of which 0 is none.
     ///
     /// - Precondition: The command is valid.
     package func unusualQuantity<Failure>(
         _ bound: (LocationID) throws(Failure) -> Int32
     ) throws(Failure) -> Refusal? {
-        guard isMeant == false else { return nil }
+        guard obeysQuantityBound else { return nil }
         for line in physicalLines {
             guard let location = line.location else { continue }
             let bound = try bound(location)

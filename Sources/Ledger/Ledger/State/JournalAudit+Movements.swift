@@ -26,22 +26,33 @@ extension JournalAudit {
         if !movement.isAllowed(in: row) { report(6, row, "moves \(movement)") }
         // What has happened may take what was promised; a conflict says so.
         if case .fact = row.cause { return }
-        let promised = movement.reserved + movement.allotted
-        let change = movement.onHand - promised - movement.unavailable
-        guard change < 0 else { return }
-        switch row.kind {
-        case .sell, .reserve, .confirm:
-            if movement.after.canPromise(0) { return }
-        case .shipTransfer, .markUnavailable:
-            if movement.after.available >= 0 { return }
-        default: return
-        }
+        guard movement.breaksPromises(in: row.kind) else { return }
         report(4, row, "\(movement.key.text): available is \(movement.after.available)")
     }
 }
 
 extension Movement {
-    private var promised: Quantity { reserved + allotted }
+    var promised: Quantity { reserved + allotted }
+    /// Whether it leaves promises and goods in transit alone.
+    var isOfGoods: Bool { promised == 0 && incoming == 0 }
+    /// Whether it leaves unavailable goods and goods in transit alone.
+    var isOfPromises: Bool { unavailable == 0 && incoming == 0 }
+    /// Whether it leaves everything but allotments alone.
+    var isOfAllotments: Bool { onHand | reserved | unavailable | incoming == 0 }
+
+    private func isAllowed(in kind: JournalRow.Kind) -> Bool {
+        kind == .expire ? Release.allows(self) : kind.commandType?.allows(self) ?? false
+    }
+
+    /// Whether a promise took what was not there.
+    func breaksPromises(in kind: JournalRow.Kind) -> Bool {
+        guard onHand - reserved - allotted - unavailable < 0 else { return false }
+        switch kind {
+        case .sell, .reserve, .confirm: return !after.canPromise(0)
+        case .shipTransfer, .markUnavailable: return after.available < 0
+        default: return false
+        }
+    }
 
     /// A fact moves rights beside what its command moves.
     func isAllowed(in row: JournalRow) -> Bool {
@@ -50,63 +61,10 @@ extension Movement {
         guard case .fact = row.cause else { return isAllowed(in: row.kind) }
         var alone = self
         alone.allotted = 0
-        let isRightsOnly = (onHand | reserved | unavailable | incoming) == 0
         switch row.kind {
         // Nothing was missing, or nothing moved but rights.
-        case .count where isRightsOnly, .returnAllotment where isRightsOnly: return true
+        case .count where isOfAllotments, .returnAllotment where isOfAllotments: return true
         default: return alone.isAllowed(in: row.kind)
-        }
-    }
-
-    func isAllowed(in kind: JournalRow.Kind) -> Bool {
-        switch kind {
-        case .count: reserved == 0 && allotted <= 0 && incoming == 0 && unavailable == 0
-        case .receive, .adjust, .sell, .writeOff, .returnGoods, .markUnavailable,
-            .resolveConflict:
-            promised == 0 && incoming == 0 && isAllowedStock(in: kind)
-        case .reserve, .confirm, .fulfill, .release, .expire:
-            unavailable == 0 && incoming == 0 && isAllowedPromise(in: kind)
-        case .shipTransfer, .receiveTransfer, .cancelTransfer:
-            promised == 0 && isAllowedTransport(in: kind)
-        case .setStockPolicy: onHand | promised | unavailable | incoming == 0
-        case .grantAllotment:
-            onHand | reserved | unavailable | incoming == 0 && allotted > 0
-        case .revokeAllotment:
-            onHand | reserved | unavailable | incoming == 0 && allotted < 0
-        case .upsertItem, .upsertLocation, .extend, .createTransfer, .setOffer, .batch,
-            .registerStore, .submitFacts, .recallAllotment, .replayFact, .returnAllotment,
-            .setAsideFact, .setAccess, .setRetention, .reopen, .disconnectStore:
-            false
-        }
-    }
-
-    private func isAllowedStock(in kind: JournalRow.Kind) -> Bool {
-        switch kind {
-        case .receive: onHand > 0 && unavailable == 0
-        case .sell: onHand < 0 && unavailable == 0
-        case .writeOff: onHand < 0 && unavailable == onHand
-        case .returnGoods: onHand > 0 && (unavailable == 0 || unavailable == onHand)
-        case .markUnavailable: onHand == 0 && unavailable != 0
-        default: onHand != 0 && unavailable == 0
-        }
-    }
-
-    private func isAllowedPromise(in kind: JournalRow.Kind) -> Bool {
-        switch kind {
-        // A replaced hold may give back more than the new one takes.
-        case .reserve: onHand == 0 && promised != 0
-        case .confirm: onHand == 0 && promised > 0
-        case .fulfill: onHand < 0 && promised == onHand
-        default: onHand == 0 && promised < 0
-        }
-    }
-
-    private func isAllowedTransport(in kind: JournalRow.Kind) -> Bool {
-        switch kind {
-        case .shipTransfer: unavailable == 0 && onHand <= 0 && incoming >= 0
-        case .cancelTransfer: unavailable == 0 && onHand >= 0 && incoming <= 0
-        default:
-            incoming < 0 && (0...(-incoming)).contains(onHand) && (0...onHand).contains(unavailable)
         }
     }
 }

@@ -30,15 +30,3 @@ extension JournalRow {
         return found
     }
 }
-
-extension Movement {
-    /// Whether a promise took what was not there.
-    fileprivate func breaksPromises(in kind: JournalRow.Kind) -> Bool {
-        guard onHand - reserved - allotted - unavailable < 0 else { return false }
-        switch kind {
-        case .sell, .reserve, .confirm: return !after.canPromise(0)
-        case .shipTransfer, .markUnavailable: return after.available < 0
-        default: return false
-        }
-    }
-}

@@ -31,13 +31,6 @@ public struct Fact: Equatable, Sendable {
     }
 }
 
-/// Units of its allotment that an agent gives back.
-public struct ReturnAllotment: Equatable, Sendable {
-    /// Each item once.
-    public var lines: [StockLine]
-    public init(lines: [StockLine]) { self.lines = lines }
-}
-
 /// A fact on its way into the ledger: a link of the chain with what it says.
 public struct SubmittedFact: Equatable, Sendable {
     /// What a link says.
@@ -151,17 +144,5 @@ public struct FactFate: OptionSet, Hashable, Sendable {
     /// Whether a person should look at it.
     public var isConflict: Bool {
         !isDisjoint(with: [.unknownItem, .unmatched, .oversold, .negativeOnHand])
-    }
-}
-
-extension Command {
-    /// Whether it tells of goods that have moved, and so can be a fact.
-    public var isPhysical: Bool {
-        switch self {
-        case .receive, .adjust, .sell, .fulfill, .markUnavailable, .writeOff, .returnGoods, .count,
-            .shipTransfer, .receiveTransfer, .returnAllotment:
-            true
-        default: false
-        }
     }
 }

@@ -23,27 +23,6 @@ extension StoreAgent {
     package var hasUnorderedCount: Bool { lastCountTime > knownThrough }
 }
 
-/// Records that a store's agent has stopped answering.
-///
-/// The agent counts as connected again as soon as it reports that it has sent all its facts.
-public struct DisconnectStore: Equatable, Sendable {
-    package var location: LocationID
-    /// The version of the agent that was found silent.
-    ///
-    /// If it has changed since, the command is refused.
-    package var expectedVersion: UInt64
-    /// The time up to which the store's sales are in the ledger.
-    ///
-    /// Nodes know it from heartbeats, which aren't logged.
-    package var knownThrough: LogTime
-
-    package init(location: LocationID, expectedVersion: UInt64, knownThrough: LogTime) {
-        self.location = location
-        self.expectedVersion = expectedVersion
-        self.knownThrough = knownThrough
-    }
-}
-
 extension Reference {
     /// The reason of the journal row in which a store's submission of facts made it connected.
     package static let storeConnected = Reference(unchecked: "CONNECTED")

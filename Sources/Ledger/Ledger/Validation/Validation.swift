@@ -1,5 +1,5 @@
 /// Collects violations; texts are made only for fields that break a rule.
-struct Validation {
+struct Validation: CommandVisitor {
     let limit: Int
     private(set) var violations: [FieldViolation] = []
     /// Before every field: which command of a batch.
@@ -14,6 +14,10 @@ struct Validation {
             check(request.command)
         }
     }
+
+    mutating func check(_ command: Command) { command.accept(&self) }
+
+    mutating func visit(_ command: some LedgerCommand) { command.validate(&self) }
 
     mutating func check(_ batch: Batch, _ id: RequestID) {
         let counts = 1...LedgerLimits.batchCommandsMax
@@ -40,98 +44,6 @@ struct Validation {
             "commands",
             "must have at most \(LedgerLimits.placementLinesMax) lines to be placed"
         )
-    }
-
-    mutating func check(_ command: Command) {
-        switch command {
-        case .upsertItem(let command): check(command)
-        case .upsertLocation(let command):
-            check(name: command.name, "name")
-            require(command.quantityBound >= 0, "quantity_bound", "must be 0, for none, or more")
-        case .receive(let command): check(some: command.lines)
-        case .adjust(let command): check(adjustments: command.lines)
-        case .sell(let command): check(some: command.lines)
-        case .reserve(let command): check(command)
-        case .extend(let command): check(ttl: command.ttl)
-        case .confirm(let command): if let recipient = command.recipient { check(recipient) }
-        case .cancelTransfer, .disconnectStore: break
-        case .fulfill(let command): check(any: command.lines)
-        case .release(let command): check(any: command.lines)
-        case .markUnavailable(let command): check(adjustments: command.lines)
-        case .writeOff(let command): check(some: command.lines)
-        case .setStockPolicy(let command): check(command)
-        case .returnGoods(let command): check(command)
-        case .count(let command): check(command)
-        case .createTransfer(let command): check(command)
-        case .shipTransfer(let command): check(items: command.lines, "lines")
-        case .receiveTransfer(let command): check(command)
-        case .setOffer(let command): check(command)
-        case .batch: require(false, "batch", "must not be in a batch")
-        case .registerStore(let command): check(command)
-        case .submitFacts(let command): check(command)
-        case .grantAllotment(let command): checkUnique(command.lines.map(\.sku), command.lines)
-        case .recallAllotment(let command): checkUnique(command.lines.map(\.sku), command.lines)
-        case .revokeAllotment(let command): check(command)
-        case .resolveConflict(let command):
-            require(command.conflict.isConflict, "conflict", "must name a conflict")
-        case .replayFact(let command): check(command)
-        case .setAccess(let command): check(command)
-        case .setRetention(let command): check(command)
-        case .returnAllotment: require(false, "command", "must be told by a fact")
-        }
-    }
-
-    mutating func check(_ command: UpsertItem) {
-        check(name: command.title, "title")
-        check(attributes: command.attributes)
-        check(amount: command.price, "price")
-        require(
-            command.currency.isEmpty && command.price == 0 || command.currency.isCurrency,
-            "currency",
-            "must be three capital letters (ISO 4217), or empty when there is no price"
-        )
-        let image = command.values.image.utf8
-        let isAddress = ["https://", "http://"].contains {
-            image.starts(with: $0.utf8) && image.count > $0.utf8.count
-        }
-        require(
-            image.isEmpty || isAddress && image.count <= 2_048 && !image.contains(where: isControl),
-            "image",
-            "must be an address that begins with https:// or http://, of at most 2048 bytes"
-        )
-        for field in Item.fields {
-            check(codes: field.codes(of: command.values), field.name)
-        }
-        for (index, text) in command.values.cases.enumerated() {
-            require(
-                CaseCode(text) != nil,
-                "cases[\(index)]",
-                "must be CODE=UNITS, with 2 to 10000 units"
-            )
-        }
-        require(
-            !command.addsCodes || command.onlyAddsCodes,
-            "add_codes",
-            "must come with a mask of barcodes, cases or both"
-        )
-    }
-
-    private mutating func check(codes: [String], _ field: String) {
-        require(codes.count <= ItemCode.perItemMax, field, "must be at most \(ItemCode.perItemMax)")
-        var seen = Set<ItemCode>()
-        for (index, code) in codes.prefix(ItemCode.perItemMax).enumerated() {
-            require(
-                ItemCode.lengths.contains(code.utf8.count) && NameRule.plain.accepts(code)
-                    && !code.contains(where: ItemCode.separators.contains),
-                "\(field)[\(index)]",
-                "must be 6 to 64 bytes of printable ASCII, without spaces and without , ; |"
-            )
-            require(
-                seen.insert(ItemCode(code)).inserted,
-                "\(field)[\(index)]",
-                "must not come twice"
-            )
-        }
     }
 
     mutating func check(attributes: [Attribute]) {
@@ -169,16 +81,6 @@ struct Validation {
         )
     }
 
-    private mutating func check(_ recipient: Recipient) {
-        for (text, field) in [
-            (recipient.name, "recipient.name"), (recipient.contact, "recipient.contact"),
-        ] {
-            require(text.utf8.contains { $0 != 0x20 }, field, "must not be empty")
-            check(name: text, field)
-        }
-        check(name: recipient.address, "recipient.address")
-    }
-
     mutating func check(ttl: Milliseconds) {
         require(
             ttl >= LedgerLimits.ttlMin && ttl <= LedgerLimits.ttlMax,
@@ -212,6 +114,39 @@ struct Validation {
         }
     }
 
+    /// Lines that name an item alone.
+    mutating func check(
+        items lines: [ItemLine],
+        _ field: String,
+        max: Int = LedgerLimits.linesMax
+    ) {
+        let fits = lines.count <= max
+        require(fits, field, "must be at most \(max)")
+        guard fits else { return }
+        for (index, line) in lines.enumerated() {
+            check(quantity: line.quantity, field, index)
+        }
+    }
+
+    mutating func check(quantity: Quantity, _ field: String, _ index: Int) {
+        require(
+            (1...LedgerLimits.quantityMax).contains(quantity),
+            "\(field)[\(index)].quantity",
+            "must be 1 to \(LedgerLimits.quantityMax)"
+        )
+    }
+
+    mutating func check(unique lines: [ItemLine]) {
+        require(!lines.isEmpty, "lines", "must not be empty")
+        check(items: lines, "lines")
+        require(Set(lines.map(\.sku)).count == lines.count, "lines", "must not name an item twice")
+    }
+
+    mutating func check(count: Quantity, _ field: @autoclosure () -> String) {
+        let max = LedgerLimits.quantityMax
+        require((0...max).contains(count), field(), "must be 0 to \(max)")
+    }
+
     mutating func fits(_ lines: [some Any]) -> Bool {
         let fits = lines.count <= LedgerLimits.linesMax
         require(fits, "lines", "must be at most \(LedgerLimits.linesMax)")
@@ -238,4 +173,18 @@ struct Validation {
     }
 }
 
-private func isControl(_ byte: UInt8) -> Bool { byte < 0x20 || byte == 0x7F }
+func isControl(_ byte: UInt8) -> Bool { byte < 0x20 || byte == 0x7F }
+
+extension String {
+    /// Three capital letters, as ISO 4217 has them.
+    var isCurrency: Bool {
+        utf8.count == 3 && utf8.allSatisfy { (0x41...0x5A).contains($0) }
+    }
+}
+
+extension Command {
+    /// Lines that the ledger is to place.
+    fileprivate var unplacedCount: Int {
+        if case .reserve(let command) = self { command.unplaced.count } else { 0 }
+    }
+}

@@ -50,20 +50,3 @@ extension JournalRow {
         return refusal
     }
 }
-
-extension JournalRow.Kind {
-    /// Whether it is a command about a store's agent: its document is the store.
-    var isOfStore: Bool {
-        switch self {
-        case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
-            .replayFact, .setAsideFact, .disconnectStore:
-            true
-        case .upsertItem, .upsertLocation, .receive, .adjust, .sell, .reserve, .extend, .confirm,
-            .fulfill, .release, .expire, .markUnavailable, .writeOff, .setStockPolicy,
-            .returnGoods, .count, .createTransfer, .shipTransfer, .receiveTransfer,
-            .cancelTransfer, .setOffer, .batch, .resolveConflict, .returnAllotment, .setAccess,
-            .setRetention, .reopen:
-            false
-        }
-    }
-}

@@ -159,13 +159,14 @@ extension LedgerRules {
             &sheet,
             &changes
         )
+        let note = command.journalNote
         guard case .refused(let refusal) = outcome else {
             return Booking(
                 kind: command.kind,
                 outcome: outcome,
-                reason: command.reason,
-                document: command.document,
-                sale: command.sale
+                reason: note.reason,
+                document: note.document,
+                sale: note.sale
             )
         }
         if case .quantityOverflow = refusal { return nil }
@@ -197,7 +198,7 @@ extension LedgerRules {
             kind: .adjust,
             outcome: corrected,
             reason: .unmatchedFact,
-            document: command.subject ?? command.document
+            document: command.subject ?? note.document
         )
     }
 
@@ -221,28 +222,12 @@ extension LedgerRules {
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         switch command {
-        case .receive(let command): return try receive(command, &state, &sheet)
-        case .adjust(let command): return try adjust(command, &state, &sheet)
-        case .sell(let command): return try sell(command, origin, &state, &sheet)
-        case .fulfill(let command): return try fulfill(command, &state, &sheet, &changes)
-        case .markUnavailable(let command): return try markUnavailable(command, &state, &sheet)
-        case .writeOff(let command): return try writeOff(command, &state, &sheet)
-        case .returnGoods(let command): return try returnGoods(command, &state, &sheet, &changes)
-        case .count(let command): return try count(command, origin, &state, &sheet)
-        case .shipTransfer(let command):
-            let transfer = try state.transfer(command.transfer)
-            guard transfer?.from == location else {
-                return .refused(.transferNotFound(command.transfer))
-            }
-            return try shipTransfer(command, &state, &sheet)
-        case .receiveTransfer(let command):
-            let transfer = try state.transfer(command.transfer)
-            guard transfer?.to == location else {
-                return .refused(.transferNotFound(command.transfer))
-            }
-            return try receiveTransfer(command, &state, &sheet)
-        case .returnAllotment: return .done
-        default: preconditionFailure("a fact is about goods that have moved")
+        case .shipTransfer(let ship) where try state.transfer(ship.transfer)?.from != location:
+            .refused(.transferNotFound(ship.transfer))
+        case .receiveTransfer(let arrival) where try state.transfer(arrival.transfer)?.to != location:
+            .refused(.transferNotFound(arrival.transfer))
+        case .returnAllotment: .done
+        default: try execute(command, origin, &state, &sheet, &changes)
         }
     }
 
@@ -331,17 +316,11 @@ extension Fact {
 extension Command {
     /// The document of the ledger that it is about.
     fileprivate var subject: Reference? {
-        switch self {
-        case .sell(let command): command.sale.map { Reference(unchecked: $0.text) }
-        case .fulfill(let command): Reference(unchecked: command.reservation.text)
-        case .shipTransfer(let command): Reference(unchecked: command.transfer.text)
-        case .receiveTransfer(let command): Reference(unchecked: command.transfer.text)
-        case .returnGoods(let command):
-            switch command.origin {
-            case .sale(let id): Reference(unchecked: id.text)
-            case .reservation(let id): Reference(unchecked: id.text)
-            }
-        default: nil
+        switch namedDocuments.first {
+        case .sale(let id): Reference(to: id)
+        case .reservation(let id): Reference(to: id)
+        case .transfer(let id): Reference(to: id)
+        case nil: journalNote.sale.map(Reference.init(to:))
         }
     }
 }

@@ -1,3 +1,5 @@
+import Bytes
+
 /// Changes what an item costs, and how it is described, at one location.
 public struct SetOffer: Equatable, Sendable {
     /// The parts of an offer that can be replaced alone.
@@ -75,13 +77,47 @@ public struct SetOffer: Equatable, Sendable {
     }
 }
 
-/// Several commands as one: each sees what those before it did, and a refusal undoes all of them.
-///
-/// It is one entry of the log under one request id. No batch is in a batch.
-public struct Batch: Equatable, Sendable {
-    /// In the order in which they are executed.
-    public var commands: [Command]
-    public init(commands: [Command]) { self.commands = commands }
+extension SetOffer: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .setOffer }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .setOffer(self) }
+    var featureVersion: EntryLevel { sku.featureVersion }
+    var reach: Set<CommandReach>? { [.location(location)] }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote() }
+    var hasOptions: Bool { basePrice != nil }
+
+    func validate(_ validation: inout Validation) {
+        validation.check(attributes: attributes)
+        validation.require(
+            basePrice == nil || fields == .price,
+            "base_price",
+            "must be given with the price alone"
+        )
+        if let base = basePrice?.money { validation.check(amount: base.amount, "base_price.amount") }
+        guard let price = price else { return }
+        validation.check(amount: price.amount, "price.amount")
+        validation.require(
+            price.currency.isCurrency,
+            "price.currency",
+            "must be three capital letters (ISO 4217)"
+        )
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        values.writeValues(to: &bytes)
+        bytes.append(fields.rawValue)
+        bytes.append(versionIfAny: expectedVersion)
+        if let basePrice { bytes.append(priceIfAny: basePrice.money) }
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        values = try Offer(values: &cursor, bytes)
+        fields = Fields(rawValue: try cursor.byte(bytes))
+        guard fields.isSubset(of: .all) else { throw .outOfRange }
+        expectedVersion = try cursor.versionIfAny(bytes)
+        if options { basePrice = try cursor.priceIfAny(bytes).map(BasePrice.price) ?? .nothing }
+    }
 }
 
 extension SetOffer {

@@ -1,0 +1,100 @@
+import Bytes
+
+/// Gives a name a role, changes it, or takes everything from it.
+public struct SetAccess: Equatable, Sendable {
+    /// Whose access.
+    public var name: Actor
+    /// Nil: none any more.
+    public var role: AccessRole?
+    /// Of a store: where it may act.
+    public var locations: [LocationID]
+    /// A further token; nil: those that there are.
+    public var token: TokenDigest?
+    public init(
+        name: Actor,
+        role: AccessRole?,
+        locations: [LocationID] = [],
+        token: TokenDigest? = nil
+    ) {
+        self.name = name
+        self.role = role
+        self.locations = locations
+        self.token = token
+    }
+}
+
+extension SetAccess: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .setAccess }
+    static var scope: CommandScope { .alone }
+    var command: Command { .setAccess(self) }
+    var featureVersion: EntryLevel { .access }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: name)) }
+
+    func validate(_ validation: inout Validation) {
+        let fits = locations.count <= LedgerLimits.linesMax
+        validation.require(fits, "location_ids", "must be at most \(LedgerLimits.linesMax)")
+        validation.require(
+            Set(locations).count == locations.count,
+            "location_ids",
+            "must not come twice"
+        )
+        validation.require(
+            locations.isEmpty == (role != .store),
+            "location_ids",
+            "must be given for a store, and only for one"
+        )
+        validation.require(
+            token == nil || role != nil,
+            "token_digest",
+            "must come with a role"
+        )
+        validation.require(
+            name != .anonymous || token == nil && role?.isPublic != false,
+            "role",
+            "must be channel or reader for anonymous, without a token"
+        )
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: name)
+        bytes.append(role?.rawValue ?? 0)
+        bytes.append(count: locations.count)
+        for location in locations { bytes.append(identifier: location) }
+        bytes.append(bool: token != nil)
+        if let token { bytes.append(hash: token) }
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        name = try cursor.identifier(bytes)
+        let number = try cursor.byte(bytes)
+        role = AccessRole(rawValue: number)
+        guard number == 0 || role != nil else { throw .unknownKind(number) }
+        locations = try cursor.identifiers(bytes)
+        token = try cursor.bool(bytes) ? try cursor.hash(bytes) : nil
+    }
+}
+
+extension SetAccess {
+    /// The reason of its journal row.
+    ///
+    /// These words are stored, so they never change.
+    var reason: Reference {
+        let word =
+            switch role {
+            case .admin: "GRANT_ADMIN"
+            case .operator: "GRANT_OPERATOR"
+            case .store: "GRANT_STORE"
+            case .channel: "GRANT_CHANNEL"
+            case .reader: "GRANT_READER"
+            case nil: "REVOKE"
+            }
+        return Reference(unchecked: word)
+    }
+}
+
+extension AccessRole {
+    /// Whether strangers may have it.
+    fileprivate var isPublic: Bool { self == .channel || self == .reader }
+}

@@ -1,0 +1,34 @@
+import Bytes
+
+/// Chooses how many days are kept in the database; it counts from the next midnight, UTC.
+public struct SetRetention: Equatable, Sendable {
+    /// Within ``Retention/days-swift.type.property``; 0: everything from now on.
+    public var days: UInt32
+
+    public init(days: UInt32) { self.days = days }
+}
+
+extension SetRetention: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .setRetention }
+    static var scope: CommandScope { .alone }
+    var command: Command { .setRetention(self) }
+    var featureVersion: EntryLevel { .retention }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote() }
+
+    func validate(_ validation: inout Validation) {
+        let range = Retention.days
+        validation.require(
+            days == 0 || range.contains(days),
+            "days",
+            "must be \(range.lowerBound) to \(range.upperBound), or 0 to keep everything"
+        )
+    }
+
+    func write(to bytes: inout [UInt8]) { bytes.append(varint: UInt64(days)) }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        days = try cursor.narrow(bytes)
+    }
+}

@@ -1,0 +1,140 @@
+/// Creates an item, or replaces what is in it, or only some of its fields.
+@dynamicMemberLookup
+public struct UpsertItem: Equatable, Sendable {
+    /// The parts of an item that can be replaced alone.
+    public struct Fields: OptionSet, Sendable {
+        public let rawValue: UInt8
+        public init(rawValue: UInt8) { self.rawValue = rawValue }
+        public static let title = Fields(rawValue: 1)
+        /// The named properties, all of them.
+        public static let attributes = Fields(rawValue: 2)
+        /// The price with its currency.
+        public static let price = Fields(rawValue: 4)
+        public static let state = Fields(rawValue: 8)
+        /// The four above, which an edit without a mask always replaces.
+        public static let all: Fields = [.title, .attributes, .price, .state]
+        public static let barcodes = Fields(rawValue: 16)
+        public static let image = Fields(rawValue: 32)
+        public static let cases = Fields(rawValue: 64)
+    }
+
+    /// Its version is of no account.
+    package var values: Item
+    /// 0: must not exist; nil: whatever is there.
+    public var expectedVersion: UInt64?
+    /// The fields to replace; empty: `all`, and the others where they have a value.
+    ///
+    /// With some, the item must exist.
+    public var fields: Fields
+    /// The barcodes and cases that `fields` names are added to those that are there; a store may do that.
+    public var addsCodes = false
+    public init(
+        sku: SKU,
+        title: String,
+        attributes: [Attribute] = [],
+        price: Int64 = 0,
+        currency: String = "",
+        state: Item.State = .active,
+        expectedVersion: UInt64? = nil,
+        fields: Fields = []
+    ) {
+        values = Item(
+            sku: sku,
+            title: title,
+            attributes: attributes,
+            price: price,
+            currency: currency,
+            state: state,
+            version: 0
+        )
+        self.expectedVersion = expectedVersion
+        self.fields = fields
+    }
+
+    /// The item's fields, as if they were its own.
+    public subscript<Value>(dynamicMember path: WritableKeyPath<Item, Value>) -> Value {
+        get { values[keyPath: path] }
+        set { values[keyPath: path] = newValue }
+    }
+}
+
+extension UpsertItem: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .upsertItem }
+    static var scope: CommandScope { .batchable }
+    package var command: Command { .upsertItem(self) }
+    var featureVersion: EntryLevel {
+        addsCodes ? .shops : max(fieldsVersion, values.sku.featureVersion)
+    }
+    var reach: Set<CommandReach>? {
+        // Unknown codes turn up at tills, and adding one changes nothing that exists.
+        onlyAddsCodes ? [] : nil
+    }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: values.sku)) }
+
+    func validate(_ validation: inout Validation) {
+        validation.check(name: values.title, "title")
+        validation.check(attributes: values.attributes)
+        validation.check(amount: values.price, "price")
+        validation.require(
+            values.currency.isEmpty && values.price == 0 || values.currency.isCurrency,
+            "currency",
+            "must be three capital letters (ISO 4217), or empty when there is no price"
+        )
+        let image = values.image.utf8
+        let isAddress = ["https://", "http://"].contains {
+            image.starts(with: $0.utf8) && image.count > $0.utf8.count
+        }
+        validation.require(
+            image.isEmpty || isAddress && image.count <= 2_048 && !image.contains(where: isControl),
+            "image",
+            "must be an address that begins with https:// or http://, of at most 2048 bytes"
+        )
+        for field in Item.fields {
+            validation.check(codes: field.codes(of: values), field.name)
+        }
+        for (index, text) in values.cases.enumerated() {
+            validation.require(
+                CaseCode(text) != nil,
+                "cases[\(index)]",
+                "must be CODE=UNITS, with 2 to 10000 units"
+            )
+        }
+        validation.require(
+            !addsCodes || onlyAddsCodes,
+            "add_codes",
+            "must come with a mask of barcodes, cases or both"
+        )
+    }
+}
+
+extension UpsertItem: EntityEdit {
+    package init(values: Item) {
+        self.values = values
+        fields = []
+    }
+
+    var onlyAddsCodes: Bool {
+        addsCodes && !fields.isEmpty && fields.isSubset(of: [.barcodes, .cases])
+    }
+}
+
+extension Validation {
+    fileprivate mutating func check(codes: [String], _ field: String) {
+        require(codes.count <= ItemCode.perItemMax, field, "must be at most \(ItemCode.perItemMax)")
+        var seen = Set<ItemCode>()
+        for (index, code) in codes.prefix(ItemCode.perItemMax).enumerated() {
+            require(
+                ItemCode.lengths.contains(code.utf8.count) && NameRule.plain.accepts(code)
+                    && !code.contains(where: ItemCode.separators.contains),
+                "\(field)[\(index)]",
+                "must be 6 to 64 bytes of printable ASCII, without spaces and without , ; |"
+            )
+            require(
+                seen.insert(ItemCode(code)).inserted,
+                "\(field)[\(index)]",
+                "must not come twice"
+            )
+        }
+    }
+}

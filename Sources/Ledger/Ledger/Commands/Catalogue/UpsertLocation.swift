@@ -1,0 +1,81 @@
+/// Creates a location, or replaces what is in it, or only some of its fields.
+@dynamicMemberLookup
+public struct UpsertLocation: Equatable, Sendable {
+    /// The parts of a location that can be replaced alone.
+    public struct Fields: OptionSet, Sendable {
+        public let rawValue: UInt8
+        public init(rawValue: UInt8) { self.rawValue = rawValue }
+        public static let name = Fields(rawValue: 1)
+        public static let kind = Fields(rawValue: 2)
+        /// When it is tried.
+        public static let priority = Fields(rawValue: 4)
+        /// Whether the digital channel may sell its stock.
+        public static let sellsOnline = Fields(rawValue: 8)
+        public static let state = Fields(rawValue: 16)
+        public static let all: Fields = [.name, .kind, .priority, .sellsOnline, .state]
+        public static let quantityBound = Fields(rawValue: 32)
+    }
+
+    /// Its version is of no account.
+    package var values: Location
+    /// 0: must not exist; nil: whatever is there.
+    public var expectedVersion: UInt64?
+    /// The fields to replace; empty: `all`, and the bound if there is one.
+    ///
+    /// With some, the location must exist.
+    public var fields: Fields
+    public init(
+        id: LocationID,
+        name: String,
+        kind: Location.Kind = .store,
+        priority: Int32 = 100,
+        sellsOnline: Bool = true,
+        state: Location.State = .active,
+        expectedVersion: UInt64? = nil,
+        fields: Fields = []
+    ) {
+        values = Location(
+            id: id,
+            name: name,
+            kind: kind,
+            priority: priority,
+            sellsOnline: sellsOnline,
+            state: state,
+            version: 0
+        )
+        self.expectedVersion = expectedVersion
+        self.fields = fields
+    }
+
+    /// The location's fields, as if they were its own.
+    public subscript<Value>(dynamicMember path: WritableKeyPath<Location, Value>) -> Value {
+        get { values[keyPath: path] }
+        set { values[keyPath: path] = newValue }
+    }
+}
+
+extension UpsertLocation: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .upsertLocation }
+    static var scope: CommandScope { .batchable }
+    package var command: Command { .upsertLocation(self) }
+    var featureVersion: EntryLevel { fieldsVersion }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: values.id)) }
+
+    func validate(_ validation: inout Validation) {
+        validation.check(name: values.name, "name")
+        validation.require(
+            values.quantityBound >= 0,
+            "quantity_bound",
+            "must be 0, for none, or more"
+        )
+    }
+}
+
+extension UpsertLocation: EntityEdit {
+    package init(values: Location) {
+        self.values = values
+        fields = []
+    }
+}

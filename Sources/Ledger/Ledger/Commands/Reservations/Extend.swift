@@ -1,0 +1,34 @@
+import Bytes
+
+/// Moves the expiry of a hold to `ttl` from now.
+public struct Extend: Equatable, Sendable {
+    public var reservation: ReservationID
+    /// How long from now.
+    public var ttl: Milliseconds
+    public init(reservation: ReservationID, ttl: Milliseconds) {
+        self.reservation = reservation
+        self.ttl = ttl
+    }
+}
+
+extension Extend: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .extend }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .extend(self) }
+    var featureVersion: EntryLevel { .first }
+    var reach: Set<CommandReach>? { [.reservation(reservation)] }
+    var namedDocuments: [Document.Name] { [.reservation(reservation)] }
+    var journalNote: JournalNote { JournalNote() }
+
+    func validate(_ validation: inout Validation) { validation.check(ttl: ttl) }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: reservation)
+        bytes.append(varint: ttl.rawValue)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        reservation = try cursor.identifier(bytes)
+        ttl = Milliseconds(try cursor.varint(bytes))
+    }
+}

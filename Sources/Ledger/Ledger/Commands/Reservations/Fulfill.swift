@@ -1,0 +1,39 @@
+import Bytes
+
+/// The goods left: `reserved −= k, on_hand −= k`.
+public struct Fulfill: Equatable, Sendable {
+    public var reservation: ReservationID
+    /// Empty: everything that is open.
+    public var lines: [StockLine]
+    public init(reservation: ReservationID, lines: [StockLine] = []) {
+        self.reservation = reservation
+        self.lines = lines
+    }
+}
+
+extension Fulfill: FactCommand {
+    static var journalKind: JournalRow.Kind { .fulfill }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .fulfill(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? { [.reservation(reservation)] }
+    var namedDocuments: [Document.Name] { [.reservation(reservation)] }
+    var journalNote: JournalNote { JournalNote() }
+    var physicalLines: [PhysicalLine] { lines.map { $0.moving(-1) } }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.isOfPromises && move.onHand < 0 && move.promised == move.onHand
+    }
+
+    func validate(_ validation: inout Validation) { validation.check(any: lines) }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: reservation)
+        bytes.append(stockLines: lines)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        reservation = try cursor.identifier(bytes)
+        lines = try cursor.stockLines(bytes)
+    }
+}

@@ -1,0 +1,43 @@
+import Bytes
+
+/// Gives stock back: `reserved −= k`.
+public struct Release: Equatable, Sendable {
+    public var reservation: ReservationID
+    /// Empty: everything that is open.
+    public var lines: [StockLine]
+    /// Why, as a code.
+    public var reason: Reference?
+    public init(reservation: ReservationID, lines: [StockLine] = [], reason: Reference? = nil) {
+        self.reservation = reservation
+        self.lines = lines
+        self.reason = reason
+    }
+}
+
+extension Release: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .release }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .release(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? { [.reservation(reservation)] }
+    var namedDocuments: [Document.Name] { [.reservation(reservation)] }
+    var journalNote: JournalNote { JournalNote(reason: reason) }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.isOfPromises && move.onHand == 0 && move.promised < 0
+    }
+
+    func validate(_ validation: inout Validation) { validation.check(any: lines) }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: reservation)
+        bytes.append(stockLines: lines)
+        bytes.append(identifierIfAny: reason)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        reservation = try cursor.identifier(bytes)
+        lines = try cursor.stockLines(bytes)
+        reason = try cursor.identifierIfAny(bytes)
+    }
+}

@@ -1,0 +1,55 @@
+import Bytes
+
+/// A correction with a reason: `on_hand += Δ`, where Δ ≠ 0 may be negative.
+public struct Adjust: Equatable, Sendable {
+    public var lines: [StockLine]
+    /// Why, as a code.
+    public var reason: Reference?
+    /// A document elsewhere that it belongs to.
+    public var document: Reference?
+    /// Yes, really: also beyond the location's ``Location/quantityBound``.
+    public var really: Bool
+    public init(
+        lines: [StockLine],
+        reason: Reference?,
+        document: Reference? = nil,
+        really: Bool = false
+    ) {
+        self.really = really
+        self.lines = lines
+        self.reason = reason
+        self.document = document
+    }
+}
+
+extension Adjust: FactCommand {
+    static var journalKind: JournalRow.Kind { .adjust }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .adjust(self) }
+    var featureVersion: EntryLevel { really ? .shops : lines.featureVersion }
+    var reach: Set<CommandReach>? { lines.locations }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(reason: reason, document: document) }
+    var hasOptions: Bool { really }
+    var obeysQuantityBound: Bool { !really }
+    var physicalLines: [PhysicalLine] { lines.map { $0.moving(1) } }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.isOfGoods && move.onHand != 0 && move.unavailable == 0
+    }
+
+    func validate(_ validation: inout Validation) { validation.check(adjustments: lines) }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(stockLines: lines)
+        bytes.append(identifierIfAny: reason)
+        bytes.append(identifierIfAny: document)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        lines = try cursor.stockLines(bytes)
+        reason = try cursor.identifierIfAny(bytes)
+        document = try cursor.identifierIfAny(bytes)
+        really = options
+    }
+}

@@ -1,0 +1,107 @@
+import Bytes
+
+/// A stock-take: `on_hand += counted − book`, so that sales made since counting began stay counted.
+public struct Count: Equatable, Sendable {
+    /// One per (sku, location).
+    public var lines: [CountLine]
+    /// A document elsewhere that it belongs to.
+    public var document: Reference?
+    /// Yes, really: also beyond the location's ``Location/quantityBound``.
+    public var really: Bool
+    public init(lines: [CountLine], document: Reference? = nil, really: Bool = false) {
+        self.really = really
+        self.lines = lines
+        self.document = document
+    }
+}
+
+/// What was counted of one item at one location.
+public struct CountLine: Equatable, Sendable {
+    public var sku: SKU
+    public var location: LocationID
+    /// How many units are there.
+    public var counted: Quantity
+    /// What was shown as on hand when counting began.
+    public var book: Quantity
+    /// The level's version when counting began; nil: apply the difference whatever happened since.
+    public var bookVersion: UInt64?
+    public init(
+        sku: SKU,
+        location: LocationID,
+        counted: Quantity,
+        book: Quantity,
+        bookVersion: UInt64? = nil
+    ) {
+        self.sku = sku
+        self.location = location
+        self.counted = counted
+        self.book = book
+        self.bookVersion = bookVersion
+    }
+}
+
+extension Count: FactCommand {
+    static var journalKind: JournalRow.Kind { .count }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .count(self) }
+    var featureVersion: EntryLevel { really ? .shops : lines.featureVersion }
+    var reach: Set<CommandReach>? { Set(lines.map { .location($0.location) }) }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: document) }
+    var hasOptions: Bool { really }
+    var obeysQuantityBound: Bool { !really }
+    var physicalLines: [PhysicalLine] {
+        lines.map { PhysicalLine(sku: $0.sku, location: $0.location, change: $0.counted - $0.book) }
+    }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.reserved == 0 && move.allotted <= 0 && move.incoming == 0 && move.unavailable == 0
+    }
+
+    func validate(_ validation: inout Validation) {
+        validation.require(!lines.isEmpty, "lines", "must not be empty")
+        guard validation.fits(lines) else { return }
+        var names: Set<LineName> = []
+        for (index, line) in lines.enumerated() {
+            validation.require(
+                (0...LedgerLimits.bucketMax).contains(line.counted),
+                "lines[\(index)].counted",
+                "must be 0 to \(LedgerLimits.bucketMax)"
+            )
+            validation.require(
+                line.book.magnitude <= LedgerLimits.bucketMax.magnitude,
+                "lines[\(index)].book",
+                "must be at most \(LedgerLimits.bucketMax) up or down"
+            )
+            // Two counts of one level would each be held against the whole book value.
+            let isNew = names.insert(LineName(sku: line.sku, location: line.location)).inserted
+            validation.require(isNew, "lines[\(index)]", "must not come twice")
+        }
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(count: lines.count)
+        for line in lines {
+            bytes.append(identifier: line.sku)
+            bytes.append(identifier: line.location)
+            bytes.append(signed: line.counted)
+            bytes.append(signed: line.book)
+            bytes.append(versionIfAny: line.bookVersion)
+        }
+        bytes.append(identifierIfAny: document)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        lines = try cursor.list(ofAtLeast: 7, bytes) { cursor throws(LedgerCodecError) in
+            CountLine(
+                sku: try cursor.identifier(bytes),
+                location: try cursor.identifier(bytes),
+                counted: try cursor.signed(bytes),
+                book: try cursor.signed(bytes),
+                bookVersion: try cursor.versionIfAny(bytes)
+            )
+        }
+        document = try cursor.identifierIfAny(bytes)
+        really = options
+    }
+}

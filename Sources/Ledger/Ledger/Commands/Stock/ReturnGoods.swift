@@ -1,0 +1,139 @@
+import Bytes
+
+/// What was sold came back: `on_hand += q`, and `unavailable += q` when it is damaged.
+///
+/// Each line names what it undoes, so that nothing is restocked twice.
+public struct ReturnGoods: Equatable, Sendable {
+    /// What the goods were sold by.
+    public enum Origin: Equatable, Sendable {
+        case sale(SaleID)
+        case reservation(ReservationID)
+    }
+
+    /// In what condition they came back.
+    public enum Disposition: UInt8, Sendable {
+        /// Fit to be sold again.
+        case restock = 1
+        case damaged = 2
+    }
+
+    /// What the goods were sold by.
+    public var origin: Origin
+    /// What came back, and where.
+    public var lines: [ReturnLine]
+    /// In what condition.
+    public var disposition: Disposition
+    /// Why, as a code.
+    public var reason: Reference?
+    /// A document elsewhere that it belongs to.
+    public var document: Reference?
+    public init(
+        origin: Origin,
+        lines: [ReturnLine],
+        disposition: Disposition = .restock,
+        reason: Reference? = nil,
+        document: Reference? = nil
+    ) {
+        self.origin = origin
+        self.lines = lines
+        self.disposition = disposition
+        self.reason = reason
+        self.document = document
+    }
+}
+
+/// Units that came back.
+public struct ReturnLine: Equatable, Sendable {
+    public var sku: SKU
+    /// Where they had been sold.
+    public var soldAt: LocationID
+    public var quantity: Quantity
+    /// Where they came back; nil: where they had been sold.
+    public var location: LocationID?
+    public init(sku: SKU, soldAt: LocationID, quantity: Quantity, location: LocationID? = nil) {
+        self.sku = sku
+        self.soldAt = soldAt
+        self.quantity = quantity
+        self.location = location
+    }
+}
+
+extension ReturnGoods: FactCommand {
+    static var journalKind: JournalRow.Kind { .returnGoods }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .returnGoods(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? {
+        // Goods may come back to another store than the one that sold them.
+        Set(lines.map { .location($0.location ?? $0.soldAt) })
+    }
+    var namedDocuments: [Document.Name] {
+        switch origin {
+        case .sale(let id): [.sale(id)]
+        case .reservation(let id): [.reservation(id)]
+        }
+    }
+    var journalNote: JournalNote { JournalNote(reason: reason, document: document) }
+    var physicalLines: [PhysicalLine] {
+        lines.map {
+            PhysicalLine(sku: $0.sku, location: $0.location ?? $0.soldAt, change: $0.quantity)
+        }
+    }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.isOfGoods && move.onHand > 0 && [0, move.onHand].contains(move.unavailable)
+    }
+
+    func validate(_ validation: inout Validation) {
+        validation.require(!lines.isEmpty, "lines", "must not be empty")
+        guard validation.fits(lines) else { return }
+        for (index, line) in lines.enumerated() {
+            validation.check(quantity: line.quantity, "lines", index)
+        }
+    }
+
+    private enum OriginTag: UInt8 {
+        case sale = 1
+        case reservation = 2
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        switch origin {
+        case .sale(let id):
+            bytes.append(OriginTag.sale.rawValue)
+            bytes.append(identifier: id)
+        case .reservation(let id):
+            bytes.append(OriginTag.reservation.rawValue)
+            bytes.append(identifier: id)
+        }
+        bytes.append(count: lines.count)
+        for line in lines {
+            bytes.append(identifier: line.sku)
+            bytes.append(identifier: line.soldAt)
+            bytes.append(signed: line.quantity)
+            bytes.append(identifierIfAny: line.location)
+        }
+        bytes.append(disposition.rawValue)
+        bytes.append(identifierIfAny: reason)
+        bytes.append(identifierIfAny: document)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        origin =
+            switch try cursor.enumeration(bytes) as OriginTag {
+            case .sale: .sale(try cursor.identifier(bytes))
+            case .reservation: .reservation(try cursor.identifier(bytes))
+            }
+        lines = try cursor.list(ofAtLeast: 6, bytes) { cursor throws(LedgerCodecError) in
+            ReturnLine(
+                sku: try cursor.identifier(bytes),
+                soldAt: try cursor.identifier(bytes),
+                quantity: try cursor.signed(bytes),
+                location: try cursor.identifierIfAny(bytes)
+            )
+        }
+        disposition = try cursor.enumeration(bytes)
+        reason = try cursor.identifierIfAny(bytes)
+        document = try cursor.identifierIfAny(bytes)
+    }
+}

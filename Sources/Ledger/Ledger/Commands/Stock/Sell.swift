@@ -1,0 +1,45 @@
+import Bytes
+
+/// The decrement of a connected till: all lines or none.
+public struct Sell: Equatable, Sendable {
+    public var lines: [StockLine]
+    /// A document elsewhere that it belongs to.
+    public var document: Reference?
+    /// Names the sale for what may come back; nil: the request's id, in a batch with `#` and the index.
+    public var sale: SaleID?
+    public init(lines: [StockLine], document: Reference? = nil, sale: SaleID? = nil) {
+        self.lines = lines
+        self.document = document
+        self.sale = sale
+    }
+}
+
+extension Sell: FactCommand {
+    static var journalKind: JournalRow.Kind { .sell }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .sell(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? { lines.locations }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: document, sale: sale) }
+    var hasOptions: Bool { sale != nil }
+    var physicalLines: [PhysicalLine] { lines.map { $0.moving(-1) } }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.isOfGoods && move.onHand < 0 && move.unavailable == 0
+    }
+
+    func validate(_ validation: inout Validation) { validation.check(some: lines) }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(stockLines: lines)
+        bytes.append(identifierIfAny: document)
+        if let sale { bytes.append(identifier: sale) }
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        lines = try cursor.stockLines(bytes)
+        document = try cursor.identifierIfAny(bytes)
+        sale = options ? try cursor.identifier(bytes) : nil
+    }
+}

@@ -1,0 +1,44 @@
+import Bytes
+
+/// Unavailable units are gone for good: `unavailable −= q, on_hand −= q`.
+public struct WriteOff: Equatable, Sendable {
+    public var lines: [StockLine]
+    /// Why, as a code.
+    public var reason: Reference?
+    /// A document elsewhere that it belongs to.
+    public var document: Reference?
+    public init(lines: [StockLine], reason: Reference?, document: Reference? = nil) {
+        self.lines = lines
+        self.reason = reason
+        self.document = document
+    }
+}
+
+extension WriteOff: FactCommand {
+    static var journalKind: JournalRow.Kind { .writeOff }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .writeOff(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? { lines.locations }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(reason: reason, document: document) }
+    var physicalLines: [PhysicalLine] { lines.map { $0.moving(-1) } }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.isOfGoods && move.onHand < 0 && move.unavailable == move.onHand
+    }
+
+    func validate(_ validation: inout Validation) { validation.check(some: lines) }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(stockLines: lines)
+        bytes.append(identifierIfAny: reason)
+        bytes.append(identifierIfAny: document)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        lines = try cursor.stockLines(bytes)
+        reason = try cursor.identifierIfAny(bytes)
+        document = try cursor.identifierIfAny(bytes)
+    }
+}

@@ -1,0 +1,46 @@
+import Bytes
+
+/// Records that a store's agent has stopped answering.
+///
+/// The agent counts as connected again as soon as it reports that it has sent all its facts.
+public struct DisconnectStore: Equatable, Sendable {
+    package var location: LocationID
+    /// The version of the agent that was found silent.
+    ///
+    /// If it has changed since, the command is refused.
+    package var expectedVersion: UInt64
+    /// The time up to which the store's sales are in the ledger.
+    ///
+    /// Nodes know it from heartbeats, which aren't logged.
+    package var knownThrough: LogTime
+
+    package init(location: LocationID, expectedVersion: UInt64, knownThrough: LogTime) {
+        self.location = location
+        self.expectedVersion = expectedVersion
+        self.knownThrough = knownThrough
+    }
+}
+
+extension DisconnectStore: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .disconnectStore }
+    static var scope: CommandScope { .store }
+    var command: Command { .disconnectStore(self) }
+    var featureVersion: EntryLevel { .storeLinks }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
+
+    func validate(_ validation: inout Validation) {}
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: location)
+        bytes.append(varint: expectedVersion)
+        bytes.append(varint: knownThrough.microseconds)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        location = try cursor.identifier(bytes)
+        expectedVersion = try cursor.varint(bytes)
+        knownThrough = try cursor.logTime(bytes)
+    }
+}

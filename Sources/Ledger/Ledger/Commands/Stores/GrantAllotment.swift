@@ -1,0 +1,41 @@
+import Bytes
+
+/// Asks for rights to sell without asking; less may be granted than was asked for.
+public struct GrantAllotment: Equatable, Sendable {
+    public var location: LocationID
+    /// The epoch of the agent that asks.
+    public var epoch: UInt32
+    /// Each item once.
+    public var lines: [ItemLine]
+    public init(location: LocationID, epoch: UInt32, lines: [ItemLine]) {
+        self.location = location
+        self.epoch = epoch
+        self.lines = lines
+    }
+}
+
+extension GrantAllotment: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .grantAllotment }
+    static var scope: CommandScope { .store }
+    var command: Command { .grantAllotment(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? { [.location(location)] }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
+
+    static func allows(_ move: Movement) -> Bool { move.isOfAllotments && move.allotted > 0 }
+
+    func validate(_ validation: inout Validation) { validation.check(unique: lines) }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: location)
+        bytes.append(varint: UInt64(epoch))
+        bytes.append(itemLines: lines)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        location = try cursor.identifier(bytes)
+        epoch = try cursor.narrow(bytes)
+        lines = try cursor.itemLines(bytes)
+    }
+}

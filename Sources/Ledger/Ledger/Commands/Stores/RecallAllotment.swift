@@ -1,0 +1,34 @@
+import Bytes
+
+/// Asks an agent to give rights back, when it is heard of next.
+public struct RecallAllotment: Equatable, Sendable {
+    public var location: LocationID
+    /// Each item once.
+    public var lines: [ItemLine]
+    public init(location: LocationID, lines: [ItemLine]) {
+        self.location = location
+        self.lines = lines
+    }
+}
+
+extension RecallAllotment: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .recallAllotment }
+    static var scope: CommandScope { .store }
+    var command: Command { .recallAllotment(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
+
+    func validate(_ validation: inout Validation) { validation.check(unique: lines) }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: location)
+        bytes.append(itemLines: lines)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        location = try cursor.identifier(bytes)
+        lines = try cursor.itemLines(bytes)
+    }
+}

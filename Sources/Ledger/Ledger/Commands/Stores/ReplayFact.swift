@@ -1,0 +1,51 @@
+import Bytes
+
+/// Settles a fact that was put aside, now that it can be read.
+public struct ReplayFact: Equatable, Sendable {
+    public var mark: FactMark
+    /// The link: that of the fact that was put aside.
+    public var hash: FactHash
+    /// What its payload says, as the node read it that took the command in; nil: drop the fact.
+    public var fact: Fact?
+    /// Why.
+    public var reason: Reference?
+    public init(mark: FactMark, hash: FactHash, fact: Fact?, reason: Reference?) {
+        self.mark = mark
+        self.hash = hash
+        self.fact = fact
+        self.reason = reason
+    }
+}
+
+extension ReplayFact: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .replayFact }
+    static var scope: CommandScope { .store }
+    var command: Command { .replayFact(self) }
+    var featureVersion: EntryLevel { fact?.featureVersion ?? .first }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote {
+        JournalNote(reason: reason, document: Reference(to: mark.location))
+    }
+
+    func validate(_ validation: inout Validation) {
+        for fault in fact?.violations(at: mark.location) ?? [] {
+            validation.require(false, "fact.\(fault.field)", fault.description)
+        }
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(mark: mark)
+        bytes.append(hash: hash)
+        bytes.append(bool: fact != nil)
+        if let fact { bytes.append(fact: fact) }
+        bytes.append(identifierIfAny: reason)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        mark = try cursor.mark(bytes)
+        hash = try cursor.hash(bytes)
+        fact = try cursor.bool(bytes) ? try cursor.fact(bytes) : nil
+        reason = try cursor.identifierIfAny(bytes)
+    }
+}

@@ -1,0 +1,31 @@
+import Bytes
+
+/// Units of its allotment that an agent gives back.
+public struct ReturnAllotment: Equatable, Sendable {
+    /// Each item once.
+    public var lines: [StockLine]
+    public init(lines: [StockLine]) { self.lines = lines }
+}
+
+extension ReturnAllotment: FactCommand {
+    static var journalKind: JournalRow.Kind { .returnAllotment }
+    static var scope: CommandScope { .alone }
+    var command: Command { .returnAllotment(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote() }
+    var physicalLines: [PhysicalLine] { lines.map { $0.moving(0) } }
+
+    func validate(_ validation: inout Validation) {
+        validation.require(false, "command", "must be told by a fact")
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(stockLines: lines)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        lines = try cursor.stockLines(bytes)
+    }
+}

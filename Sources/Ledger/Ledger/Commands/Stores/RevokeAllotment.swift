@@ -1,0 +1,54 @@
+import Bytes
+
+/// Takes rights from an agent that can't be asked: an admin's word, since it may have used them.
+///
+/// Naming the current epoch ends it; the rights of ended epochs to the items named are made
+/// available. Naming an ended one only does the second.
+public struct RevokeAllotment: Equatable, Sendable {
+    public var location: LocationID
+    /// The last epoch whose rights are revoked.
+    public var epoch: UInt32
+    /// Whose rights are freed; may be empty.
+    public var skus: [SKU]
+    /// Why.
+    public var reason: Reference?
+    public init(location: LocationID, epoch: UInt32, skus: [SKU], reason: Reference?) {
+        self.location = location
+        self.epoch = epoch
+        self.skus = skus
+        self.reason = reason
+    }
+}
+
+extension RevokeAllotment: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .revokeAllotment }
+    static var scope: CommandScope { .store }
+    var command: Command { .revokeAllotment(self) }
+    var featureVersion: EntryLevel { skus.map(\.featureVersion).max() ?? .first }
+    var reach: Set<CommandReach>? { nil }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(reason: reason, document: Reference(to: location)) }
+
+    static func allows(_ move: Movement) -> Bool { move.isOfAllotments && move.allotted < 0 }
+
+    func validate(_ validation: inout Validation) {
+        let fits = skus.count <= LedgerLimits.linesMax
+        validation.require(fits, "skus", "must be at most \(LedgerLimits.linesMax)")
+        validation.require(Set(skus).count == skus.count, "skus", "must not come twice")
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: location)
+        bytes.append(varint: UInt64(epoch))
+        bytes.append(count: skus.count)
+        for sku in skus { bytes.append(identifier: sku) }
+        bytes.append(identifierIfAny: reason)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        location = try cursor.identifier(bytes)
+        epoch = try cursor.narrow(bytes)
+        skus = try cursor.identifiers(bytes)
+        reason = try cursor.identifierIfAny(bytes)
+    }
+}

@@ -1,0 +1,108 @@
+import Bytes
+
+/// What happened at a store, in its order: each fact is taken in exactly once.
+public struct SubmitFacts: Equatable, Sendable {
+    public var location: LocationID
+    /// The epoch that the ledger gave the agent.
+    public var epoch: UInt32
+    /// The sequence of the first fact; without facts, that of the next one to come.
+    public var firstSequence: UInt64
+    /// The link before the first fact.
+    public var previousHash: FactHash
+    /// In order, without a gap; empty: only says how things stand.
+    public var facts: [SubmittedFact]
+    /// When the agent has nothing more to tell: the log time of the last answer that it had before it
+    /// looked.
+    public var completeThrough: LogTime?
+    /// Facts of an epoch that is over, from a disk that was thought lost: all are put aside.
+    public var isSalvage: Bool
+    public init(
+        location: LocationID,
+        epoch: UInt32,
+        firstSequence: UInt64,
+        previousHash: FactHash,
+        facts: [SubmittedFact],
+        completeThrough: LogTime? = nil,
+        isSalvage: Bool = false
+    ) {
+        self.location = location
+        self.epoch = epoch
+        self.firstSequence = firstSequence
+        self.previousHash = previousHash
+        self.facts = facts
+        self.completeThrough = completeThrough
+        self.isSalvage = isSalvage
+    }
+}
+
+extension SubmitFacts: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .submitFacts }
+    static var scope: CommandScope { .store }
+    var command: Command { .submitFacts(self) }
+    var featureVersion: EntryLevel {
+        facts.reduce(.first) { version, submitted in
+            guard case .known(let fact) = submitted.content else { return version }
+            return max(version, fact.featureVersion)
+        }
+    }
+    var reach: Set<CommandReach>? { [.location(location)] }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: Reference(to: location)) }
+
+    func validate(_ validation: inout Validation) {
+        validation.require(epoch > 0, "epoch", "must be what the ledger gave")
+        validation.require(firstSequence > 0, "first_sequence", "must be 1 or more")
+        let fits = facts.count <= LedgerLimits.factsMax
+        validation.require(fits, "facts", "must be at most \(LedgerLimits.factsMax)")
+        validation.require(
+            firstSequence <= UInt64.max - UInt64(LedgerLimits.factsMax),
+            "first_sequence",
+            "must leave room for the facts"
+        )
+        validation.require(
+            !isSalvage || completeThrough == nil,
+            "complete_through",
+            "must not be given with facts that are salvaged"
+        )
+        guard fits else { return }
+        for (index, fact) in facts.enumerated() {
+            switch fact.content {
+            case .known(let fact):
+                for fault in fact.violations(at: location) {
+                    validation.require(false, "facts[\(index)].\(fault.field)", fault.description)
+                }
+            case .unknown(let unread):
+                validation.require(
+                    unread.payload.count <= LedgerLimits.factBytesMax,
+                    "facts[\(index)].payload",
+                    "must have at most \(LedgerLimits.factBytesMax) bytes"
+                )
+            }
+        }
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: location)
+        bytes.append(varint: UInt64(epoch))
+        bytes.append(varint: firstSequence)
+        bytes.append(hash: previousHash)
+        bytes.append(count: facts.count)
+        for fact in facts { bytes.append(submitted: fact) }
+        bytes.append(bool: completeThrough != nil)
+        if let completeThrough { bytes.append(varint: completeThrough.microseconds) }
+        bytes.append(bool: isSalvage)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        location = try cursor.identifier(bytes)
+        epoch = try cursor.narrow(bytes)
+        firstSequence = try cursor.varint(bytes)
+        previousHash = try cursor.hash(bytes)
+        let count = try cursor.count(ofAtLeast: 36, bytes)
+        facts = []
+        facts.reserveCapacity(min(count, LedgerLimits.factsMax))
+        for _ in 0..<count { facts.append(try cursor.submittedFact(bytes)) }
+        completeThrough = try cursor.bool(bytes) ? try cursor.logTime(bytes) : nil
+        isSalvage = try cursor.bool(bytes)
+    }
+}

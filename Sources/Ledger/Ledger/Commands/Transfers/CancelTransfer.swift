@@ -1,0 +1,38 @@
+import Bytes
+
+/// Ends a transfer; what is in transit goes back to the source.
+public struct CancelTransfer: Equatable, Sendable {
+    public var transfer: TransferID
+    /// Why, as a code.
+    public var reason: Reference?
+    public init(transfer: TransferID, reason: Reference? = nil) {
+        self.transfer = transfer
+        self.reason = reason
+    }
+}
+
+extension CancelTransfer: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .cancelTransfer }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .cancelTransfer(self) }
+    var featureVersion: EntryLevel { .first }
+    var reach: Set<CommandReach>? { [.origin(transfer)] }
+    var namedDocuments: [Document.Name] { [.transfer(transfer)] }
+    var journalNote: JournalNote { JournalNote(reason: reason) }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.promised == 0 && move.unavailable == 0 && move.onHand >= 0 && move.incoming <= 0
+    }
+
+    func validate(_ validation: inout Validation) {}
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: transfer)
+        bytes.append(identifierIfAny: reason)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        transfer = try cursor.identifier(bytes)
+        reason = try cursor.identifierIfAny(bytes)
+    }
+}

@@ -1,0 +1,60 @@
+import Bytes
+
+/// Plans to move goods; no stock moves yet.
+public struct CreateTransfer: Equatable, Sendable {
+    /// The identity that the client chose.
+    public var transfer: TransferID
+    /// Where the goods are.
+    public var from: LocationID
+    /// Where they are to be.
+    public var to: LocationID
+    /// What and how many.
+    public var lines: [ItemLine]
+    /// A document elsewhere that it belongs to.
+    public var document: Reference?
+    public init(
+        transfer: TransferID,
+        from: LocationID,
+        to: LocationID,
+        lines: [ItemLine],
+        document: Reference? = nil
+    ) {
+        self.transfer = transfer
+        self.from = from
+        self.to = to
+        self.lines = lines
+        self.document = document
+    }
+}
+
+extension CreateTransfer: LedgerCommand {
+    static var journalKind: JournalRow.Kind { .createTransfer }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .createTransfer(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? { [.location(from)] }
+    var namedDocuments: [Document.Name] { [] }
+    var journalNote: JournalNote { JournalNote(document: document) }
+
+    func validate(_ validation: inout Validation) {
+        validation.require(from != to, "to", "must be another location than from")
+        validation.require(!lines.isEmpty, "lines", "must not be empty")
+        validation.check(items: lines, "lines")
+    }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: transfer)
+        bytes.append(identifier: from)
+        bytes.append(identifier: to)
+        bytes.append(itemLines: lines)
+        bytes.append(identifierIfAny: document)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        transfer = try cursor.identifier(bytes)
+        from = try cursor.identifier(bytes)
+        to = try cursor.identifier(bytes)
+        lines = try cursor.itemLines(bytes)
+        document = try cursor.identifierIfAny(bytes)
+    }
+}

@@ -1,0 +1,46 @@
+import Bytes
+
+/// Goods left the source: `on_hand −= k` there, `incoming += k` at the destination.
+public struct ShipTransfer: Equatable, Sendable {
+    public var transfer: TransferID
+    /// Empty: everything that has not been shipped.
+    public var lines: [ItemLine]
+    /// A document elsewhere that it belongs to.
+    public var document: Reference?
+    public init(transfer: TransferID, lines: [ItemLine] = [], document: Reference? = nil) {
+        self.transfer = transfer
+        self.lines = lines
+        self.document = document
+    }
+}
+
+extension ShipTransfer: FactCommand {
+    static var journalKind: JournalRow.Kind { .shipTransfer }
+    static var scope: CommandScope { .batchable }
+    var command: Command { .shipTransfer(self) }
+    var featureVersion: EntryLevel { lines.featureVersion }
+    var reach: Set<CommandReach>? { [.origin(transfer)] }
+    var namedDocuments: [Document.Name] { [.transfer(transfer)] }
+    var journalNote: JournalNote { JournalNote(document: document) }
+    var physicalLines: [PhysicalLine] {
+        lines.map { PhysicalLine(sku: $0.sku, location: nil, change: -$0.quantity) }
+    }
+
+    static func allows(_ move: Movement) -> Bool {
+        move.promised == 0 && move.unavailable == 0 && move.onHand <= 0 && move.incoming >= 0
+    }
+
+    func validate(_ validation: inout Validation) { validation.check(items: lines, "lines") }
+
+    func write(to bytes: inout [UInt8]) {
+        bytes.append(identifier: transfer)
+        bytes.append(itemLines: lines)
+        bytes.append(identifierIfAny: document)
+    }
+
+    init(_ cursor: inout ByteCursor, _ bytes: RawSpan, options: Bool) throws(LedgerCodecError) {
+        transfer = try cursor.identifier(bytes)
+        lines = try cursor.itemLines(bytes)
+        document = try cursor.identifierIfAny(bytes)
+    }
+}

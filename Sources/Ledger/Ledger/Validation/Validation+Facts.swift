@@ -1,0 +1,69 @@
+/// Checks the facts that store agents submit.
+extension Validation {
+    mutating func check(_ fact: Fact, at location: LocationID) {
+        require(fact.command.isPhysical, "command", "must tell of goods that have moved")
+        guard fact.command.isPhysical else { return }
+        switch fact.command {
+        case .returnAllotment(let command): check(some: command.lines)
+        default: check(fact.command)
+        }
+        let lines = fact.command.physicalLines
+        let count = lines.count
+        require(
+            (1...LedgerLimits.factLinesMax).contains(count),
+            "lines",
+            "must be 1 to \(LedgerLimits.factLinesMax)"
+        )
+        require(
+            count == 1 || Set(lines.map(\.sku)).count == count,
+            "lines",
+            "must not name an item twice"
+        )
+        require(
+            lines.allSatisfy { ($0.location ?? location) == location },
+            "lines",
+            "must be about the store's own goods"
+        )
+        if case .sell(let command) = fact.command {
+            require(command.sale != nil, "sale_id", "must be given")
+        }
+        if case .count(let command) = fact.command {
+            require(
+                command.lines.allSatisfy { $0.bookVersion == nil },
+                "book_version",
+                "must not be given: the agent counts against its own book"
+            )
+        }
+        require(
+            fact.rights.isEmpty || fact.rights.count == count,
+            "rights",
+            "must be given for each line, or for none"
+        )
+        for right in fact.rights where right.magnitude > LedgerLimits.quantityMax.magnitude {
+            require(false, "rights", "must be at most \(LedgerLimits.quantityMax) up or down")
+        }
+        require(
+            fact.prices.isEmpty || fact.prices.count == count,
+            "prices",
+            "must be given for each line, or for none"
+        )
+        for price in fact.prices {
+            check(amount: price.amount, "prices")
+            require(
+                price.currency.isCurrency,
+                "prices",
+                "must have a currency of three capital letters (ISO 4217)"
+            )
+        }
+        if let payment = fact.payment { check(payment, of: fact) }
+    }
+}
+
+extension Fact {
+    /// Everything that keeps it from being booked at a store; then it is put aside unread.
+    public func violations(at location: LocationID) -> [FieldViolation] {
+        var validation = Validation(limit: LedgerLimits.violationsMax)
+        validation.check(self, at: location)
+        return validation.violations
+    }
+}

@@ -1,0 +1,138 @@
+import Ledger
+import LedgerAPI
+import SwiftProtobuf
+import Testing
+
+/// Walks all kinds of journal rows, and names whatever was forgotten when a command was added.
+@Suite struct CommandCoverageTests {
+    /// The least role that may send a command, where a store owns all that the command touches.
+    enum Sender { case cart, store, admin, nobody }
+
+    /// Each kind's stored number, public word and permission, none of which may ever change.
+    static let pinned: [JournalRow.Kind: (number: UInt8, word: String, sender: Sender)] = [
+        .upsertItem: (1, "UPSERT_ITEM", .admin),
+        .upsertLocation: (2, "UPSERT_LOCATION", .admin),
+        .receive: (3, "RECEIVE", .store),
+        .adjust: (4, "ADJUST", .store),
+        .sell: (5, "SELL", .store),
+        .reserve: (6, "RESERVE", .cart),
+        .extend: (7, "EXTEND", .cart),
+        .confirm: (8, "CONFIRM", .cart),
+        .fulfill: (9, "FULFILL", .store),
+        .release: (10, "RELEASE", .cart),
+        .expire: (11, "EXPIRE", .nobody),
+        .markUnavailable: (12, "MARK_UNAVAILABLE", .store),
+        .writeOff: (13, "WRITE_OFF", .store),
+        .setStockPolicy: (14, "SET_STOCK_POLICY", .store),
+        .returnGoods: (15, "RETURN", .store),
+        .count: (16, "COUNT", .store),
+        .createTransfer: (17, "CREATE_TRANSFER", .store),
+        .shipTransfer: (18, "SHIP_TRANSFER", .store),
+        .receiveTransfer: (19, "RECEIVE_TRANSFER", .store),
+        .cancelTransfer: (20, "CANCEL_TRANSFER", .store),
+        .setOffer: (21, "SET_OFFER", .store),
+        .batch: (22, "BATCH", .store),
+        .registerStore: (23, "REGISTER_STORE", .store),
+        .submitFacts: (24, "SUBMIT_FACTS", .store),
+        .grantAllotment: (25, "GRANT_ALLOTMENT", .store),
+        .recallAllotment: (26, "RECALL_ALLOTMENT", .admin),
+        .revokeAllotment: (27, "REVOKE_ALLOTMENT", .admin),
+        .resolveConflict: (28, "RESOLVE_CONFLICT", .admin),
+        .replayFact: (29, "REPLAY_FACT", .admin),
+        .returnAllotment: (30, "RETURN_ALLOTMENT", .nobody),
+        .setAsideFact: (31, "SET_ASIDE_FACT", .nobody),
+        .setAccess: (32, "SET_ACCESS", .admin),
+        .setRetention: (33, "SET_RETENTION", .admin),
+        .reopen: (34, "REOPEN", .nobody),
+        .disconnectStore: (35, "DISCONNECT_STORE", .nobody),
+    ]
+
+    static let samples: [Command] =
+        Samples.commands + Samples.storeCommands + [
+            .setAccess(SetAccess(name: Actor(unchecked: "shop"), role: .reader)),
+            .setRetention(SetRetention(days: 30)),
+            .submitFacts(
+                SubmitFacts(
+                    location: Samples.store,
+                    epoch: 1,
+                    firstSequence: 1,
+                    previousHash: Samples.link,
+                    facts: []
+                )
+            ),
+            .replayFact(ReplayFact(mark: Samples.mark, hash: .start, fact: nil, reason: nil)),
+        ]
+
+    static let sentKinds = JournalRow.Kind.allCases.filter { pinned[$0]?.sender != .nobody }
+
+    private func sample(of kind: JournalRow.Kind) throws -> Request {
+        let command = Self.samples.first { $0.kind == kind }
+        return Samples.request(try #require(command, "add a \(kind) to Samples.commands"))
+    }
+
+    @Test(arguments: JournalRow.Kind.allCases)
+    func `a kind keeps its number and its word in the journal`(kind: JournalRow.Kind) throws {
+        let pinned = try #require(Self.pinned[kind], "add \(kind) to this suite's table")
+        #expect(kind.rawValue == pinned.number)
+        #expect(kind.word == pinned.word)
+        #expect((CommandMethod(kind: kind) == nil) == (pinned.sender == .nobody))
+    }
+
+    @Test(arguments: sentKinds)
+    func `a command survives the log's codec and its method's message`(
+        kind: JournalRow.Kind
+    ) throws {
+        let request = try sample(of: kind)
+        let entry = LedgerEntry.request(request, stamp: LogTime(microseconds: 1))
+        var bytes: [UInt8] = []
+        entry.encode(into: &bytes)
+        #expect(try LedgerEntry.decode(bytes.span.bytes) == entry)
+        let message = request.methodBytes
+        let read = try CommandMethod(request.command).request(from: message.span.bytes)
+        #expect(read.request == request)
+    }
+
+    @Test(arguments: sentKinds)
+    func `a command has an rpc, and a field in Command if a batch may contain it`(
+        kind: JournalRow.Kind
+    ) throws {
+        let method = try #require(CommandMethod(kind: kind))
+        let files = try Google_Protobuf_FileDescriptorSet(
+            serializedBytes: Descriptors.fileDescriptorSet
+        ).file
+        let requestType = ".estoque.v1.\(method.name)Request"
+        let paths = files.flatMap(\.service).flatMap { service in
+            service.method.filter { $0.inputType == requestType }
+                .map { "/estoque.v1.\(service.name)/\($0.name)" }
+        }
+        #expect(paths == [method.path])
+        let oneof = try #require(files.flatMap(\.messageType).first { $0.name == "Command" })
+        let field = oneof.field.first { $0.number == method.field }
+        #expect(field?.typeName == (method.isOnlyUnary ? nil : requestType))
+
+        var batch = try sample(of: kind)
+        batch.command = .batch(Batch(commands: [batch.command]))
+        #expect(batch.validate().isEmpty == (!method.isOnlyUnary && kind != .batch))
+    }
+
+    @Test(arguments: sentKinds)
+    func `a command is allowed to the roles that it is meant for`(kind: JournalRow.Kind) throws {
+        let command = try sample(of: kind).command
+        func allows(_ role: AccessRole) -> Bool {
+            AccessGrant(name: Actor(unchecked: "caller"), role: role, locations: [], tokens: [])
+                .reachToCheck(of: command) != nil
+        }
+        let sender: Sender = allows(.channel) ? .cart : allows(.store) ? .store : .admin
+        #expect(sender == Self.pinned[kind]?.sender)
+        #expect(!allows(.reader) && !allows(.operator))
+    }
+
+    @Test(arguments: sentKinds)
+    func `a command about goods that have moved can be sent as a fact`(
+        kind: JournalRow.Kind
+    ) throws {
+        let command = try sample(of: kind).command
+        let hasSample = Samples.facts.contains { $0.command.kind == kind }
+        #expect(command.isPhysical == hasSample, "Samples.facts needs exactly the physical kinds")
+    }
+}
