@@ -31,7 +31,7 @@ import Testing
         play.call(.receive(5), 100...110)
         play.call(.reserve("old", 2), 120...130)
         var request = play.request(.reserve("new", [.line(2)], replaces: "old"))
-        request.movesKeptLines = moves
+        request.movesUnchangedLines = moves
         play.call(request, 140...150)
         for version in [2, 3] as [UInt64] {
             var read = play

@@ -27,7 +27,9 @@ import Testing
             }
         ]
         // Maps have no order on the wire.
-        if ![.upsertItem, .setOffer].contains(request.command.kind) { #expect(bytes == session.wireBytes) }
+        if ![.upsertItem, .setOffer].contains(request.command.kind) {
+            #expect(bytes == session.wireBytes)
+        }
         #expect(try ProtoSessionRequest(serializedBytes: bytes) == session)
         var batchBytes: [UInt8] = []
         SessionCodec.append(request, to: &batchBytes)

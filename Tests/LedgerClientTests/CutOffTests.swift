@@ -45,7 +45,7 @@ struct CutOffTests {
         options.timeout = .seconds(60)
         options.attemptTimeout = options.timeout
         options.connectTimeout = options.timeout
-        options.lookoutPause = .milliseconds(30)
+        options.failureDetectorDelay = .milliseconds(30)
         return options
     }
 

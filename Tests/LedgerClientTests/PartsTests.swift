@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test(arguments: [
-        (Problem.notLeader(hint: "a:1", retryDelay: .init(1)), Verdict.follow("a:1"), false),
+        (Problem.notLeader(hint: "a:1", retryDelay: .init(1)), RetryDecision.follow("a:1"), false),
         (.notLeader(hint: nil, retryDelay: .init(1)), .elsewhere, false),
         (.noQuorum(retryDelay: .init(1)), .elsewhere, true),
         (.notReady(retryDelay: .init(1)), .elsewhere, false),
@@ -56,10 +56,10 @@ import Testing
     ])
     func `a problem says whom to ask next, and whether the command may be written`(
         problem: Problem,
-        verdict: Verdict,
+        verdict: RetryDecision,
         isUnknown: Bool
     ) {
-        #expect(Verdict(problem) == verdict)
+        #expect(RetryDecision(problem) == verdict)
         #expect(problem.leavesOutcomeUnknown == isUnknown)
     }
 

@@ -51,7 +51,7 @@ func withClient(
 ) async throws {
     var options = options
     // Tests count who was asked, also on a machine that stalls.
-    options.lookoutPause = options.lookoutPause ?? .seconds(600)
+    options.failureDetectorDelay = options.failureDetectorDelay ?? .seconds(600)
     let client = EstoqueClient(
         nodes: known ?? nodes.map(\.address),
         actor: Sample.till,

@@ -91,7 +91,7 @@ private struct WatchedNode: Sendable {
         _ body: (EstoqueClient) async throws -> Void
     ) async throws {
         var options = ClientOptions()
-        options.lookoutPause = .seconds(600)
+        options.failureDetectorDelay = .seconds(600)
         options.watchedAgeMax = ageMax
         let client = EstoqueClient(
             nodes: nodes.map(\.address),

@@ -86,7 +86,7 @@ struct RandomHistory {
         let id = RequestID(unchecked: uuid())
         requestIDs.append(id)
         var request = Request(id: id, actor: Actor(unchecked: "till-1"), command: command)
-        request.movesKeptLines = requestIDs.count.isMultiple(of: 2)
+        request.movesUnchangedLines = requestIDs.count.isMultiple(of: 2)
         past.append(request)
         return .request(request, stamp: LogTime(microseconds: time))
     }

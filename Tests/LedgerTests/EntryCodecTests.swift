@@ -40,13 +40,13 @@ import Testing
         var scene = Scene.stocked()
         scene.run(.reserve(.first, .line(1)))
         let stamp = LogTime(microseconds: 1)
-        let copy = DocumentCopy(.reservation(try scene.reservation(.first)), asOf: stamp)
-        for (kind, copies) in [(5, []), (6, [copy])] as [(UInt8, [DocumentCopy])] {
+        let copy = DocumentSnapshot(.reservation(try scene.reservation(.first)), asOf: stamp)
+        for (kind, copies) in [(5, []), (6, [copy])] as [(UInt8, [DocumentSnapshot])] {
             var request = sale
             request.copies = copies
             var expected = bytes(.request(request, stamp: stamp))
             expected[1] = kind
-            request.movesKeptLines = true
+            request.movesUnchangedLines = true
             #expect(request.level == .keptLines)
             #expect(bytes(.request(request, stamp: stamp)) == expected)
             #expect(try decode(expected) == .request(request, stamp: stamp))

@@ -58,7 +58,9 @@ import Testing
     func `requests end as many as are said to be certain`(lines: Int) {
         var scene = crowd(Array(repeating: lines, count: 18))
         let certain = [false, true].map {
-            ExpiryPortion(isPaced: true, isTick: false, isBehind: $0).certainHolds(linesMax: lines)
+            ExpiryBatchSize(isPaced: true, isTick: false, isBehind: $0).certainHolds(
+                linesMax: lines
+            )
         }
         #expect(ended(by: "rr", &scene) == certain)
     }

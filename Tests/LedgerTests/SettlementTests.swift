@@ -156,7 +156,7 @@ import Testing
             actor: Actor(unchecked: "web"),
             command: isOrdered ? .batch(Batch(commands: [change, .confirm(.second)])) : change
         )
-        request.movesKeptLines = isMarked
+        request.movesUnchangedLines = isMarked
         #expect(!scene.send(request).outcome.isRefusal)
         scene.run(chain.submit(.sale(5, as: "a")))
         let named = scene.conflict(.oversold(try scene.key()))?.promises

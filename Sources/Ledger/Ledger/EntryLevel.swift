@@ -29,7 +29,7 @@ public enum EntryLevel: UInt8, Comparable, CaseIterable, Sendable {
 }
 
 extension Command {
-    /// Whether ``Request/movesKeptLines`` makes a difference to it.
+    /// Whether ``Request/movesUnchangedLines`` makes a difference to it.
     package var replacesHold: Bool {
         switch self {
         case .reserve(let command): command.replaces != nil

@@ -46,7 +46,7 @@ extension ReplicaNode {
         else { return requests }
         return requests.map { request in
             var request = request
-            request.movesKeptLines = request.command.replacesHold
+            request.movesUnchangedLines = request.command.replacesHold
             return request
         }
     }

@@ -80,7 +80,7 @@ extension ProtoListTableResponse {
         case .locations(let rows): locations = rows.map(ProtoLocation.init)
         case .offers(let rows): offers = rows.map(ProtoOffer.init)
         case .levels(let rows): levels = rows.map(ProtoStockLevel.init)
-        case .reservations(let rows): reservations = rows.map(ProtoReservation.inBooks)
+        case .reservations(let rows): reservations = rows.map(ProtoReservation.withRecipient)
         case .transfers(let rows): transfers = rows.map(ProtoTransfer.init)
         }
     }
@@ -129,7 +129,7 @@ extension ProtoJournalEntry {
                 Answer(position: row.position, logTime: row.logTime, outcome: outcome)
             )
             if case .reservation(let order) = outcome, order.recipient != nil {
-                answer.reservation = .inBooks(order)
+                answer.reservation = .withRecipient(order)
             }
         }
     }

@@ -127,7 +127,7 @@ struct RandomPlay {
             actor: Actor(unchecked: "tester"),
             command: command
         )
-        request.movesKeptLines = command.replacesHold && requests.count.isMultiple(of: 2)
+        request.movesUnchangedLines = command.replacesHold && requests.count.isMultiple(of: 2)
         requests.append(request)
         if case .reserve(let reserve) = command { reservations.append(reserve.reservation) }
         if isCertain || !chance(shape.lost) { return ask(request) }

@@ -168,7 +168,7 @@ struct GRPCClusterConnectionTests {
         let nodes = [try await Node.start(1...3), try await Node.start(1...5)]
         let cluster = GRPCClusterConnection(at: LocationID(unchecked: "s1")) {
             var options = ClientOptions()
-            options.lookoutPause = .seconds(600)
+            options.failureDetectorDelay = .seconds(600)
             return EstoqueClient(
                 nodes: nodes.map(\.address),
                 actor: Actor(unchecked: "s1"),

@@ -20,27 +20,27 @@ extension Problem {
         case .exceedsInTransit(let lines):
             let lead = lines.isEmpty ? "nothing is in transit" : "more than is in transit"
             list(lines, Detail.exceedsInTransit, lead, "in transit")
-        case .itemNotFound(let sku): say("there is no item \(sku)", [Name.sku: sku])
-        case .itemArchived(let sku): say("item \(sku) is archived", [Name.sku: sku])
+        case .itemNotFound(let sku): describe("there is no item \(sku)", [Name.sku: sku])
+        case .itemArchived(let sku): describe("item \(sku) is archived", [Name.sku: sku])
         case .barcodeTaken(let code, let sku):
-            say(
+            describe(
                 "\(code) stands for item \(sku); take it from that one first",
                 [Name.barcode: code, Name.sku: sku]
             )
-        case .locationNotFound(let id): say("there is no location \(id)", [Name.location: id])
-        case .locationClosed(let id): say("location \(id) is closed", [Name.location: id])
+        case .locationNotFound(let id): describe("there is no location \(id)", [Name.location: id])
+        case .locationClosed(let id): describe("location \(id) is closed", [Name.location: id])
         case .quantityUnusual(let sku, let id, let bound):
-            say(
+            describe(
                 "the stock of \(sku) would change by more than \(bound), the bound of \(id); if that is meant, send a new request with `really` (--really)",
                 [Name.sku: sku, Name.location: id, Name.limit: bound]
             )
         case .quantityOverflow(let sku, let id):
-            say(
+            describe(
                 "the stock of \(sku) at \(id) would be more than can be counted",
                 [Name.sku: sku, Name.location: id]
             )
         case .stockRemains(let sku, let id):
-            say(
+            describe(
                 "there is still stock of \(sku?.text ?? "some item") at \(id?.text ?? "some location")",
                 [Name.sku: sku, Name.location: id]
             )
@@ -50,9 +50,9 @@ extension Problem {
         case .malformed(let violation): self = Problem(InvalidRequest(violations: [violation]))
         case .reasonRequired: message = "it needs a reason"
         case .idempotencyKeyReused(let id):
-            say("request_id \(id) was used before for something else", [Name.request: id])
+            describe("request_id \(id) was used before for something else", [Name.request: id])
         case .holdQuotaExceeded(let owner, let limit):
-            say(
+            describe(
                 "\(owner.reference) has \(limit) open holds, which is the most allowed",
                 [
                     Name.ownerKind: owner.kind.word, Name.ownerReference: owner.reference,
@@ -60,27 +60,30 @@ extension Problem {
                 ]
             )
         case .reservationNotFound(let id):
-            say("there is no reservation \(id)", [Name.reservation: id])
+            describe("there is no reservation \(id)", [Name.reservation: id])
         case .reservationExists(let id):
-            say("reservation \(id) exists already", [Name.reservation: id])
+            describe("reservation \(id) exists already", [Name.reservation: id])
         case .reservationExpired(let id):
-            say("reservation \(id) has expired", [Name.reservation: id])
+            describe("reservation \(id) has expired", [Name.reservation: id])
         case .reservationClosed(let id, let state):
-            say(
+            describe(
                 "reservation \(id) is \(state.word)",
                 [Name.reservation: id, Name.state: state.word]
             )
         case .maxTTLReached(let id, let latest):
-            say(
+            describe(
                 "reservation \(id) cannot be held any longer",
                 [Name.reservation: id, Name.latestExpireTime: latest.microseconds]
             )
-        case .saleNotFound(let id): say("there is no sale \(id)", [Name.sale: id])
-        case .saleExists(let id): say("sale \(id) exists already", [Name.sale: id])
-        case .transferNotFound(let id): say("there is no transfer \(id)", [Name.transfer: id])
-        case .transferExists(let id): say("transfer \(id) exists already", [Name.transfer: id])
+        case .saleNotFound(let id): describe("there is no sale \(id)", [Name.sale: id])
+        case .saleExists(let id): describe("sale \(id) exists already", [Name.sale: id])
+        case .transferNotFound(let id): describe("there is no transfer \(id)", [Name.transfer: id])
+        case .transferExists(let id): describe("transfer \(id) exists already", [Name.transfer: id])
         case .transferClosed(let id, let state):
-            say("transfer \(id) is \(state.word)", [Name.transfer: id, Name.state: state.word])
+            describe(
+                "transfer \(id) is \(state.word)",
+                [Name.transfer: id, Name.state: state.word]
+            )
         case .countOutdated(let views):
             message = "every line was counted against a level that has changed since"
             detail = .countOutdated(views)
@@ -89,42 +92,43 @@ extension Problem {
             message = "command \(index) of the batch: \(problem.reason): \(problem.message)"
             detail = .batchRefused(index: index, problem)
         case .storeNotRegistered(let id):
-            say("no agent is registered at \(id)", [Name.location: id])
+            describe("no agent is registered at \(id)", [Name.location: id])
         case .storeTaken(let id, let instance, let epoch):
-            say(
+            describe(
                 "agent \(instance) holds \(id); an operator can let another one take over",
                 [Name.location: id, Name.instance: instance, Name.epoch: epoch]
             )
         case .storeFrozen(let id):
-            say(
+            describe(
                 "store \(id) is frozen, since its facts forked; it takes an operator",
                 [Name.location: id]
             )
         case .epochFenced(let id, let current):
-            say(
+            describe(
                 "store \(id) is in epoch \(current); register again",
                 [Name.location: id, Name.currentEpoch: current]
             )
         case .sequenceGap(let id, let expected):
-            say(
+            describe(
                 "fact \(expected) of \(id) is expected first",
                 [Name.location: id, Name.expectedSequence: expected]
             )
         case .forked(let id, let sequence):
-            say(
+            describe(
                 "fact \(sequence) of \(id) is of another chain than the one that was taken in",
                 [Name.location: id, Name.sequence: sequence]
             )
         case .staleEpoch(let id, let current):
-            say(
+            describe(
                 "store \(id) is in epoch \(current)",
                 [Name.location: id, Name.currentEpoch: current]
             )
-        case .conflictNotFound(let key): say("no conflict \(key) is open", [Name.conflict: key])
+        case .conflictNotFound(let key):
+            describe("no conflict \(key) is open", [Name.conflict: key])
         case .conflictStands(let key):
-            say("conflict \(key) ends when what is wrong is put right", [Name.conflict: key])
+            describe("conflict \(key) ends when what is wrong is put right", [Name.conflict: key])
         case .factNotFound(let mark):
-            say(
+            describe(
                 "fact \(mark.sequence) of epoch \(mark.epoch) of \(mark.location) isn't put aside",
                 [
                     Name.location: mark.location, Name.epoch: mark.epoch,
@@ -135,7 +139,10 @@ extension Problem {
         retryDelay = reason.retryAfter.map { Milliseconds(UInt64($0) * 1_000) }
     }
 
-    private mutating func say(_ text: String, _ facts: [String: (any CustomStringConvertible)?]) {
+    private mutating func describe(
+        _ text: String,
+        _ facts: [String: (any CustomStringConvertible)?]
+    ) {
         message = text
         metadata = facts.compactMapValues { $0?.description }
     }
@@ -150,9 +157,9 @@ extension Problem {
         detail = kind(lines)
         message = lead
         guard let first = lines.first else { return }
-        let place = first.location.map { " at \($0)" } ?? ""
+        let suffix = first.location.map { " at \($0)" } ?? ""
         message +=
-            ": \(first.requested) of \(first.sku)\(place) asked for, \(first.available) \(left)"
+            ": \(first.requested) of \(first.sku)\(suffix) asked for, \(first.available) \(left)"
         if let note = first.unreachableNote { message += "; \(note)" }
         if lines.count > 1 { message += " (and \(lines.count - 1) more)" }
     }

@@ -27,7 +27,7 @@ public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConverti
     package let title: String
     package let portuguese: String?
     /// Three were released under another word there.
-    package let httpWord: String
+    package let httpName: String
     /// The commands in whose description for HTTP it stands.
     package private(set) var commands: [JournalRow.Kind] = []
 
@@ -51,7 +51,7 @@ public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConverti
         self.advice = advice
         self.title = title
         portuguese = pt
-        httpWord = inHTTP ?? word
+        httpName = inHTTP ?? word
     }
 
     package init(_ reason: Refusal.Reason) { self = Self.ofRefusals[reason.rawValue] }
@@ -85,7 +85,7 @@ public struct Reason: RawRepresentable, Hashable, Sendable, CustomStringConverti
 
     /// The stable `type` of RFC 9457, like `urn:estoque:problem:session-ahead`.
     package var type: String {
-        "urn:estoque:problem:" + httpWord.lowercased().replacing("_", with: "-")
+        "urn:estoque:problem:" + httpName.lowercased().replacing("_", with: "-")
     }
 
     /// In seconds; nil when waiting doesn't help.

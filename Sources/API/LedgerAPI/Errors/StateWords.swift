@@ -52,7 +52,9 @@ extension JournalRow.Kind {
     /// The kind in capitals, as people and programs get to see it.
     package var word: String { Self.words[Int(rawValue) - 1] }
 
-    private static let words = allCases.map { $0 == .returnGoods ? "RETURN" : $0.label.uppercased() }
+    private static let words = allCases.map {
+        $0 == .returnGoods ? "RETURN" : $0.label.uppercased()
+    }
 }
 
 extension Owner.Kind {

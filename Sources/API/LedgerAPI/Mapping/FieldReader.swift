@@ -64,10 +64,11 @@ struct FieldReader {
         }
         // The message has one list of lines where the ledger has two.
         if let mixed = mixedLines[prefix] {
-            for (name, places) in [("lines", mixed.placed), ("unplaced", mixed.unplaced)] {
-                if let (index, rest) = Self.element(name, of: field), places.indices.contains(index)
+            for (name, lineIndices) in [("lines", mixed.placed), ("unplaced", mixed.unplaced)] {
+                if let (index, rest) = Self.element(name, of: field),
+                    lineIndices.indices.contains(index)
                 {
-                    return "lines[\(places[index])]\(rest)"
+                    return "lines[\(lineIndices[index])]\(rest)"
                 }
             }
         }
@@ -109,7 +110,7 @@ extension FieldReader {
         _ path: @autoclosure () -> String
     ) -> ID {
         if let id = ID(text) { return id }
-        refuse(path(), text.isEmpty ? Complaint.missing : ID.rule.words)
+        refuse(path(), text.isEmpty ? ViolationText.missing : ID.rule.words)
         return ID(unchecked: "?")
     }
 
@@ -128,7 +129,7 @@ extension FieldReader {
         else placeholder: Choice
     ) -> Choice {
         if let choice = Choice(number: number) { return choice }
-        refuse(path(), number == 0 ? Complaint.missing : Complaint.unknownChoice)
+        refuse(path(), number == 0 ? ViolationText.missing : ViolationText.unknownChoice)
         return placeholder
     }
 
@@ -144,18 +145,18 @@ extension FieldReader {
         _ protos: [ProtoStockLine]
     ) -> (placed: [StockLine], unplaced: [ItemLine]) {
         var lines: (placed: [StockLine], unplaced: [ItemLine]) = ([], [])
-        var places: (placed: [Int], unplaced: [Int]) = ([], [])
+        var lineIndices: (placed: [Int], unplaced: [Int]) = ([], [])
         for (index, proto) in protos.enumerated() {
             if proto.locationID.isEmpty {
                 let sku: SKU = identifier(proto.sku, "lines[\(index)].sku")
                 lines.unplaced.append(ItemLine(sku: sku, quantity: proto.quantity))
-                places.unplaced.append(index)
+                lineIndices.unplaced.append(index)
             } else {
                 lines.placed.append(line(proto, index))
-                places.placed.append(index)
+                lineIndices.placed.append(index)
             }
         }
-        if !places.unplaced.isEmpty { mixedLines[prefix] = places }
+        if !lineIndices.unplaced.isEmpty { mixedLines[prefix] = lineIndices }
         return lines
     }
 
@@ -168,8 +169,8 @@ extension FieldReader {
     }
 }
 
-/// What is said about the form of fields.
-enum Complaint {
+/// The descriptions of common violations in a message's fields.
+enum ViolationText {
     static let missing = "is required"
     static let ofTheBatch = "must be left out: it is the batch's"
     static let unknownChoice = "is no value that this node knows"

@@ -7,16 +7,18 @@ extension ProtoAtomicBatchRequest: CommandMessage {
         for (index, proto) in self.commands.prefix(LedgerLimits.batchCommandsMax + 1).enumerated() {
             reader.within("commands[\(index)].") { reader in
                 guard let message = proto.message else {
-                    reader.refuse("command", Complaint.missing)
+                    reader.refuse("command", ViolationText.missing)
                     return
                 }
                 if message is ProtoAtomicBatchRequest {
                     reader.refuse("command", "must not be a batch")
                     return
                 }
-                if !message.requestID.isEmpty { reader.refuse("request_id", Complaint.ofTheBatch) }
-                if !message.actor.isEmpty { reader.refuse("actor", Complaint.ofTheBatch) }
-                if message.validateOnly { reader.refuse("validate_only", Complaint.ofTheBatch) }
+                if !message.requestID.isEmpty {
+                    reader.refuse("request_id", ViolationText.ofTheBatch)
+                }
+                if !message.actor.isEmpty { reader.refuse("actor", ViolationText.ofTheBatch) }
+                if message.validateOnly { reader.refuse("validate_only", ViolationText.ofTheBatch) }
                 commands.append(message.command(&reader))
             }
         }

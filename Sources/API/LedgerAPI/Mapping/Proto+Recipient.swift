@@ -13,7 +13,7 @@ extension ProtoRecipient {
 
 extension ProtoReservation {
     /// With its recipient, for those who may read the books; visitors without a name may get the other form.
-    package static func inBooks(_ reservation: Reservation) -> Self {
+    package static func withRecipient(_ reservation: Reservation) -> Self {
         var proto = Self(reservation)
         if let recipient = reservation.recipient { proto.recipient = ProtoRecipient(recipient) }
         return proto

@@ -40,7 +40,7 @@ extension IncomingRequest {
     package init(_ proto: ProtoCommand) throws(InvalidRequest) {
         guard let message = proto.message else {
             throw InvalidRequest(violations: [
-                FieldViolation(field: "command", description: Complaint.missing)
+                FieldViolation(field: "command", description: ViolationText.missing)
             ])
         }
         try self.init(message)

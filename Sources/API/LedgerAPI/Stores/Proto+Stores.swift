@@ -88,7 +88,7 @@ extension ProtoResolveConflictRequest: CommandMessage {
     func command(_ reader: inout FieldReader) -> Command {
         let key = StoreRecordKey(conflictID)
         if conflictID.isEmpty {
-            reader.refuse("conflict_id", Complaint.missing)
+            reader.refuse("conflict_id", ViolationText.missing)
         } else if key == nil {
             reader.refuse("conflict_id", "must be the name of a conflict")
         }

@@ -17,13 +17,18 @@ package struct CommandMethod: Hashable, Sendable {
         /// Declares a method that is only unary, whose `field` is reserved in `Command`.
         init(_ field: UInt8, _ type: any CommandMessage.Type, _ service: (String) -> String) {
             self.field = field
-            name = String(type.protoMessageName.trimmingPrefix("estoque.v1.").dropLast("Request".count))
+            name = String(
+                type.protoMessageName.trimmingPrefix("estoque.v1.").dropLast("Request".count)
+            )
             path = service(name)
             messageType = type
         }
 
         /// Declares a method of the LedgerService, which is also a member of `Command`.
-        init<Content: CommandMessage>(_ field: UInt8, member: @escaping @Sendable (Content) -> Member) {
+        init<Content: CommandMessage>(
+            _ field: UInt8,
+            member: @escaping @Sendable (Content) -> Member
+        ) {
             self.init(field, Content.self, ServicePath.ledger)
             self.member = { ($0 as? Content).map(member) }
         }

@@ -6,7 +6,7 @@ import Ledger
 /// 4 MiB have room for two million entries: seconds of work that other long messages would wait for, and 800 MB.
 enum LongLists {
     /// One more than the longest list of a command may have, so that it is refused as the whole one would be.
-    private static let kept = LedgerLimits.linesMax + 1
+    private static let elementsMax = LedgerLimits.linesMax + 1
     /// No text or payload is longer, so what is can be taken for a message.
     private static let lengthMin = LedgerLimits.factBytesMax
     /// A command of an atomic batch of a `Command` lies so deep.
@@ -37,7 +37,7 @@ enum LongLists {
             defer { start = cursor.offset }
             if field.number < numbers {
                 counts[Int(field.number)] += 1
-                guard counts[Int(field.number)] <= kept else { continue }
+                guard counts[Int(field.number)] <= elementsMax else { continue }
             }
             if let block = field.block, let inner = shortened(bytes, block, depth: depth + 1) {
                 short.append(addingCapacity: 20) { head in

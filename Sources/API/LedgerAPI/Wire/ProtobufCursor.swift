@@ -82,7 +82,7 @@ enum FieldKey {
 }
 
 /// Sets a field that was not set before: protobuf's last-one-wins is left to the generated messages.
-func setOnce<Value>(_ place: inout Value?, _ value: Value) throws(UnusualMessage) {
-    guard place == nil else { throw UnusualMessage() }
-    place = value
+func setOnce<Value>(_ field: inout Value?, _ value: Value) throws(UnusualMessage) {
+    guard field == nil else { throw UnusualMessage() }
+    field = value
 }

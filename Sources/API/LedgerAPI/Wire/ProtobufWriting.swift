@@ -47,22 +47,22 @@ extension OutputSpan<UInt8> {
     @inline(__always)
     mutating func append(field: UInt8, message write: (inout OutputSpan<UInt8>) -> Void) {
         append(field << 3 | 2)
-        let place = count
+        let offset = count
         append(0)
         write(&self)
-        setLength(at: place)
+        setLength(at: offset)
     }
 
-    /// Writes how many bytes follow the one at `place` there.
-    private mutating func setLength(at place: Int) {
-        let length = count - place - 1
+    /// Writes how many bytes follow the one at `offset` there.
+    private mutating func setLength(at offset: Int) {
+        let length = count - offset - 1
         guard length > 0x7F else {
-            self[place] = UInt8(length)
+            self[offset] = UInt8(length)
             return
         }
-        makeRoom(at: place + 1, for: UInt64(length).varintBytes - 1)
+        openGap(at: offset + 1, for: UInt64(length).varintBytes - 1)
         var rest = length
-        var index = place
+        var index = offset
         while rest > 0x7F {
             self[index] = UInt8(truncatingIfNeeded: rest) | 0x80
             rest >>= 7
@@ -71,13 +71,13 @@ extension OutputSpan<UInt8> {
         self[index] = UInt8(rest)
     }
 
-    private mutating func makeRoom(at place: Int, for extra: Int) {
+    private mutating func openGap(at offset: Int, for extra: Int) {
         let end = count
         append(repeating: 0, count: extra)
         withUnsafeMutableBufferPointer { room, _ in
             let bytes = UnsafeMutableRawBufferPointer(room)
-            UnsafeMutableRawBufferPointer(rebasing: bytes[(place + extra)...])
-                .copyMemory(from: UnsafeRawBufferPointer(rebasing: bytes[place..<end]))
+            UnsafeMutableRawBufferPointer(rebasing: bytes[(offset + extra)...])
+                .copyMemory(from: UnsafeRawBufferPointer(rebasing: bytes[offset..<end]))
         }
     }
 

@@ -6,12 +6,12 @@ import LedgerAPI
 extension EstoqueClient {
     /// A page of history.
     public func history(
-        _ question: HistoryQuestion,
+        _ query: HistoryQuestion,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<Page<JournalEntry>> {
         let answer: ProtoListHistoryResponse = try await ask(
             ServicePath.listHistory,
-            ProtoListHistoryRequest(question),
+            ProtoListHistoryRequest(query),
             timeout: timeout
         )
         return ReadResult(
@@ -30,15 +30,15 @@ extension EstoqueClient {
         asOf moment: PastMoment,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<PastLevels> {
-        var question = ProtoGetStockAsOfRequest()
-        question.sku = sku.text
-        question.locationID = location?.text ?? ""
+        var query = ProtoGetStockAsOfRequest()
+        query.sku = sku.text
+        query.locationID = location?.text ?? ""
         switch moment {
-        case .position(let position): question.position = position.rawValue
-        case .time(let time): question.timeUs = time.microseconds
+        case .position(let position): query.position = position.rawValue
+        case .time(let time): query.timeUs = time.microseconds
         }
         let answer: ProtoGetStockAsOfResponse =
-            try await ask(ServicePath.getStockAsOf, question, timeout: timeout)
+            try await ask(ServicePath.getStockAsOf, query, timeout: timeout)
         return ReadResult(
             PastLevels(
                 levels: try readable(answer.levels, LevelView.init),
@@ -58,15 +58,15 @@ extension EstoqueClient {
         minPosition: Position? = nil,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<Page<Item>> {
-        var question = ProtoSearchItemsRequest()
-        question.text = text ?? ""
-        question.skuPrefix = skuPrefix ?? ""
-        question.includeArchived = includeArchived
-        question.pageSize = UInt32(clamping: pageSize ?? 0)
-        question.pageToken = pageToken ?? ""
-        question.minPosition = minPosition?.rawValue ?? 0
+        var query = ProtoSearchItemsRequest()
+        query.text = text ?? ""
+        query.skuPrefix = skuPrefix ?? ""
+        query.includeArchived = includeArchived
+        query.pageSize = UInt32(clamping: pageSize ?? 0)
+        query.pageToken = pageToken ?? ""
+        query.minPosition = minPosition?.rawValue ?? 0
         let answer: ProtoSearchItemsResponse =
-            try await ask(ServicePath.searchItems, question, timeout: timeout)
+            try await ask(ServicePath.searchItems, query, timeout: timeout)
         return ReadResult(
             Page(
                 rows: try readable(answer.items, Item.init),
@@ -119,13 +119,13 @@ extension EstoqueClient {
         _ rows: KeyPath<ProtoListTableResponse, [Proto]>,
         _ read: (Proto) -> Row?
     ) async throws(EstoqueError) -> ReadResult<Page<Row>> {
-        var question = ProtoListTableRequest()
-        question.table = table
-        question.pageSize = UInt32(clamping: page.size ?? 0)
-        question.pageToken = page.token ?? ""
-        question.minPosition = page.minPosition?.rawValue ?? 0
+        var query = ProtoListTableRequest()
+        query.table = table
+        query.pageSize = UInt32(clamping: page.size ?? 0)
+        query.pageToken = page.token ?? ""
+        query.minPosition = page.minPosition?.rawValue ?? 0
         let answer: ProtoListTableResponse =
-            try await ask(ServicePath.listTable, question, timeout: page.timeout)
+            try await ask(ServicePath.listTable, query, timeout: page.timeout)
         return ReadResult(
             Page(
                 rows: try readable(answer[keyPath: rows], read),
@@ -177,9 +177,9 @@ public struct PageRequest: Sendable {
 }
 
 extension ProtoListHistoryRequest {
-    init(_ question: HistoryQuestion) {
+    init(_ query: HistoryQuestion) {
         self.init()
-        switch question.subject {
+        switch query.subject {
         case .all: break
         case .item(let id): sku = id.text
         case .location(let id): locationID = id.text
@@ -192,11 +192,11 @@ extension ProtoListHistoryRequest {
         case .sale(let id): saleID = id.text
         case .transfer(let id): transferID = id.text
         }
-        oldestFirst = question.oldestFirst
-        fromTimeUs = question.from?.microseconds ?? 0
-        untilTimeUs = question.until?.microseconds ?? 0
-        pageSize = UInt32(clamping: question.pageSize ?? 0)
-        pageToken = question.pageToken ?? ""
-        minPosition = question.minPosition?.rawValue ?? 0
+        oldestFirst = query.oldestFirst
+        fromTimeUs = query.from?.microseconds ?? 0
+        untilTimeUs = query.until?.microseconds ?? 0
+        pageSize = UInt32(clamping: query.pageSize ?? 0)
+        pageToken = query.pageToken ?? ""
+        minPosition = query.minPosition?.rawValue ?? 0
     }
 }

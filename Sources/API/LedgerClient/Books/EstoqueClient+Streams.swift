@@ -57,17 +57,17 @@ extension EstoqueClient {
         staysWhenLeft: Bool = false,
         onChanges: @escaping @Sendable ([JournalEntry], Position) -> Bool
     ) async throws(EstoqueError) {
-        var question = ProtoWatchChangesRequest()
-        question.afterPosition = position?.rawValue ?? 0
-        question.fromNow = position == nil
-        question.locationID = location?.text ?? ""
+        var query = ProtoWatchChangesRequest()
+        query.afterPosition = position?.rawValue ?? 0
+        query.fromNow = position == nil
+        query.locationID = location?.text ?? ""
         let mayLeave = !staysWhenStale && failover.nodes.count > 1
         let ageMax = failover.options.watchedAgeMax
         // Without a quorum all nodes are old, and none is left sooner than that.
         let stayUntil = ContinuousClock.now + ageMax
         try await stream(
             ServicePath.watchChanges,
-            question,
+            query,
             of: node,
             staysThere: staysWhenLeft,
             isRepeatable: true
@@ -109,15 +109,15 @@ extension EstoqueClient {
 
     /// One call that is answered by many messages, at one node; ends well when `onMessage` has enough, and unless it
     /// `staysThere` when the client has left the node.
-    package func stream<Question: Message, Answer: Message & Sendable>(
+    package func stream<Query: Message, Answer: Message & Sendable>(
         _ path: String,
-        _ question: Question,
+        _ query: Query,
         of node: NodeAddress? = nil,
         staysThere: Bool = true,
         isRepeatable: Bool = false,
         onMessage: @escaping @Sendable (Answer) throws(Problem) -> Bool
     ) async throws(EstoqueError) {
-        let bytes = question.wireBytes
+        let bytes = query.wireBytes
         let end: Result<Void, Problem>
         do throws(Failover.Failure) {
             end = try await failover.run(
@@ -130,7 +130,8 @@ extension EstoqueClient {
                     (message: Answer) throws(Problem) in
                     try onMessage(message) && (staysThere || link.isUsable)
                 }
-                if case .done(.failure(let problem)) = attempt, Verdict(problem) == .elsewhere {
+                if case .done(.failure(let problem)) = attempt, RetryDecision(problem) == .elsewhere
+                {
                     failover.nodes.passOver(link.address)
                 }
                 return attempt
@@ -143,7 +144,7 @@ extension EstoqueClient {
 
     private static func stream<Answer: Message & Sendable>(
         _ path: String,
-        _ question: [UInt8],
+        _ query: [UInt8],
         over link: NodeLink,
         _ onMessage: @escaping @Sendable (Answer) throws(Problem) -> Bool
     ) async -> Failover.Attempt<Result<Void, Problem>> {
@@ -155,7 +156,7 @@ extension EstoqueClient {
                     let call = connection.startCall(path) { reader.take($0) }
                     reader.call = call
                     cancel.set(call.handle)
-                    call.send(ByteBuffer(bytes: question), end: true)
+                    call.send(ByteBuffer(bytes: query), end: true)
                 }
             }
         } onCancel: {
@@ -174,7 +175,7 @@ private final class StreamReader<Answer: Message & Sendable> {
     var call: GRPCClientCall?
     private let onMessage: (Answer) throws(Problem) -> Bool
     private var onEnd: ((Attempt) -> Void)?
-    private var hasHeard = false
+    private var hasReceived = false
 
     init(
         _ onMessage: @escaping (Answer) throws(Problem) -> Bool,
@@ -192,7 +193,7 @@ private final class StreamReader<Answer: Message & Sendable> {
             guard let answer = try? Answer(serializedBytes: bytes) else {
                 return end(.failed(.unreadableAnswer))
             }
-            hasHeard = true
+            hasReceived = true
             do {
                 if try !onMessage(answer) { end(.done(.success(()))) }
             } catch {
@@ -201,7 +202,7 @@ private final class StreamReader<Answer: Message & Sendable> {
         case .finished(let reason):
             guard reason.status.code != .ok else { return end(.done(.success(()))) }
             let problem = Problem(reason)
-            end(hasHeard ? .done(.failure(problem)) : .failed(problem))
+            end(hasReceived ? .done(.failure(problem)) : .failed(problem))
         }
     }
 

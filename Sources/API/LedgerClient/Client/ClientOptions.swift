@@ -36,7 +36,7 @@ public struct ClientOptions: Sendable {
     public var token: BearerToken?
 
     /// How long each step of finding a node silent takes; nil: it follows from ``attemptTimeout``.
-    package var lookoutPause: Duration?
+    package var failureDetectorDelay: Duration?
     /// Whether an answer that is arriving is waited for even beyond the time of its call.
     package var waitsForArrivingAnswer = false
     /// So much of one answer or stream may be on the line, ahead of the answers to later calls.

@@ -26,10 +26,10 @@ extension EstoqueClient {
         at location: LocationID,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> [AccessGrant] {
-        var question = ProtoListStoreAccessRequest()
-        question.locationID = location.text
+        var query = ProtoListStoreAccessRequest()
+        query.locationID = location.text
         let answer: ProtoListStoreAccessResponse =
-            try await ask(ServicePath.listStoreAccess, question, timeout: timeout)
+            try await ask(ServicePath.listStoreAccess, query, timeout: timeout)
         return answer.grants.compactMap { AccessGrant($0, at: location) }
     }
 }

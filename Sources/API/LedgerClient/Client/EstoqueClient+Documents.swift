@@ -9,11 +9,11 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<Sale> {
-        var question = ProtoGetSaleRequest()
-        question.saleID = id.text
-        question.consistency = ProtoConsistency(consistency)
+        var query = ProtoGetSaleRequest()
+        query.saleID = id.text
+        query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetSaleResponse =
-            try await ask(ServicePath.getSale, question, timeout: timeout)
+            try await ask(ServicePath.getSale, query, timeout: timeout)
         return ReadResult(try readable(Sale(answer.sale)), answer.stamp)
     }
 
@@ -23,11 +23,11 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<Transfer> {
-        var question = ProtoGetTransferRequest()
-        question.transferID = id.text
-        question.consistency = ProtoConsistency(consistency)
+        var query = ProtoGetTransferRequest()
+        query.transferID = id.text
+        query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetTransferResponse =
-            try await ask(ServicePath.getTransfer, question, timeout: timeout)
+            try await ask(ServicePath.getTransfer, query, timeout: timeout)
         return ReadResult(try readable(Transfer(answer.transfer)), answer.stamp)
     }
 
@@ -38,12 +38,12 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<Offer> {
-        var question = ProtoGetOfferRequest()
-        question.sku = sku.text
-        question.locationID = location.text
-        question.consistency = ProtoConsistency(consistency)
+        var query = ProtoGetOfferRequest()
+        query.sku = sku.text
+        query.locationID = location.text
+        query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetOfferResponse =
-            try await ask(ServicePath.getOffer, question, timeout: timeout)
+            try await ask(ServicePath.getOffer, query, timeout: timeout)
         return ReadResult(try readable(Offer(answer.offer)), answer.stamp)
     }
 }

@@ -13,11 +13,11 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<StockedItem> {
-        var question = ProtoGetItemRequest()
-        question.sku = sku.text
-        question.consistency = ProtoConsistency(consistency)
+        var query = ProtoGetItemRequest()
+        query.sku = sku.text
+        query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetItemResponse =
-            try await ask(ServicePath.getItem, question, timeout: timeout)
+            try await ask(ServicePath.getItem, query, timeout: timeout)
         let levels = answer.levels.compactMap(LevelView.init)
         guard let item = Item(answer.item), levels.count == answer.levels.count else {
             throw EstoqueError(.unreadableAnswer)
@@ -31,11 +31,11 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<[Item]> {
-        var question = ProtoBatchGetItemsRequest()
-        question.skus = skus.map(\.text)
-        question.consistency = ProtoConsistency(consistency)
+        var query = ProtoBatchGetItemsRequest()
+        query.skus = skus.map(\.text)
+        query.consistency = ProtoConsistency(consistency)
         let answer: ProtoBatchGetItemsResponse =
-            try await ask(ServicePath.batchGetItems, question, timeout: timeout)
+            try await ask(ServicePath.batchGetItems, query, timeout: timeout)
         return ReadResult(try readable(answer.items, Item.init), answer.stamp)
     }
 
@@ -45,11 +45,11 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<Location> {
-        var question = ProtoGetLocationRequest()
-        question.locationID = id.text
-        question.consistency = ProtoConsistency(consistency)
+        var query = ProtoGetLocationRequest()
+        query.locationID = id.text
+        query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetLocationResponse =
-            try await ask(ServicePath.getLocation, question, timeout: timeout)
+            try await ask(ServicePath.getLocation, query, timeout: timeout)
         return ReadResult(try readable(Location(answer.location)), answer.stamp)
     }
 
@@ -60,12 +60,12 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<LevelView> {
-        var question = ProtoGetStockLevelRequest()
-        question.sku = sku.text
-        question.locationID = location.text
-        question.consistency = ProtoConsistency(consistency)
+        var query = ProtoGetStockLevelRequest()
+        query.sku = sku.text
+        query.locationID = location.text
+        query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetStockLevelResponse =
-            try await ask(ServicePath.getStockLevel, question, timeout: timeout)
+            try await ask(ServicePath.getStockLevel, query, timeout: timeout)
         return ReadResult(try readable(LevelView(answer.level)), answer.stamp)
     }
 
@@ -76,12 +76,12 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<[ItemAvailability]> {
-        var question = ProtoGetAvailabilityRequest()
-        question.skus = skus.map(\.text)
-        question.locationID = location?.text ?? ""
-        question.consistency = ProtoConsistency(consistency)
+        var query = ProtoGetAvailabilityRequest()
+        query.skus = skus.map(\.text)
+        query.locationID = location?.text ?? ""
+        query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetAvailabilityResponse =
-            try await ask(ServicePath.getAvailability, question, timeout: timeout)
+            try await ask(ServicePath.getAvailability, query, timeout: timeout)
         let availabilities = answer.availabilities.compactMap(ItemAvailability.init)
         guard availabilities.count == answer.availabilities.count else {
             throw EstoqueError(.unreadableAnswer)
@@ -95,11 +95,11 @@ extension EstoqueClient {
         _ consistency: ReadConsistency = .stale,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> ReadResult<Reservation> {
-        var question = ProtoGetReservationRequest()
-        question.reservationID = id.text
-        question.consistency = ProtoConsistency(consistency)
+        var query = ProtoGetReservationRequest()
+        query.reservationID = id.text
+        query.consistency = ProtoConsistency(consistency)
         let answer: ProtoGetReservationResponse =
-            try await ask(ServicePath.getReservation, question, timeout: timeout)
+            try await ask(ServicePath.getReservation, query, timeout: timeout)
         return ReadResult(try readable(Reservation(answer.reservation)), answer.stamp)
     }
 
@@ -111,28 +111,28 @@ extension EstoqueClient {
 
 extension EstoqueClient {
     /// Asks what may be asked twice: of any node, or of one that is named, which alone is asked then.
-    package func ask<Question: Message, Answer: Message>(
+    package func ask<Query: Message, Answer: Message>(
         _ path: String,
-        _ question: Question,
+        _ query: Query,
         of node: NodeAddress? = nil,
         timeout: Duration? = nil
     ) async throws(EstoqueError) -> Answer {
         do throws(Failover.Failure) {
-            return try await call(path, question, of: node, timeout: timeout)
+            return try await call(path, query, of: node, timeout: timeout)
         } catch {
             throw EstoqueError(error.problem)
         }
     }
 
     /// Makes a unary call, again and again if it `isRepeatable`.
-    func call<Question: Message, Answer: Message>(
+    func call<Query: Message, Answer: Message>(
         _ path: String,
-        _ question: Question,
+        _ query: Query,
         of node: NodeAddress? = nil,
         timeout: Duration? = nil,
         isRepeatable: Bool = true
     ) async throws(Failover.Failure) -> Answer {
-        let bytes = question.wireBytes
+        let bytes = query.wireBytes
         return try await failover.run(
             timeout: timeout,
             at: node,

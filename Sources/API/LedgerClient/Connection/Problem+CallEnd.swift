@@ -78,7 +78,7 @@ extension Problem {
     }
 
     /// More is under way than the session may have; nothing was sent.
-    static var tooMuchUnderWay: Problem {
+    static var tooManyInFlight: Problem {
         Problem(
             reason: .overloaded,
             message: "too many commands are under way in this session"

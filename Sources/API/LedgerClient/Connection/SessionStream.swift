@@ -52,7 +52,7 @@ final class SessionStream {
             return
         }
         guard waiting.count + sent.count < limits.commandsMax else {
-            submission.completion(.failed(.tooMuchUnderWay))
+            submission.completion(.failed(.tooManyInFlight))
             return
         }
         waiting.append(submission)

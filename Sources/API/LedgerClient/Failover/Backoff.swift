@@ -15,7 +15,7 @@ struct Backoff {
 
     /// The next pause, at least as long as the node asked for.
     mutating func next(
-        atLeast asked: Duration?,
+        atLeast requestedDelay: Duration?,
         using random: inout some RandomNumberGenerator
     ) -> Duration {
         let doublings = min(attempts, 16)
@@ -23,8 +23,8 @@ struct Backoff {
         let ceiling = min(max, base * (1 << doublings))
         let part = Double.random(in: 0...1, using: &random)
         let pause = ceiling * part
-        guard let asked else { return pause }
+        guard let requestedDelay else { return pause }
         // On top of what was asked for, for the same reason.
-        return asked + pause
+        return requestedDelay + pause
     }
 }

@@ -32,7 +32,7 @@ struct Failover: Sendable {
 
     /// When a node that is found silent is left before the attempt's time is over.
     private enum Leaving {
-        case never, beforeAsking, anyTime
+        case never, beforeSending, anyTime
     }
 
     /// How one attempt went.
@@ -64,7 +64,7 @@ struct Failover: Sendable {
     /// that one.
     ///
     /// Unless the call `isRepeatable`, an attempt whose outcome is unknown is the last. As long as the outcome is
-    /// known, none is begun that hardly has time. No ``Lookout`` is posted for a stream, whose silence means nothing.
+    /// known, none is begun that hardly has time. No ``FailureDetector`` is posted for a stream, whose silence means nothing.
     func run<Value: Sendable>(
         timeout: Duration?,
         at only: NodeAddress? = nil,
@@ -92,7 +92,7 @@ struct Failover: Sendable {
             }
             let problem: Problem
             let leaving: Leaving =
-                pinned != nil ? .never : isRepeatable && !isStream ? .anyTime : .beforeAsking
+                pinned != nil ? .never : isRepeatable && !isStream ? .anyTime : .beforeSending
             switch await run(attempt, at: node, leaving, by: deadline) {
             case .done(let value):
                 // A stream is done long after it was answered, and others may have moved on since.
@@ -103,7 +103,7 @@ struct Failover: Sendable {
             failure.add(problem, isOutOfTime: .now() >= deadline)
             if !isRepeatable, failure.isOutcomeUnknown { throw failure }
             var pause: Duration? = nil
-            switch Verdict(problem) {
+            switch RetryDecision(problem) {
             case .final: throw failure
             case _ where pinned != nil: break
             case .follow(let leader) where hintsFollowed < 3:
@@ -118,10 +118,10 @@ struct Failover: Sendable {
             case .follow, .elsewhere: node = nodes.node(after: node)
             case .later: break
             }
-            let asked = problem.retryDelay.map {
+            let requestedDelay = problem.retryDelay.map {
                 Duration.milliseconds(Int64(clamping: $0.rawValue))
             }
-            let rest = pause ?? backoff.next(atLeast: asked, using: &random)
+            let rest = pause ?? backoff.next(atLeast: requestedDelay, using: &random)
             let needed = failure.isOutcomeUnknown ? rest : rest + attemptMin
             guard NIODeadline.now() + TimeAmount(needed) < deadline else { throw failure }
             if rest > .zero {
@@ -151,8 +151,8 @@ struct Failover: Sendable {
                 )
             )
             guard leaving == .anyTime else { return await attempt(link, time) }
-            if link.callers.enter(), let lookout = nodes.lookout(at: node) {
-                Task { await lookout.watch(over: link) }
+            if link.callers.enter(), let detector = nodes.detector(at: node) {
+                Task { await detector.watch(over: link) }
             }
             defer { link.callers.leave() }
             return await attempt(link, time)

@@ -114,13 +114,19 @@ final class NodeDirectory: Sendable {
     }
 
     /// Who watches over a node; nil when there is no other to go to.
-    func lookout(at node: Int) -> Lookout? {
+    func detector(at node: Int) -> FailureDetector? {
         state.withLock { state in
             let count = state.nodes.count
             guard count > 1 else { return nil }
             // Of five, the next may have gone together with this one.
             let others = (count > 3 ? [1, 2] : [1]).map { state.nodes[(node + $0) % count] }
-            return Lookout(node: node, others: others, nodes: self, group: group, options: options)
+            return FailureDetector(
+                node: node,
+                others: others,
+                nodes: self,
+                group: group,
+                options: options
+            )
         }
     }
 
@@ -138,23 +144,23 @@ final class NodeDirectory: Sendable {
 
     private func wait(_ waiter: Waiter, for node: Int, until deadline: NIODeadline) {
         enum Step {
-            case tell(Result<NodeLink, Problem>)
+            case resume(Result<NodeLink, Problem>)
             case connect(NodeAddress, number: Int)
             case wait(number: Int)
         }
         let step = state.withLock { state -> Step in
-            if state.isClosed { return .tell(.failure(.closed)) }
+            if state.isClosed { return .resume(.failure(.closed)) }
             state.waiterCount += 1
             let number = state.waiterCount
             switch state.slots[node] {
-            case .linked(let link) where link.isUsable: return .tell(.success(link))
+            case .linked(let link) where link.isUsable: return .resume(.success(link))
             case .linked, .empty:
                 state.slots[node] = .connecting(
                     Connecting(number: number, waiters: [number: waiter])
                 )
                 return .connect(state.nodes[node], number: number)
             case .connecting(let connecting) where connecting.isOvertaken && waiter.mayMoveOn:
-                return .tell(.failure(.overtaken(state.nodes[node])))
+                return .resume(.failure(.overtaken(state.nodes[node])))
             case .connecting(var connecting):
                 connecting.waiters[number] = waiter
                 state.slots[node] = .connecting(connecting)
@@ -162,12 +168,12 @@ final class NodeDirectory: Sendable {
             }
         }
         switch step {
-        case .tell(let result): waiter.continuation.resume(returning: result)
+        case .resume(let result): waiter.continuation.resume(returning: result)
         case .connect(let address, let number):
             Task { await connect(node, at: address, by: deadline) }
-            guard let lookout = lookout(at: node) else { return }
+            guard let detector = detector(at: node) else { return }
             Task {
-                guard await lookout.isOvertaken({ isConnecting(node, number) }) else { return }
+                guard await detector.isOvertaken({ isConnecting(node, number) }) else { return }
                 dismissWaiters(at: node, .overtaken(address)) { connecting in
                     guard connecting.number == number else { return [] }
                     connecting.isOvertaken = true
@@ -305,7 +311,7 @@ extension NodeDirectory {
         state.withLock { $0.isGoingHome = false }
         let deadline = NIODeadline.now() + TimeAmount(options.connectTimeout)
         let link = try? await link(to: 0, by: deadline, mayMoveOn: false)
-        if let link, await link.standing(within: options.attemptTimeout)?.hasLeader != false {
+        if let link, await link.health(within: options.attemptTimeout)?.hasLeader != false {
             prefer(0)
         }
         // The other link is let go of, or it is tried again later.

@@ -8,13 +8,13 @@ extension EstoqueClient {
         at location: LocationID? = nil,
         _ page: PageRequest = PageRequest()
     ) async throws(EstoqueError) -> ReadResult<Page<StoreReport>> {
-        var question = ProtoListStoresRequest()
-        question.locationID = location?.text ?? ""
-        question.pageSize = UInt32(clamping: page.size ?? 0)
-        question.pageToken = page.token ?? ""
-        question.minPosition = page.minPosition?.rawValue ?? 0
+        var query = ProtoListStoresRequest()
+        query.locationID = location?.text ?? ""
+        query.pageSize = UInt32(clamping: page.size ?? 0)
+        query.pageToken = page.token ?? ""
+        query.minPosition = page.minPosition?.rawValue ?? 0
         let answer: ProtoListStoresResponse =
-            try await ask(ServicePath.listStores, question, timeout: page.timeout)
+            try await ask(ServicePath.listStores, query, timeout: page.timeout)
         let rows = try readable(answer.stores, StoreReport.init)
         return ReadResult(
             Page(rows: rows, nextPageToken: token(answer.nextPageToken)),
@@ -27,13 +27,13 @@ extension EstoqueClient {
         at location: LocationID? = nil,
         _ page: PageRequest = PageRequest()
     ) async throws(EstoqueError) -> ReadResult<Page<OpenConflict>> {
-        var question = ProtoListConflictsRequest()
-        question.locationID = location?.text ?? ""
-        question.pageSize = UInt32(clamping: page.size ?? 0)
-        question.pageToken = page.token ?? ""
-        question.minPosition = page.minPosition?.rawValue ?? 0
+        var query = ProtoListConflictsRequest()
+        query.locationID = location?.text ?? ""
+        query.pageSize = UInt32(clamping: page.size ?? 0)
+        query.pageToken = page.token ?? ""
+        query.minPosition = page.minPosition?.rawValue ?? 0
         let answer: ProtoListConflictsResponse =
-            try await ask(ServicePath.listConflicts, question, timeout: page.timeout)
+            try await ask(ServicePath.listConflicts, query, timeout: page.timeout)
         let rows = try readable(answer.conflicts, OpenConflict.init)
         return ReadResult(
             Page(rows: rows, nextPageToken: token(answer.nextPageToken)),
@@ -46,13 +46,13 @@ extension EstoqueClient {
         at location: LocationID? = nil,
         _ page: PageRequest = PageRequest()
     ) async throws(EstoqueError) -> ReadResult<Page<QuarantinedFact>> {
-        var question = ProtoListQuarantinedRequest()
-        question.locationID = location?.text ?? ""
-        question.pageSize = UInt32(clamping: page.size ?? 0)
-        question.pageToken = page.token ?? ""
-        question.minPosition = page.minPosition?.rawValue ?? 0
+        var query = ProtoListQuarantinedRequest()
+        query.locationID = location?.text ?? ""
+        query.pageSize = UInt32(clamping: page.size ?? 0)
+        query.pageToken = page.token ?? ""
+        query.minPosition = page.minPosition?.rawValue ?? 0
         let answer: ProtoListQuarantinedResponse =
-            try await ask(ServicePath.listQuarantined, question, timeout: page.timeout)
+            try await ask(ServicePath.listQuarantined, query, timeout: page.timeout)
         let rows = try readable(answer.facts, QuarantinedFact.init)
         return ReadResult(
             Page(rows: rows, nextPageToken: token(answer.nextPageToken)),
@@ -65,13 +65,13 @@ extension EstoqueClient {
         at location: LocationID,
         _ page: PageRequest = PageRequest()
     ) async throws(EstoqueError) -> ReadResult<Page<AllotmentView>> {
-        var question = ProtoListAllotmentsRequest()
-        question.locationID = location.text
-        question.pageSize = UInt32(clamping: page.size ?? 0)
-        question.pageToken = page.token ?? ""
-        question.minPosition = page.minPosition?.rawValue ?? 0
+        var query = ProtoListAllotmentsRequest()
+        query.locationID = location.text
+        query.pageSize = UInt32(clamping: page.size ?? 0)
+        query.pageToken = page.token ?? ""
+        query.minPosition = page.minPosition?.rawValue ?? 0
         let answer: ProtoListAllotmentsResponse =
-            try await ask(ServicePath.listAllotments, question, timeout: page.timeout)
+            try await ask(ServicePath.listAllotments, query, timeout: page.timeout)
         let rows = try readable(answer.allotments, AllotmentView.init)
         return ReadResult(
             Page(rows: rows, nextPageToken: token(answer.nextPageToken)),
@@ -118,14 +118,14 @@ extension EstoqueClient {
         _ rows: KeyPath<ProtoListStoreRowsResponse, [Proto]>,
         _ read: (Proto) -> Row?
     ) async throws(EstoqueError) -> ReadResult<Page<Row>> {
-        var question = ProtoListStoreRowsRequest()
-        question.locationID = location.text
-        question.table = table
-        question.pageSize = UInt32(clamping: page.size ?? 0)
-        question.pageToken = page.token ?? ""
-        question.minPosition = page.minPosition?.rawValue ?? 0
+        var query = ProtoListStoreRowsRequest()
+        query.locationID = location.text
+        query.table = table
+        query.pageSize = UInt32(clamping: page.size ?? 0)
+        query.pageToken = page.token ?? ""
+        query.minPosition = page.minPosition?.rawValue ?? 0
         let answer: ProtoListStoreRowsResponse =
-            try await ask(ServicePath.listStoreRows, question, timeout: page.timeout)
+            try await ask(ServicePath.listStoreRows, query, timeout: page.timeout)
         return ReadResult(
             Page(
                 rows: try readable(answer[keyPath: rows], read),

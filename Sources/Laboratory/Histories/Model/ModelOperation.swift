@@ -49,7 +49,7 @@ enum ModelCommand: Sendable {
     case receive([ModelLine])
     case adjust([ModelLine], hasReason: Bool)
     case sell([ModelLine])
-    case reserve(Slot, Reserve, [ModelLine], replaces: Slot?, movesKeptLines: Bool)
+    case reserve(Slot, Reserve, [ModelLine], replaces: Slot?, movesUnchangedLines: Bool)
     case extend(Slot, Extend)
     case confirm(Slot, Confirm, places: [ModelLevel])
     case fulfill(Slot, Fulfill)

@@ -55,13 +55,13 @@ extension ModelState {
             guard hasReason else { return agrees(.refused(.reasonRequired), observed) }
             return agrees(move(lines, sign: 1, for: .correct), observed)
         case .sell(let lines): return agrees(move(lines, sign: -1, for: .take), observed)
-        case .reserve(let slot, let command, let lines, let replaces, let movesKeptLines):
+        case .reserve(let slot, let command, let lines, let replaces, let movesUnchangedLines):
             let outcome = reserve(
                 command,
                 at: slot,
                 lines,
                 replaces: replaces,
-                movesKeptLines: movesKeptLines,
+                movesUnchangedLines: movesUnchangedLines,
                 logTime: moment.logTime,
                 earliestLogTime: moment.earliest,
                 by: number

@@ -25,7 +25,7 @@ extension ModelState {
         at slot: Slot,
         _ lines: [ModelLine],
         replaces: Slot?,
-        movesKeptLines: Bool,
+        movesUnchangedLines: Bool,
         logTime: LogTime?,
         earliestLogTime: LogTime,
         by operation: Int
@@ -47,7 +47,7 @@ extension ModelState {
         var deltas = ModelDeltas()
         if let replaced {
             deltas.giveBack(replaced)
-            deltas.countsAsMoved = movesKeptLines
+            deltas.countsAsMoved = movesUnchangedLines
         }
         if let refusal = shortage(of: lines, deltas) { return .refused(refusal) }
         for line in lines {

@@ -71,7 +71,7 @@ struct LogTimeFacts: Sendable {
             while next < due.count, due[next] <= logTime { next += 1 }
             let waiting = backlog + next - before
             // Unseen entries before it only add to them.
-            let ended = ExpiryPortion(isPaced: isPaced, isTick: false, isBehind: isBehind)
+            let ended = ExpiryBatchSize(isPaced: isPaced, isTick: false, isBehind: isBehind)
                 .certainHolds(linesMax: linesMax)
             isBehind = waiting + unknown > ended
             if !isBehind { clear.append(logTime) }

@@ -28,7 +28,7 @@ extension OperationCompiler {
             return .adjust(lines, hasReason: command.reason != nil)
         case .sell(let command): return .sell(lines(command.lines, interval, &footprint))
         case .reserve(let command):
-            return reserve(command, request.requested.movesKeptLines, interval, &footprint)
+            return reserve(command, request.requested.movesUnchangedLines, interval, &footprint)
         case .extend(let command):
             return .extend(reservation(command.reservation, &footprint), command)
         case .confirm(let command):
@@ -48,7 +48,7 @@ extension OperationCompiler {
 
     private mutating func reserve(
         _ command: Reserve,
-        _ movesKeptLines: Bool,
+        _ movesUnchangedLines: Bool,
         _ interval: Interval,
         _ footprint: inout Footprint
     ) -> ModelCommand {
@@ -56,7 +56,13 @@ extension OperationCompiler {
         let slot = reservation(command.reservation, &footprint)
         var replaces: Slot?
         if let id = command.replaces { replaces = reservation(id, &footprint) }
-        return .reserve(slot, command, lines, replaces: replaces, movesKeptLines: movesKeptLines)
+        return .reserve(
+            slot,
+            command,
+            lines,
+            replaces: replaces,
+            movesUnchangedLines: movesUnchangedLines
+        )
     }
 
     /// A reservation, and all the stock that it may hold.

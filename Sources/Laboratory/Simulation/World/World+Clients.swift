@@ -93,7 +93,7 @@ extension World {
             command: command
         )
         // A log has both kinds, since nodes mark these only once they know the cluster's level.
-        request.movesKeptLines = command.replacesHold && number.isMultiple(of: 2)
+        request.movesUnchangedLines = command.replacesHold && number.isMultiple(of: 2)
         return ClientIntent(request, askedAt: now)
     }
 

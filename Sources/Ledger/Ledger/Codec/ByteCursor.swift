@@ -43,8 +43,8 @@ extension ByteCursor {
         _ bytes: RawSpan
     ) throws(LedgerCodecError) -> Int {
         let count = try varint(bytes)
-        let room = UInt64((bytes.byteCount - offset) / elementBytes)
-        guard count <= room else { throw .truncated }
+        let capacity = UInt64((bytes.byteCount - offset) / elementBytes)
+        guard count <= capacity else { throw .truncated }
         return Int(count)
     }
 

@@ -2,7 +2,7 @@ import Bytes
 
 extension [UInt8] {
     /// Each as the record of an outcome, with its length.
-    mutating func append(copies: [DocumentCopy]) {
+    mutating func append(copies: [DocumentSnapshot]) {
         append(count: copies.count)
         for copy in copies {
             var record: [UInt8] = []
@@ -15,16 +15,16 @@ extension [UInt8] {
 }
 
 extension ByteCursor {
-    mutating func copies(_ bytes: RawSpan) throws(LedgerCodecError) -> [DocumentCopy] {
+    mutating func copies(_ bytes: RawSpan) throws(LedgerCodecError) -> [DocumentSnapshot] {
         let count = try count(ofAtLeast: 4, bytes)
         guard count > 0 else { throw .notCanonical }
-        var copies: [DocumentCopy] = []
+        var copies: [DocumentSnapshot] = []
         for _ in 0..<count {
             let asOf = try logTime(bytes)
             let start = try skip(try self.count(ofAtLeast: 1, bytes), bytes)
             guard let document = Document(try Outcome.decode(bytes.extracting(start..<offset)))
             else { throw .outOfRange }
-            copies.append(DocumentCopy(document, asOf: asOf))
+            copies.append(DocumentSnapshot(document, asOf: asOf))
         }
         return copies
     }

@@ -73,12 +73,12 @@ extension LedgerEntry {
         static let stampOffset = 4
         static let headBytes = 12
 
-        static func kind(of asked: Request) -> UInt8 {
-            let flags = asked.skipsRecall ? skippingRecall : 0
-            if asked.movesKeptLines {
-                return flags | (asked.copies.isEmpty ? moving : movingWithCopies)
+        static func kind(of submitted: Request) -> UInt8 {
+            let flags = submitted.skipsRecall ? skippingRecall : 0
+            if submitted.movesUnchangedLines {
+                return flags | (submitted.copies.isEmpty ? moving : movingWithCopies)
             }
-            return flags | (asked.copies.isEmpty ? request : requestWithCopies)
+            return flags | (submitted.copies.isEmpty ? request : requestWithCopies)
         }
     }
 
@@ -165,7 +165,7 @@ extension LedgerEntry {
                 actor: actor,
                 command: command,
                 copies: copies,
-                movesKeptLines: kind >= Layout.moving
+                movesUnchangedLines: kind >= Layout.moving
             )
             request.skipsRecall = skipsRecall
             content = .request(request, digest: hash.value)

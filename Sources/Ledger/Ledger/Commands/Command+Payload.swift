@@ -3,7 +3,9 @@ extension Command {
     /// The command's name in the journal, and its tag in the log.
     public var kind: JournalRow.Kind {
         struct Query: CommandVisitor {
-            func visit(_ command: some LedgerCommand) -> JournalRow.Kind { type(of: command).journalKind }
+            func visit(_ command: some LedgerCommand) -> JournalRow.Kind {
+                type(of: command).journalKind
+            }
         }
         return query(Query())
     }

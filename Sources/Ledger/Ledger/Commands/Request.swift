@@ -5,26 +5,26 @@ public struct Request: Equatable, Sendable {
     public var actor: Actor
     public var command: Command
     /// Added by the node that takes it; no part of what the client has asked.
-    package var copies: [DocumentCopy]
+    package var copies: [DocumentSnapshot]
     /// Set by that node too: a hold that replaces another has movements for the lines that stay as they were.
     ///
     /// Promises are found by their movements. Entries without it must go on being applied as earlier programs do.
-    package var movesKeptLines: Bool
+    package var movesUnchangedLines: Bool
     /// Set by that node once the request has waited long enough for stores to return their allotments.
     package var skipsRecall = false
     public init(id: RequestID, actor: Actor, command: Command) {
-        self.init(id: id, actor: actor, command: command, copies: [], movesKeptLines: false)
+        self.init(id: id, actor: actor, command: command, copies: [], movesUnchangedLines: false)
     }
 
     init(
         id: RequestID,
         actor: Actor,
         command: Command,
-        copies: [DocumentCopy],
-        movesKeptLines: Bool
+        copies: [DocumentSnapshot],
+        movesUnchangedLines: Bool
     ) {
         (self.id, self.actor, self.command) = (id, actor, command)
-        (self.copies, self.movesKeptLines) = (copies, movesKeptLines)
+        (self.copies, self.movesUnchangedLines) = (copies, movesUnchangedLines)
     }
 }
 
@@ -32,7 +32,7 @@ extension Request {
     /// What a node must understand to read it.
     public var level: EntryLevel {
         if skipsRecall { return .storeLinks }
-        if movesKeptLines { return .keptLines }
+        if movesUnchangedLines { return .keptLines }
         return copies.isEmpty ? command.featureVersion : .retention
     }
 }

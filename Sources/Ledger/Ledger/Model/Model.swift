@@ -36,7 +36,9 @@ public struct StockLevel: Equatable, Sendable {
     public var availableOnline: Quantity { available - safetyStock }
 
     /// Nil where no line can be placed, not even after a recall.
-    package var ifPlaceable: StockLevel? { room(backorders: true) > 0 || allotted > 0 ? self : nil }
+    package var ifPlaceable: StockLevel? {
+        capacity(backorders: true) > 0 || allotted > 0 ? self : nil
+    }
 
     /// The level as it would be after a store's agent has returned this many allotted units.
     package func returning(_ units: Quantity) -> StockLevel {
@@ -46,7 +48,7 @@ public struct StockLevel: Equatable, Sendable {
     }
 
     /// Units that the ledger may place here.
-    package func room(backorders: Bool) -> Quantity {
+    package func capacity(backorders: Bool) -> Quantity {
         max(0, availableOnline + (backorders ? backorderLimit : 0))
     }
 }

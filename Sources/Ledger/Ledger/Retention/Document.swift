@@ -68,10 +68,11 @@ extension JournalRow {
     }
 }
 
-/// A copy of a sale or of a closed reservation that goes with a return, in case the ledger has retired it.
+/// A sale or a closed reservation that travels with a return, in case the ledger has retired it.
 ///
-/// Nodes differ in which old rows they have, so the rules never look for any: the node that takes the request does.
-package struct DocumentCopy: Equatable, Sendable {
+/// Nodes differ in which old rows they still have, so the rules never look them up. The node that accepts the
+/// request does.
+package struct DocumentSnapshot: Equatable, Sendable {
     package var document: Document
     /// It has every change until then.
     package var asOf: LogTime

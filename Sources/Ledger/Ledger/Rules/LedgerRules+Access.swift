@@ -1,7 +1,7 @@
 /// Grants: the ledger keeps them, and those who let callers in hold them to it.
 extension LedgerRules {
     /// A new token leaves the one before it valid, so that nobody is locked out while it is handed over.
-    private static let tokensKept = 2
+    private static let tokensRetained = 2
 
     static func setAccess<State: LedgerRows>(
         _ command: SetAccess,
@@ -15,7 +15,7 @@ extension LedgerRules {
         }
         let key = StoreRecordKey.access(of: command.name)
         var grants: [AccessGrant] = []
-        if case .access(let kept)? = try state.storeRecord(key) { grants = kept }
+        if case .access(let stored)? = try state.storeRecord(key) { grants = stored }
         let old = grants.first { $0.name == command.name }
         grants.removeAll { $0.name == command.name }
         if let role = command.role {
@@ -25,7 +25,7 @@ extension LedgerRules {
                     name: command.name,
                     role: role,
                     locations: command.locations.sorted(),
-                    tokens: Array(tokens.prefix(tokensKept))
+                    tokens: Array(tokens.prefix(tokensRetained))
                 )
             )
             grants.sort { $0.name < $1.name }

@@ -9,7 +9,7 @@ extension LedgerRules {
     ) throws(State.Failure) {
         let now = state.header.logTime
         guard let earliest = state.earliestExpiry, earliest <= now else { return }
-        var left = ExpiryPortion(
+        var left = ExpiryBatchSize(
             isPaced: entry.pacesExpiry,
             isTick: entry.content == .tick,
             isBehind: earliest <= previous
@@ -43,9 +43,9 @@ extension LedgerRules {
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Reservation {
-        var sheet = LevelSheet()
-        try giveBack(held, &state, &sheet)
-        try sheet.write(to: &state, &changes)
+        var pending = PendingLevels()
+        try giveBack(held, &state, &pending)
+        try pending.write(to: &state, &changes)
         changes.tally.countExpiry()
         var expired = held
         expired.state = .expired
@@ -54,7 +54,7 @@ extension LedgerRules {
         try append(
             kind: .expire,
             cause: .expiry(expired),
-            movements: sheet.changedMovements,
+            movements: pending.changedMovements,
             &state
         )
         return expired
@@ -64,11 +64,11 @@ extension LedgerRules {
     static func giveBack<State: LedgerRows>(
         _ reservation: Reservation,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) {
         for line in reservation.lines where line.open > 0 {
-            let slot = try sheet.slot(of: levelKey(line, &state), &state)
-            let done = sheet.add(-line.open, to: reservation.owner.bucket, slot)
+            let slot = try pending.slot(of: levelKey(line, &state), &state)
+            let done = pending.add(-line.open, to: reservation.owner.bucket, slot)
             precondition(done, "what is open is counted in its bucket")
         }
     }
@@ -77,5 +77,5 @@ extension LedgerRules {
 extension Owner {
     /// The bucket that counts what the owner holds: a store's rights are allotments, all else is
     /// reserved.
-    var bucket: LevelSheet.Bucket { kind == .store ? .allotted : .reserved }
+    var bucket: PendingLevels.Bucket { kind == .store ? .allotted : .reserved }
 }

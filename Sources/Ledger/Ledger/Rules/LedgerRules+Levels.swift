@@ -4,53 +4,53 @@ extension LedgerRules {
     static func markUnavailable<State: LedgerRows>(
         _ command: MarkUnavailable,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         guard command.reason != nil else { return .refused(.reasonRequired) }
         let lines: [MergedLine]
-        switch try resolve(command.lines, to: sheet.purpose(.correct), &state) {
+        switch try resolve(command.lines, to: pending.purpose(.correct), &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }
         var shortages: [Shortage] = []
         var excesses: [Shortage] = []
         for line in lines {
-            let slot = try sheet.slot(of: line.key, &state)
-            let level = sheet.level(slot)
+            let slot = try pending.slot(of: line.key, &state)
+            let level = pending.level(slot)
             if line.quantity > 0, level.available < line.quantity {
                 shortages.append(line.shortage(line.quantity, of: level.available))
             } else if line.quantity < 0, level.unavailable < -line.quantity {
                 excesses.append(line.shortage(-line.quantity, of: level.unavailable))
             }
         }
-        if !sheet.isFact {
+        if !pending.isFact {
             guard shortages.isEmpty else { return .refused(.insufficientStock(shortages)) }
         }
         guard excesses.isEmpty else { return .refused(.exceedsUnavailable(excesses)) }
-        return try move(lines, [(.unavailable, 1)], &state, &sheet)
+        return try move(lines, [(.unavailable, 1)], &state, &pending)
     }
 
     /// Units that are damaged leave for good.
     static func writeOff<State: LedgerRows>(
         _ command: WriteOff,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         guard command.reason != nil else { return .refused(.reasonRequired) }
         let lines: [MergedLine]
-        switch try resolve(command.lines, to: sheet.purpose(.correct), &state) {
+        switch try resolve(command.lines, to: pending.purpose(.correct), &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }
         var excesses: [Shortage] = []
         for line in lines {
-            let slot = try sheet.slot(of: line.key, &state)
-            let level = sheet.level(slot)
+            let slot = try pending.slot(of: line.key, &state)
+            let level = pending.level(slot)
             guard level.unavailable < line.quantity else { continue }
             excesses.append(line.shortage(line.quantity, of: level.unavailable))
         }
         guard excesses.isEmpty else { return .refused(.exceedsUnavailable(excesses)) }
-        return try move(lines, [(.unavailable, -1), (.onHand, -1)], &state, &sheet)
+        return try move(lines, [(.unavailable, -1), (.onHand, -1)], &state, &pending)
     }
 
     /// What was counted, as a difference to the book; never refused for lack of stock.
@@ -58,13 +58,13 @@ extension LedgerRules {
         _ command: Count,
         _ origin: CommandOrigin,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         let differences = command.lines.map {
             StockLine(sku: $0.sku, location: $0.location, quantity: $0.counted - $0.book)
         }
         let lines: [MergedLine]
-        switch try resolve(differences, to: sheet.purpose(.correct), &state) {
+        switch try resolve(differences, to: pending.purpose(.correct), &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }
@@ -75,21 +75,21 @@ extension LedgerRules {
         var applied: [LevelView] = []
         var outdated: [LevelView] = []
         var booked: [(line: CountLine, key: LevelKey)] = []
-        for (line, asked) in zip(lines, command.lines) {
-            let slot = try sheet.slot(of: line.key, &state)
-            if let version = asked.bookVersion, version != sheet.level(slot).version {
-                outdated.append(line.view(sheet.level(slot)))
+        for (line, requested) in zip(lines, command.lines) {
+            let slot = try pending.slot(of: line.key, &state)
+            if let version = requested.bookVersion, version != pending.level(slot).version {
+                outdated.append(line.view(pending.level(slot)))
                 continue
             }
-            guard sheet.add(line.quantity, to: .onHand, slot) else {
+            guard pending.add(line.quantity, to: .onHand, slot) else {
                 return .refused(.quantityOverflow(line.sku, line.location))
             }
             // What is there is known now, whatever an agent that is gone may have sold of it.
-            if !sheet.isFact, sheet.level(slot).allotted > 0 {
-                try freeFrozen(line.key, slot, &state, &sheet)
+            if !pending.isFact, pending.level(slot).allotted > 0 {
+                try freeFrozen(line.key, slot, &state, &pending)
             }
-            applied.append(line.view(sheet.level(slot)))
-            if origin.usesStoreLinks, !sheet.isFact { booked.append((asked, line.key)) }
+            applied.append(line.view(pending.level(slot)))
+            if origin.usesStoreLinks, !pending.isFact { booked.append((requested, line.key)) }
         }
         for (line, key) in booked { try noteCount(line, at: key, &state) }
         return applied.isEmpty
@@ -101,7 +101,7 @@ extension LedgerRules {
     static func setStockPolicy<State: LedgerRows>(
         _ command: SetStockPolicy,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         let named = StockLine(sku: command.sku, location: command.location, quantity: 0)
         let line: MergedLine
@@ -109,36 +109,36 @@ extension LedgerRules {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): line = merged[0]
         }
-        let slot = try sheet.slot(of: line.key, &state)
-        let version = sheet.level(slot).version
+        let slot = try pending.slot(of: line.key, &state)
+        let version = pending.level(slot).version
         if let expected = command.expectedVersion, expected != version {
             return .refused(.versionMismatch(current: version))
         }
-        sheet.setPolicy(
+        pending.setPolicy(
             safetyStock: command.safetyStock,
             backorderLimit: command.backorderLimit,
             slot
         )
-        return .levels([line.view(sheet.level(slot))])
+        return .levels([line.view(pending.level(slot))])
     }
 
     /// Moves the units of each line in these buckets, in their directions.
     private static func move<State: LedgerRows>(
         _ lines: [MergedLine],
-        _ buckets: [(bucket: LevelSheet.Bucket, sign: Quantity)],
+        _ buckets: [(bucket: PendingLevels.Bucket, sign: Quantity)],
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         var views: [LevelView] = []
         views.reserveCapacity(lines.count)
         for line in lines {
-            let slot = try sheet.slot(of: line.key, &state)
+            let slot = try pending.slot(of: line.key, &state)
             for (bucket, sign) in buckets {
-                guard sheet.add(sign * line.quantity, to: bucket, slot) else {
+                guard pending.add(sign * line.quantity, to: bucket, slot) else {
                     return .refused(.quantityOverflow(line.sku, line.location))
                 }
             }
-            views.append(line.view(sheet.level(slot)))
+            views.append(line.view(pending.level(slot)))
         }
         return .levels(views)
     }

@@ -56,12 +56,12 @@ extension LedgerRules {
         _ lines: [UnplacedLine],
         _ placement: Placement,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> LineResolution {
         let locations = try state.onlineLocations(limit: placementLimit(lines: lines.count))
         switch placement {
-        case .whole: return try placeWhole(lines, at: locations, &state, &sheet)
-        case .split: return try placeSplit(lines, at: locations, &state, &sheet)
+        case .whole: return try placeWhole(lines, at: locations, &state, &pending)
+        case .split: return try placeSplit(lines, at: locations, &state, &pending)
         }
     }
 
@@ -75,18 +75,22 @@ extension LedgerRules {
         _ lines: [UnplacedLine],
         at locations: [OnlineLocation],
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> LineResolution {
         for backorders in [false, true] {
             search: for location in locations {
                 for line in lines {
-                    let room = try sheet.room(line.key(location), backorders: backorders, &state)
-                    guard room >= line.quantity else { continue search }
+                    let capacity = try pending.capacity(
+                        line.key(location),
+                        backorders: backorders,
+                        &state
+                    )
+                    guard capacity >= line.quantity else { continue search }
                 }
                 return .merged(lines.map { $0.taken($0.quantity, at: location) })
             }
         }
-        return try refuse(lines, at: locations, &state, &sheet)
+        return try refuse(lines, at: locations, &state, &pending)
     }
 
     /// Line by line, units across locations, without backorders as far as that goes.
@@ -94,7 +98,7 @@ extension LedgerRules {
         _ lines: [UnplacedLine],
         at locations: [OnlineLocation],
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> LineResolution {
         var placed: [MergedLine] = []
         var short: [UnplacedLine] = []
@@ -105,8 +109,8 @@ extension LedgerRules {
                 for index in locations.indices {
                     guard rest > 0 else { break }
                     let key = line.key(locations[index])
-                    let room = try sheet.room(key, backorders: backorders, &state)
-                    let part = min(rest, room - taken[index])
+                    let capacity = try pending.capacity(key, backorders: backorders, &state)
+                    let part = min(rest, capacity - taken[index])
                     taken[index] += part
                     rest -= part
                 }
@@ -116,7 +120,7 @@ extension LedgerRules {
                 placed.append(line.taken(quantity, at: locations[index]))
             }
         }
-        return short.isEmpty ? .merged(placed) : try refuse(short, at: locations, &state, &sheet)
+        return short.isEmpty ? .merged(placed) : try refuse(short, at: locations, &state, &pending)
     }
 
     /// Says what was asked for, and what all locations together have.
@@ -124,13 +128,13 @@ extension LedgerRules {
         _ lines: [UnplacedLine],
         at locations: [OnlineLocation],
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> LineResolution {
         var shortages: [Shortage] = []
         for line in lines {
             var sum: Quantity = 0
             for location in locations {
-                sum += try sheet.room(line.key(location), backorders: false, &state)
+                sum += try pending.capacity(line.key(location), backorders: false, &state)
             }
             shortages.append(
                 Shortage(sku: line.sku, location: nil, requested: line.quantity, available: sum)

@@ -29,7 +29,7 @@ extension LedgerRules {
     static func confirm<State: LedgerRows>(
         _ command: Confirm,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         let id = command.reservation
@@ -39,7 +39,7 @@ extension LedgerRules {
         switch previous.state {
         case .held: break
         case .expired:
-            if let refusal = try retake(previous, &state, &sheet) { return .refused(refusal) }
+            if let refusal = try retake(previous, &state, &pending) { return .refused(refusal) }
         case .confirmed, .fulfilled, .released:
             return .refused(.reservationClosed(id, previous.state))
         }
@@ -60,7 +60,7 @@ extension LedgerRules {
     private static func retake<State: LedgerRows>(
         _ expired: Reservation,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Refusal? {
         let holds = try state.openHolds(of: expired.owner)
         guard holds < LedgerLimits.openHoldsPerOwnerMax else {
@@ -78,33 +78,33 @@ extension LedgerRules {
             else { return .reservationExpired(expired.id) }
             lines.append(open)
         }
-        let refusal = try take(lines, for: expired.owner, &state, &sheet)
+        let refusal = try take(lines, for: expired.owner, &state, &pending)
         return refusal == nil ? nil : .reservationExpired(expired.id)
     }
 
     static func fulfill<State: LedgerRows>(
         _ command: Fulfill,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         switch try openLines(command.lines, of: command.reservation, &state, &changes) {
         case .refused(let refusal): return .refused(refusal)
         case .taken(let reservation, let quantities):
-            return try settle(reservation, quantities, as: .handedOver, &state, &sheet)
+            return try settle(reservation, quantities, as: .handedOver, &state, &pending)
         }
     }
 
     static func release<State: LedgerRows>(
         _ command: Release,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         switch try openLines(command.lines, of: command.reservation, &state, &changes) {
         case .refused(let refusal): return .refused(refusal)
         case .taken(let reservation, let quantities):
-            return try settle(reservation, quantities, as: .givenBack, &state, &sheet)
+            return try settle(reservation, quantities, as: .givenBack, &state, &pending)
         }
     }
 
@@ -119,16 +119,16 @@ extension LedgerRules {
         _ quantities: [Quantity],
         as settlement: Settlement,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         var settled = previous
         for (index, quantity) in quantities.enumerated() where quantity > 0 {
             let line = previous.lines[index]
-            let slot = try sheet.slot(of: levelKey(line, &state), &state)
-            var done = sheet.add(-quantity, to: previous.owner.bucket, slot)
+            let slot = try pending.slot(of: levelKey(line, &state), &state)
+            var done = pending.add(-quantity, to: previous.owner.bucket, slot)
             switch settlement {
             case .handedOver:
-                done = done && sheet.add(-quantity, to: .onHand, slot)
+                done = done && pending.add(-quantity, to: .onHand, slot)
                 settled.lines[index].fulfilled += quantity
             case .givenBack:
                 settled.lines[index].released += quantity

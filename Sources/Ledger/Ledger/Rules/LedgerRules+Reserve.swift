@@ -5,7 +5,7 @@ extension LedgerRules {
         _ command: Reserve,
         _ origin: CommandOrigin,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         guard try state.reservation(command.reservation) == nil else {
@@ -33,18 +33,23 @@ extension LedgerRules {
                 .holdQuotaExceeded(command.owner, limit: LedgerLimits.openHoldsPerOwnerMax)
             )
         }
-        if let replaced { try giveBack(replaced, &state, &sheet) }
+        if let replaced { try giveBack(replaced, &state, &pending) }
         var lines = resolved.named
-        if let refusal = try take(lines, for: command.owner, online: command.online, &state, &sheet)
-        {
+        if let refusal = try take(
+            lines,
+            for: command.owner,
+            online: command.online,
+            &state,
+            &pending
+        ) {
             return .refused(refusal)
         }
         if !resolved.unplaced.isEmpty {
-            let places = try place(resolved.unplaced, command.placement, &state, &sheet)
+            let places = try place(resolved.unplaced, command.placement, &state, &pending)
             switch places {
             case .refused(let refusal): return .refused(refusal)
             case .merged(let placed):
-                if let refusal = try add(placed, for: command.owner, &state, &sheet) {
+                if let refusal = try add(placed, for: command.owner, &state, &pending) {
                     return .refused(refusal)
                 }
                 lines.merge(placed)
@@ -52,7 +57,7 @@ extension LedgerRules {
         }
         if let replaced {
             state.setReservation(replaced.releasedWhole(), previous: replaced)
-            if origin.movesKeptLines { sheet.countAllAsChanged() }
+            if origin.movesUnchangedLines { pending.countAllAsChanged() }
         }
         let reservation = held(command, lines, now: state.header.logTime)
         state.setReservation(reservation, previous: nil)
@@ -65,11 +70,11 @@ extension LedgerRules {
         for owner: Owner,
         online: Bool = false,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Refusal? {
-        let shortages = try shortages(lines, online: online, &state, &sheet)
+        let shortages = try shortages(lines, online: online, &state, &pending)
         guard shortages.isEmpty else { return .insufficientStock(shortages) }
-        return try add(lines, for: owner, &state, &sheet)
+        return try add(lines, for: owner, &state, &pending)
     }
 
     /// Takes lines that are known to be there.
@@ -77,11 +82,11 @@ extension LedgerRules {
         _ lines: [MergedLine],
         for owner: Owner,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Refusal? {
         for line in lines {
-            let slot = try sheet.slot(of: line.key, &state)
-            guard sheet.add(line.quantity, to: owner.bucket, slot) else {
+            let slot = try pending.slot(of: line.key, &state)
+            guard pending.add(line.quantity, to: owner.bucket, slot) else {
                 return .quantityOverflow(line.sku, line.location)
             }
         }

@@ -16,7 +16,7 @@ extension LedgerRules {
     static func returnGoods<State: LedgerRows>(
         _ command: ReturnGoods,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         switch command.origin {
@@ -25,7 +25,7 @@ extension LedgerRules {
             let sold = sale.lines.map {
                 Returnable(sku: $0.sku, location: $0.location, left: $0.sold - $0.returned)
             }
-            switch try bringBack(command, of: sold, &state, &sheet) {
+            switch try bringBack(command, of: sold, &state, &pending) {
             case .refused(let refusal): return .refused(refusal)
             case .quantities(let quantities):
                 for (index, quantity) in quantities.enumerated() {
@@ -42,7 +42,7 @@ extension LedgerRules {
             let handedOver = previous.lines.map {
                 Returnable(sku: $0.sku, location: $0.location, left: $0.fulfilled - $0.returned)
             }
-            switch try bringBack(command, of: handedOver, &state, &sheet) {
+            switch try bringBack(command, of: handedOver, &state, &pending) {
             case .refused(let refusal): return .refused(refusal)
             case .quantities(let quantities):
                 var changed = previous
@@ -61,28 +61,28 @@ extension LedgerRules {
         _ command: ReturnGoods,
         of sold: [Returnable],
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> ReturnMatch {
-        let asked = command.lines.map {
+        let requested = command.lines.map {
             StockLine(sku: $0.sku, location: $0.soldAt, quantity: $0.quantity)
         }
         let names = sold.map { LineName(sku: $0.sku, location: $0.location) }
-        let sums = LineSums(asked, known: names)
+        let sums = LineSums(requested, known: names)
         let excesses = sums.excesses(over: sold.map { $0.left })
         guard excesses.isEmpty else { return .refused(.exceedsSoldQuantity(excesses)) }
         let back = command.lines.map {
             StockLine(sku: $0.sku, location: $0.location ?? $0.soldAt, quantity: $0.quantity)
         }
         let lines: [MergedLine]
-        switch try resolve(back, to: sheet.purpose(.correct), &state) {
+        switch try resolve(back, to: pending.purpose(.correct), &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }
         for line in lines {
-            let slot = try sheet.slot(of: line.key, &state)
-            var done = sheet.add(line.quantity, to: .onHand, slot)
+            let slot = try pending.slot(of: line.key, &state)
+            var done = pending.add(line.quantity, to: .onHand, slot)
             if command.disposition == .damaged {
-                done = done && sheet.add(line.quantity, to: .unavailable, slot)
+                done = done && pending.add(line.quantity, to: .unavailable, slot)
             }
             guard done else { return .refused(.quantityOverflow(line.sku, line.location)) }
         }

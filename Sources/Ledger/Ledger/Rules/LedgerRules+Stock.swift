@@ -3,23 +3,23 @@ extension LedgerRules {
     static func receive<State: LedgerRows>(
         _ command: Receive,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
-        switch try resolve(command.lines, to: sheet.purpose(.bring), &state) {
+        switch try resolve(command.lines, to: pending.purpose(.bring), &state) {
         case .refused(let refusal): return .refused(refusal)
-        case .merged(let lines): return try moveOnHand(lines, sign: 1, &state, &sheet)
+        case .merged(let lines): return try moveOnHand(lines, sign: 1, &state, &pending)
         }
     }
 
     static func adjust<State: LedgerRows>(
         _ command: Adjust,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         guard command.reason != nil else { return .refused(.reasonRequired) }
-        switch try resolve(command.lines, to: sheet.purpose(.correct), &state) {
+        switch try resolve(command.lines, to: pending.purpose(.correct), &state) {
         case .refused(let refusal): return .refused(refusal)
-        case .merged(let lines): return try moveOnHand(lines, sign: 1, &state, &sheet)
+        case .merged(let lines): return try moveOnHand(lines, sign: 1, &state, &pending)
         }
     }
 
@@ -27,16 +27,16 @@ extension LedgerRules {
         _ command: Sell,
         _ origin: CommandOrigin,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         let id = command.sale ?? origin.saleID
         guard try state.sale(id) == nil else { return .refused(.saleExists(id)) }
-        switch try resolve(command.lines, to: sheet.purpose(.take), &state) {
+        switch try resolve(command.lines, to: pending.purpose(.take), &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let lines):
-            let shortages = sheet.isFact ? [] : try shortages(lines, &state, &sheet)
+            let shortages = pending.isFact ? [] : try shortages(lines, &state, &pending)
             guard shortages.isEmpty else { return .refused(.insufficientStock(shortages)) }
-            let outcome = try moveOnHand(lines, sign: -1, &state, &sheet)
+            let outcome = try moveOnHand(lines, sign: -1, &state, &pending)
             if !outcome.isRefusal { state.createSale(id) }
             return outcome
         }
@@ -49,12 +49,12 @@ extension LedgerRules {
         _ lines: [MergedLine],
         online: Bool = false,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> [Shortage] {
         var shortages: [Shortage] = []
         for line in lines {
-            let slot = try sheet.slot(of: line.key, &state)
-            let level = sheet.level(slot)
+            let slot = try pending.slot(of: line.key, &state)
+            let level = pending.level(slot)
             let isOffered =
                 try online ? state.location(line.key.location)?.sellsOnline == true : true
             guard !isOffered || !level.canPromise(line.quantity, online: online) else { continue }
@@ -74,17 +74,17 @@ extension LedgerRules {
         _ lines: [MergedLine],
         sign: Quantity,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         var views: [LevelView] = []
         views.reserveCapacity(lines.count)
         for line in lines {
-            let slot = try sheet.slot(of: line.key, &state)
-            guard sheet.add(sign * line.quantity, to: .onHand, slot) else {
+            let slot = try pending.slot(of: line.key, &state)
+            guard pending.add(sign * line.quantity, to: .onHand, slot) else {
                 return .refused(.quantityOverflow(line.sku, line.location))
             }
             views.append(
-                LevelView(sku: line.sku, location: line.location, level: sheet.level(slot))
+                LevelView(sku: line.sku, location: line.location, level: pending.level(slot))
             )
         }
         return .levels(views)

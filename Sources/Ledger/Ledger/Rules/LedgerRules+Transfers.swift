@@ -37,7 +37,7 @@ extension LedgerRules {
     static func shipTransfer<State: LedgerRows>(
         _ command: ShipTransfer,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         var transfer: Transfer
         switch try openTransfer(command.transfer, &state) {
@@ -50,13 +50,13 @@ extension LedgerRules {
             guard left.contains(where: { $0 > 0 }) else { return .refused(.exceedsRequested([])) }
             quantities = left
         } else {
-            let asked = command.lines.map { $0.at(transfer.from) }
-            let sums = LineSums(asked, known: transfer.names(at: transfer.from))
+            let requested = command.lines.map { $0.at(transfer.from) }
+            let sums = LineSums(requested, known: transfer.names(at: transfer.from))
             let excesses = sums.excesses(over: left)
             guard excesses.isEmpty else { return .refused(.exceedsRequested(excesses)) }
             quantities = sums.quantities
         }
-        if let refusal = try ship(quantities, of: transfer, &state, &sheet) {
+        if let refusal = try ship(quantities, of: transfer, &state, &pending) {
             return .refused(refusal)
         }
         for (index, quantity) in quantities.enumerated() {
@@ -72,14 +72,14 @@ extension LedgerRules {
         _ quantities: [Quantity],
         of transfer: Transfer,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Refusal? {
         let lines = zip(transfer.lines, quantities).filter { $1 > 0 }
         let sources: [MergedLine]
         let destinations: [MergedLine]
         switch try resolve(
             lines.map { $0.at(transfer.from, $1) },
-            to: sheet.purpose(.take),
+            to: pending.purpose(.take),
             &state
         ) {
         case .refused(let refusal): return refusal
@@ -87,7 +87,7 @@ extension LedgerRules {
         }
         switch try resolve(
             lines.map { $0.at(transfer.to, $1) },
-            to: sheet.purpose(.bring),
+            to: pending.purpose(.bring),
             &state
         ) {
         case .refused(let refusal): return refusal
@@ -95,19 +95,19 @@ extension LedgerRules {
         }
         var shortages: [Shortage] = []
         for line in sources {
-            let slot = try sheet.slot(of: line.key, &state)
-            let available = sheet.level(slot).available
+            let slot = try pending.slot(of: line.key, &state)
+            let available = pending.level(slot).available
             guard available < line.quantity else { continue }
             shortages.append(line.shortage(line.quantity, of: available))
         }
-        guard shortages.isEmpty || sheet.isFact else { return .insufficientStock(shortages) }
+        guard shortages.isEmpty || pending.isFact else { return .insufficientStock(shortages) }
         for (source, destination) in zip(sources, destinations) {
-            let from = try sheet.slot(of: source.key, &state)
-            let to = try sheet.slot(of: destination.key, &state)
-            guard sheet.add(-source.quantity, to: .onHand, from) else {
+            let from = try pending.slot(of: source.key, &state)
+            let to = try pending.slot(of: destination.key, &state)
+            guard pending.add(-source.quantity, to: .onHand, from) else {
                 return .quantityOverflow(source.sku, source.location)
             }
-            guard sheet.add(destination.quantity, to: .incoming, to) else {
+            guard pending.add(destination.quantity, to: .incoming, to) else {
                 return .quantityOverflow(destination.sku, destination.location)
             }
         }
@@ -121,7 +121,7 @@ extension LedgerRules {
     static func receiveTransfer<State: LedgerRows>(
         _ command: ReceiveTransfer,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         var transfer: Transfer
         switch try openTransfer(command.transfer, &state) {
@@ -144,11 +144,11 @@ extension LedgerRules {
         for (index, arrived) in sums.quantities.enumerated() where arrived > 0 {
             let sku = transfer.lines[index].sku
             let (rejected, lost) = (rejected.quantities[index], lost.quantities[index])
-            let slot = try sheet.slot(of: levelKey(sku, transfer.to, &state), &state)
+            let slot = try pending.slot(of: levelKey(sku, transfer.to, &state), &state)
             let done =
-                sheet.add(-arrived, to: .incoming, slot)
-                && sheet.add(arrived - lost, to: .onHand, slot)
-                && sheet.add(rejected, to: .unavailable, slot)
+                pending.add(-arrived, to: .incoming, slot)
+                && pending.add(arrived - lost, to: .onHand, slot)
+                && pending.add(rejected, to: .unavailable, slot)
             guard done else { return .refused(.quantityOverflow(sku, transfer.to)) }
             transfer.lines[index].received += arrived - rejected - lost
             transfer.lines[index].rejected += rejected
@@ -166,7 +166,7 @@ extension LedgerRules {
     static func cancelTransfer<State: LedgerRows>(
         _ command: CancelTransfer,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         var transfer: Transfer
         switch try openTransfer(command.transfer, &state) {
@@ -180,12 +180,12 @@ extension LedgerRules {
         case .merged(let merged): sources = merged
         }
         for line in sources {
-            let from = try sheet.slot(of: line.key, &state)
-            let to = try sheet.slot(of: levelKey(line.sku, transfer.to, &state), &state)
-            guard sheet.add(line.quantity, to: .onHand, from) else {
+            let from = try pending.slot(of: line.key, &state)
+            let to = try pending.slot(of: levelKey(line.sku, transfer.to, &state), &state)
+            guard pending.add(line.quantity, to: .onHand, from) else {
                 return .refused(.quantityOverflow(line.sku, line.location))
             }
-            let done = sheet.add(-line.quantity, to: .incoming, to)
+            let done = pending.add(-line.quantity, to: .incoming, to)
             precondition(done, "what is in transit is counted as incoming")
         }
         for index in transfer.lines.indices {

@@ -106,14 +106,14 @@ public enum LedgerRules {
         }
         if !request.copies.isEmpty { try reopen(for: request, &state) }
         let origin = CommandOrigin(request, .alone(digest: digest), usesStoreLinks: usesStoreLinks)
-        var sheet = LevelSheet()
+        var pending = PendingLevels()
         var outcome: Outcome
         if let violation = request.firstViolation() {
             outcome = .refused(.malformed(violation))
         } else if case .batch(let batch) = request.command {
             outcome = try answer(batch, origin, &state, &changes)
         } else {
-            outcome = try decide(request.command, origin, &state, &sheet, &changes)
+            outcome = try decide(request.command, origin, &state, &pending, &changes)
         }
         let (position, logTime) = (state.header.position, state.header.logTime)
         if outcome.isRefusal, let review = try reviewShortage(outcome, of: request, origin, &state)
@@ -125,7 +125,7 @@ public enum LedgerRules {
             }
             if review.outcome.isRefusal { outcome = review.outcome }
         }
-        try record(request.command, origin, outcome, sheet, &state, &changes)
+        try record(request.command, origin, outcome, pending, &state, &changes)
         return Answer(position: position, logTime: logTime, outcome: outcome)
     }
 
@@ -166,9 +166,9 @@ public enum LedgerRules {
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
-        var sheet = LevelSheet()
-        let outcome = try decide(command, origin, &state, &sheet, &changes)
-        try record(command, origin, outcome, sheet, &state, &changes)
+        var pending = PendingLevels()
+        let outcome = try decide(command, origin, &state, &pending, &changes)
+        try record(command, origin, outcome, pending, &state, &changes)
         return outcome
     }
 
@@ -177,7 +177,7 @@ public enum LedgerRules {
         _ command: Command,
         _ origin: CommandOrigin,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         let unusual = try command.unusualQuantity { id throws(State.Failure) in
@@ -185,7 +185,7 @@ public enum LedgerRules {
             return try state.location(key)?.quantityBound ?? 0
         }
         if let unusual { return .refused(unusual) }
-        return try execute(command, origin, &state, &sheet, &changes)
+        return try execute(command, origin, &state, &pending, &changes)
     }
 
     /// Writes the levels of a command that was done, and the journal row in any case.
@@ -193,15 +193,15 @@ public enum LedgerRules {
         _ command: Command,
         _ origin: CommandOrigin,
         _ outcome: Outcome,
-        _ sheet: LevelSheet,
+        _ pending: PendingLevels,
         _ state: inout State,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) {
         let refused = outcome.isRefusal
-        if !refused { try sheet.write(to: &state, &changes) }
+        if !refused { try pending.write(to: &state, &changes) }
         changes.tally.count(command.kind, outcome)
-        let movements = refused ? [] : sheet.changedMovements
-        try append(command, origin, outcome, movements: movements, reason: sheet.reason, &state)
+        let movements = refused ? [] : pending.changedMovements
+        try append(command, origin, outcome, movements: movements, reason: pending.reason, &state)
     }
 }
 

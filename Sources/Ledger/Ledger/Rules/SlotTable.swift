@@ -6,7 +6,7 @@ struct SlotTable<Key: SlotKey> {
     private static var scanMax: Int { 64 }
 
     /// Open addressing, half empty at least: an element's index plus one, at its key's home or behind it with no gap in between.
-    private var places: [UInt32] = []
+    private var buckets: [UInt32] = []
     private var count = 0
 
     /// The index of the element with this key.
@@ -18,26 +18,28 @@ struct SlotTable<Key: SlotKey> {
         guard elements.count > Self.scanMax else {
             return elements.firstIndex { keyOf($0) == key }
         }
-        if 2 * elements.count > places.count {
+        if 2 * elements.count > buckets.count {
             let width = Int.bitWidth - (4 * elements.count).leadingZeroBitCount
-            places = Array(repeating: 0, count: 1 << width)
+            buckets = Array(repeating: 0, count: 1 << width)
             count = 0
         }
         while count < elements.count {
-            let free = place(of: keyOf(elements[count])) { _ in false }
+            let free = bucket(of: keyOf(elements[count])) { _ in false }
             count += 1
-            places[free] = UInt32(count)
+            buckets[free] = UInt32(count)
         }
-        let found = places[place(of: key) { keyOf(elements[$0]) == key }]
+        let found = buckets[bucket(of: key) { keyOf(elements[$0]) == key }]
         return found == 0 ? nil : Int(found) - 1
     }
 
     /// The first place from the key's home on that is free, or has a slot that matches.
-    private func place(of key: Key, matches: (_ slot: Int) -> Bool) -> Int {
-        let mask = places.count - 1
-        var place = key.slotHash & mask
-        while places[place] != 0, !matches(Int(places[place]) - 1) { place = (place + 1) & mask }
-        return place
+    private func bucket(of key: Key, matches: (_ slot: Int) -> Bool) -> Int {
+        let mask = buckets.count - 1
+        var bucket = key.slotHash & mask
+        while buckets[bucket] != 0, !matches(Int(buckets[bucket]) - 1) {
+            bucket = (bucket + 1) & mask
+        }
+        return bucket
     }
 }
 

@@ -14,14 +14,14 @@ struct DocumentAudit {
 
     /// Notes a row that is no refusal, and gives what is wrong with it.
     mutating func follow(_ row: JournalRow) -> [LedgerViolation] {
-        var faults: [LedgerViolation] = []
+        var found: [LedgerViolation] = []
         if let reservation = row.reservation {
             let before = reservations.updateValue(reservation, forKey: reservation.id)
             replaced.remove(reservation.id)
             let handedOver = reservation.sum(\.fulfilled) - (before?.sum(\.fulfilled) ?? 0)
             let returned = reservation.sum(\.returned) - (before?.sum(\.returned) ?? 0)
             if row.sum(\.onHand) != returned - handedOver {
-                faults.append(
+                found.append(
                     LedgerViolation(invariant: 6, detail: "goods are not as its lines say")
                 )
             }
@@ -29,16 +29,16 @@ struct DocumentAudit {
         if row.kind == .reserve, let document = row.document {
             replaced.insert(ReservationID(unchecked: document.text))
         }
-        faults += followSale(row)
-        faults += followTransfer(row)
+        found += followSale(row)
+        found += followTransfer(row)
         if let offer = row.offer {
             let name = OfferName(sku: offer.sku, location: offer.location)
             let before = offers.updateValue(offer, forKey: name)
             if offer.version != (before?.version ?? 0) + 1 {
-                faults.append(LedgerViolation(invariant: 10, detail: "a version was skipped"))
+                found.append(LedgerViolation(invariant: 10, detail: "a version was skipped"))
             }
         }
-        return faults
+        return found
     }
 
     /// Whether the reservation is what the journal last said of it.
@@ -76,17 +76,17 @@ struct DocumentAudit {
             && row.sum(\.unavailable) == delta(\.rejected)
             && row.sum(\.onHand) == (row.kind == .receiveTransfer ? arrived : -delta(\.shipped))
             && (row.kind == .createTransfer) == (before == nil)
-        var faults: [LedgerViolation] = []
+        var found: [LedgerViolation] = []
         if !isBooked {
-            faults.append(LedgerViolation(invariant: 5, detail: "\(transfer.id) is not what moved"))
+            found.append(LedgerViolation(invariant: 5, detail: "\(transfer.id) is not what moved"))
         }
         if delta(\.lost) > 0, row.reason != .lostInTransit {
-            faults.append(LedgerViolation(invariant: 10, detail: "a loss without its reason"))
+            found.append(LedgerViolation(invariant: 10, detail: "a loss without its reason"))
         }
         if transfer.version != (before?.version ?? 0) + 1 {
-            faults.append(LedgerViolation(invariant: 10, detail: "a version was skipped"))
+            found.append(LedgerViolation(invariant: 10, detail: "a version was skipped"))
         }
-        return faults
+        return found
     }
 }
 

@@ -4,23 +4,23 @@
 /// top, so that the top is always true.
 struct ExpiryQueue: Sendable {
     /// When which hold expires.
-    struct Place: Equatable, Comparable, Sendable {
+    struct Entry: Equatable, Comparable, Sendable {
         let time: LogTime
         /// The order of creation settles equal times.
         let creation: UInt64
         let id: ReservationID
 
-        static func < (left: Place, right: Place) -> Bool {
+        static func < (left: Entry, right: Entry) -> Bool {
             (left.time, left.creation) < (right.time, right.creation)
         }
     }
 
-    private var heap: [Place] = []
+    private var heap: [Entry] = []
 
-    var first: Place? { heap.first }
+    var first: Entry? { heap.first }
 
-    mutating func insert(_ place: Place) {
-        heap.append(place)
+    mutating func insert(_ entry: Entry) {
+        heap.append(entry)
         var child = heap.count - 1
         while child > 0 {
             let parent = (child - 1) / 2
@@ -31,7 +31,7 @@ struct ExpiryQueue: Sendable {
     }
 
     /// Drops places from the top until one is current.
-    mutating func prune(while isStale: (Place) -> Bool) {
+    mutating func prune(while isStale: (Entry) -> Bool) {
         while let top = heap.first, isStale(top) { removeFirst() }
     }
 

@@ -162,7 +162,7 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         let moved = previous?.state != .held || previous?.expireTime != reservation.expireTime
         if reservation.state == .held, moved {
             expiries.insert(
-                ExpiryQueue.Place(
+                ExpiryQueue.Entry(
                     time: reservation.expireTime,
                     creation: creation,
                     id: reservation.id
@@ -171,9 +171,9 @@ public struct InMemoryLedgerState: LedgerState, Sendable {
         }
         // The top can only have become stale if it is this one's.
         guard previous?.state == .held, expiries.first?.id == reservation.id else { return }
-        expiries.prune { [reservations] place in
-            let current = reservations[place.id]?.reservation
-            return current?.state != .held || current?.expireTime != place.time
+        expiries.prune { [reservations] entry in
+            let current = reservations[entry.id]?.reservation
+            return current?.state != .held || current?.expireTime != entry.time
         }
     }
 

@@ -73,7 +73,9 @@ struct JournalAudit {
         case .upsertLocation: locationEdits[row.document?.text ?? "", default: 0] += 1
         default: break
         }
-        for fault in documents.follow(row) { report(fault.invariant, row, fault.detail) }
+        for violation in documents.follow(row) {
+            report(violation.invariant, row, violation.detail)
+        }
     }
 
     mutating func report(_ invariant: Int, _ row: JournalRow, _ detail: String) {

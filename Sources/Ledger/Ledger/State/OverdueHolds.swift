@@ -1,6 +1,6 @@
 /// Finds the holds that should have expired (invariant 9), among all rows of a ledger.
 ///
-/// Only its ``ExpiryPortion`` lets the last entry leave any: then it has ended one, or has met a long one.
+/// Only its ``ExpiryBatchSize`` lets the last entry leave any: then it has ended one, or has met a long one.
 package struct OverdueHolds: Sendable {
     private static let namedMax = 64
 

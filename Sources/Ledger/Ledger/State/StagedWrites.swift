@@ -43,9 +43,9 @@ struct StagedWrites {
         slot(of: key).flatMap { level(levels[$0]) }
     }
 
-    func holdsStock(besides ignored: Set<LevelKey>, where isMeant: (LevelKey) -> Bool) -> Bool {
+    func holdsStock(besides ignored: Set<LevelKey>, where matches: (LevelKey) -> Bool) -> Bool {
         levels.contains {
-            isMeant($0.key) && !ignored.contains($0.key) && level($0)?.holdsStock == true
+            matches($0.key) && !ignored.contains($0.key) && level($0)?.holdsStock == true
         }
     }
 

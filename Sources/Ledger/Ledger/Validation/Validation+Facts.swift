@@ -39,7 +39,7 @@ extension Validation {
             "rights",
             "must be given for each line, or for none"
         )
-        for right in fact.rights where right.magnitude > LedgerLimits.quantityMax.magnitude {
+        for units in fact.rights where units.magnitude > LedgerLimits.quantityMax.magnitude {
             require(false, "rights", "must be at most \(LedgerLimits.quantityMax) up or down")
         }
         require(

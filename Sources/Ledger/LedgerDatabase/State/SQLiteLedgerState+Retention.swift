@@ -6,7 +6,7 @@ extension SQLiteLedgerState {
         /// The document is here, and will be when the return is applied.
         case none
         /// It may retire before that.
-        case this(DocumentCopy)
+        case this(DocumentSnapshot)
         /// It isn't here, and may have retired.
         case search
     }
@@ -31,6 +31,6 @@ extension SQLiteLedgerState {
         guard document.isRetired(changed: changed ?? retention.horizon, horizon: soon) else {
             return .none
         }
-        return .this(DocumentCopy(document, asOf: header.logTime))
+        return .this(DocumentSnapshot(document, asOf: header.logTime))
     }
 }

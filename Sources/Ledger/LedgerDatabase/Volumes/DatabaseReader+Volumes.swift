@@ -53,7 +53,7 @@ extension DatabaseReader {
     package func retired(
         _ name: Document.Name,
         by horizon: LogTime
-    ) throws(DatabaseError) -> DocumentCopy? {
+    ) throws(DatabaseError) -> DocumentSnapshot? {
         try snapshot { (reader) throws(DatabaseError) in
             let header = try reader.header().ledger
             let range = IndexTermRange(IndexTerm(hash: hasher.hash(name)))
@@ -65,7 +65,7 @@ extension DatabaseReader {
                 )
             else { return nil }
             return row.retired(by: horizon).map {
-                DocumentCopy($0, asOf: header.logTime)
+                DocumentSnapshot($0, asOf: header.logTime)
             }
         }
     }

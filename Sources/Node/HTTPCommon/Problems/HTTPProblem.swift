@@ -64,7 +64,7 @@ package struct HTTPProblem: Error, Equatable, Sendable {
     package func encode(into buffer: inout ByteBuffer) {
         buffer.writeString("{\"type\":\"\(reason.type)\",\"title\":")
         buffer.writeJSONString(reason.title)
-        buffer.writeString(",\"status\":\(reason.status),\"reason\":\"\(reason.httpWord)\"")
+        buffer.writeString(",\"status\":\(reason.status),\"reason\":\"\(reason.httpName)\"")
         if let detail {
             buffer.writeString(",\"detail\":")
             buffer.writeJSONString(detail)

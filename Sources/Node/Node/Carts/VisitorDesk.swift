@@ -227,7 +227,9 @@ extension CartRefusal {
 extension ItemView {
     /// Units that carts could be promised, over all locations.
     fileprivate var promisable: Quantity {
-        levels.reduce(0) { $0 + ($1.place.sellsOnline ? $1.reachable.room(backorders: true) : 0) }
+        levels.reduce(0) {
+            $0 + ($1.place.sellsOnline ? $1.reachable.capacity(backorders: true) : 0)
+        }
     }
 }
 

@@ -106,7 +106,7 @@ extension Request {
     /// Lines of all its copies: with the longest request they must fit into a frame between nodes.
     private static let copiedLinesMax = 20_000
 
-    fileprivate mutating func add(_ copy: DocumentCopy) {
+    fileprivate mutating func add(_ copy: DocumentSnapshot) {
         let lines = copies.reduce(copy.document.lineCount) { $0 + $1.document.lineCount }
         if lines <= Self.copiedLinesMax { copies.append(copy) }
     }

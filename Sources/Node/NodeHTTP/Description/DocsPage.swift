@@ -121,7 +121,7 @@ struct DocsPage {
     private mutating func problems(_ operation: APIOperation) {
         html += "<details><summary>\(Self.words("Problems"))</summary>\n<dl>\n"
         for reason in OpenAPI.problems(of: operation) {
-            html += "<dt>\(reason.status) <code>\(reason.httpWord)</code></dt>"
+            html += "<dt>\(reason.status) <code>\(reason.httpName)</code></dt>"
             html += "<dd>\(Self.words(reason.title, portuguese: reason.portuguese)).</dd>\n"
         }
         html += "</dl>\n</details>\n"

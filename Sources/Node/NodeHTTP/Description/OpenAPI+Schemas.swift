@@ -106,7 +106,7 @@ extension OpenAPI {
             ],
             "title": ["type": "string"],
             "status": ["type": "integer"],
-            "reason": oneOf(Reason.all.map(\.httpWord)),
+            "reason": oneOf(Reason.all.map(\.httpName)),
             "detail": ["type": "string"],
             "parameter": ["type": "string", "description": "The parameter that is wrong."],
             "stalenessMs": [

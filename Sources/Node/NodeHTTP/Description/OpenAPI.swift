@@ -131,7 +131,7 @@ enum OpenAPI {
     }
 
     private static func refusal(_ reasons: [Reason]) -> JSONValue {
-        let lines = reasons.map { "\($0.httpWord): \($0.title)." }
+        let lines = reasons.map { "\($0.httpName): \($0.title)." }
         var members: [JSONValue.Member] = [
             .init(name: "description", value: .text(lines.joined(separator: "\n\n")))
         ]

@@ -74,7 +74,8 @@ extension LedgerServices {
             switch rows {
             case .levels(let rows): response.levels = rows.map(ProtoStockLevel.init)
             case .offers(let rows): response.offers = rows.map(ProtoOffer.init)
-            case .reservations(let rows): response.reservations = rows.map(ProtoReservation.inBooks)
+            case .reservations(let rows):
+                response.reservations = rows.map(ProtoReservation.withRecipient)
             case .transfers(let rows): response.transfers = rows.map(ProtoTransfer.init)
             case .stores, .conflicts, .quarantined, .allotments: break
             }

@@ -24,7 +24,7 @@ package struct ImportPace: Sendable {
     }
 
     private let limits: ImportLimits
-    private var portion: Portion
+    private var portion: AdaptiveBatchSize
     private var gentleUntil: ContinuousClock.Instant
     /// Only answers tell of others, so the time since the last one says nothing.
     private var answeredAt: ContinuousClock.Instant
@@ -40,7 +40,7 @@ package struct ImportPace: Sendable {
     init(after start: Position, limits: ImportLimits, now: ContinuousClock.Instant) {
         self.limits = limits
         let fewest = Step.gentle.requestsPerCallMax
-        portion = Portion(
+        portion = AdaptiveBatchSize(
             fewest...max(fewest, limits.entriesPerBatchMax),
             in: .seconds(1),
             timeout: limits.patience

@@ -4,10 +4,10 @@ import Synchronization
 
 /// Adapts the number of rows in a request to the link's bandwidth, because facts and grants queue behind the response.
 final class AdaptivePageSize: Sendable {
-    private let portion: Mutex<Portion>
+    private let portion: Mutex<AdaptiveBatchSize>
 
     init(_ bounds: ClosedRange<Int>, timeout: Duration) {
-        portion = Mutex(Portion(bounds, in: .seconds(1), timeout: timeout))
+        portion = Mutex(AdaptiveBatchSize(bounds, in: .seconds(1), timeout: timeout))
     }
 
     /// Makes a call for so many rows, and learns from its time; nothing from one that had hardly any.

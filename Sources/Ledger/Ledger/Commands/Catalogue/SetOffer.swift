@@ -94,7 +94,9 @@ extension SetOffer: LedgerCommand {
             "base_price",
             "must be given with the price alone"
         )
-        if let base = basePrice?.money { validation.check(amount: base.amount, "base_price.amount") }
+        if let base = basePrice?.money {
+            validation.check(amount: base.amount, "base_price.amount")
+        }
         guard let price = price else { return }
         validation.check(amount: price.amount, "price.amount")
         validation.require(

@@ -29,8 +29,8 @@ extension ReplayFact: LedgerCommand {
     }
 
     func validate(_ validation: inout Validation) {
-        for fault in fact?.violations(at: mark.location) ?? [] {
-            validation.require(false, "fact.\(fault.field)", fault.description)
+        for violation in fact?.violations(at: mark.location) ?? [] {
+            validation.require(false, "fact.\(violation.field)", violation.description)
         }
     }
 

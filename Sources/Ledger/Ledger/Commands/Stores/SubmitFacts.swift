@@ -68,8 +68,12 @@ extension SubmitFacts: LedgerCommand {
         for (index, fact) in facts.enumerated() {
             switch fact.content {
             case .known(let fact):
-                for fault in fact.violations(at: location) {
-                    validation.require(false, "facts[\(index)].\(fault.field)", fault.description)
+                for violation in fact.violations(at: location) {
+                    validation.require(
+                        false,
+                        "facts[\(index)].\(violation.field)",
+                        violation.description
+                    )
                 }
             case .unknown(let unread):
                 validation.require(

@@ -39,7 +39,10 @@ extension ReceiveTransfer: FactCommand {
     var reach: Set<CommandReach>? { [.destination(transfer)] }
     var namedDocuments: [Document.Name] { [.transfer(transfer)] }
     var journalNote: JournalNote {
-        JournalNote(reason: lines.contains { $0.lost > 0 } ? .lostInTransit : nil, document: document)
+        JournalNote(
+            reason: lines.contains { $0.lost > 0 } ? .lostInTransit : nil,
+            document: document
+        )
     }
     var physicalLines: [PhysicalLine] {
         lines.map { PhysicalLine(sku: $0.sku, location: nil, change: $0.ok + $0.rejected) }

@@ -25,32 +25,32 @@ extension LedgerRules {
         _ command: GrantAllotment,
         _ origin: CommandOrigin,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) -> Outcome {
         var agent: StoreAgent
         let key: LocationKey
         switch try find(command.location, &state) {
         case .refused(let refusal): return .refused(refusal)
-        case .found(let found, let place): (agent, key) = (found, place)
+        case .found(let found, let foundKey): (agent, key) = (found, foundKey)
         }
         guard command.epoch == agent.epoch else {
             return .refused(.staleEpoch(command.location, current: agent.epoch))
         }
         guard agent.state == .active else { return .refused(.storeFrozen(command.location)) }
         let lines: [MergedLine]
-        let asked = command.lines.map {
+        let requested = command.lines.map {
             StockLine(sku: $0.sku, location: command.location, quantity: $0.quantity)
         }
         // A draining store takes no new holds, but its tills sell what is left.
-        switch try resolve(asked, to: origin.usesStoreLinks ? .take : .promise, &state) {
+        switch try resolve(requested, to: origin.usesStoreLinks ? .take : .promise, &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }
         var shortages: [Shortage] = []
         var granted: [(MergedLine, Quantity)] = []
         for line in lines {
-            let slot = try sheet.slot(of: line.key, &state)
-            let quantity = sheet.level(slot).grantable(line.quantity, agent.settings)
+            let slot = try pending.slot(of: line.key, &state)
+            let quantity = pending.level(slot).grantable(line.quantity, agent.settings)
             if quantity > 0 {
                 granted.append((line, quantity))
             } else {
@@ -61,8 +61,8 @@ extension LedgerRules {
         var views: [AllotmentView] = []
         views.reserveCapacity(granted.count)
         for (line, quantity) in granted {
-            let slot = try sheet.slot(of: line.key, &state)
-            let done = sheet.add(quantity, to: .allotted, slot)
+            let slot = try pending.slot(of: line.key, &state)
+            let done = pending.add(quantity, to: .allotted, slot)
             precondition(done, "no more is allotted than is on hand, which is counted already")
             var allotment = try allotment(line.key, epoch: agent.epoch, &state)
             allotment.granted += quantity
@@ -84,11 +84,11 @@ extension LedgerRules {
         case .refused(let refusal): return .refused(refusal)
         case .found(let found, _): agent = found
         }
-        let asked = command.lines.map {
+        let requested = command.lines.map {
             StockLine(sku: $0.sku, location: command.location, quantity: $0.quantity)
         }
         let lines: [MergedLine]
-        switch try resolve(asked, to: .record, &state) {
+        switch try resolve(requested, to: .record, &state) {
         case .refused(let refusal): return .refused(refusal)
         case .merged(let merged): lines = merged
         }
@@ -107,7 +107,7 @@ extension LedgerRules {
     static func revoke<State: LedgerRows>(
         _ command: RevokeAllotment,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         guard command.reason != nil else { return .refused(.reasonRequired) }
@@ -115,7 +115,7 @@ extension LedgerRules {
         let key: LocationKey
         switch try find(command.location, &state) {
         case .refused(let refusal): return .refused(refusal)
-        case .found(let found, let place): (agent, key) = (found, place)
+        case .found(let found, let foundKey): (agent, key) = (found, foundKey)
         }
         guard command.epoch <= agent.epoch, command.epoch > 0 else {
             return .refused(.staleEpoch(command.location, current: agent.epoch))
@@ -140,10 +140,10 @@ extension LedgerRules {
         var views: [AllotmentView] = []
         views.reserveCapacity(lines.count)
         for line in lines {
-            let slot = try sheet.slot(of: line.key, &state)
+            let slot = try pending.slot(of: line.key, &state)
             var allotment = try allotment(line.key, epoch: agent.epoch, &state)
             let freed = allotment.frozen
-            let done = sheet.add(-freed, to: .allotted, slot)
+            let done = pending.add(-freed, to: .allotted, slot)
             precondition(done, "what is frozen is counted as allotted")
             allotment.frozen = 0
             set(allotment, line.key, change: -freed, of: &agent, &state)
@@ -160,13 +160,13 @@ extension LedgerRules {
         _ key: LevelKey,
         _ slot: Int,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) {
         guard var agent = try agent(key.location, &state) else { return }
         var allotment = try allotment(key, epoch: agent.epoch, &state)
         let freed = allotment.frozen
         guard freed > 0 else { return }
-        let done = sheet.add(-freed, to: .allotted, slot)
+        let done = pending.add(-freed, to: .allotted, slot)
         precondition(done, "what is frozen is counted as allotted")
         allotment.frozen = 0
         set(allotment, key, change: -freed, of: &agent, &state)
@@ -176,7 +176,7 @@ extension LedgerRules {
 
 extension StockLevel {
     /// How many of so many units can be allotted: what is available, within the share of the store.
-    func grantable(_ asked: Quantity, _ settings: StoreSettings) -> Quantity {
-        max(0, min(asked, available, settings.allotmentMax(onHand: onHand) - allotted))
+    func grantable(_ requested: Quantity, _ settings: StoreSettings) -> Quantity {
+        max(0, min(requested, available, settings.allotmentMax(onHand: onHand) - allotted))
     }
 }

@@ -105,15 +105,15 @@ extension LedgerRules {
         for hold in holds {
             // Read as every row is before it is changed.
             guard let held = try state.reservation(hold.id), held.state == .held else { continue }
-            var sheet = LevelSheet(cause: mark)
-            try giveBack(held, &state, &sheet)
-            try sheet.write(to: &state, &changes)
+            var pending = PendingLevels(cause: mark)
+            try giveBack(held, &state, &pending)
+            try pending.write(to: &state, &changes)
             let released = held.releasedWhole()
             state.setReservation(released, previous: held)
             try append(
                 kind: .release,
                 cause: .cure(released, mark),
-                movements: sheet.changedMovements,
+                movements: pending.changedMovements,
                 &state
             )
             changes.tally.count(.release, .reservation(released))
@@ -125,21 +125,21 @@ extension LedgerRules {
         _ key: LevelKey,
         _ state: inout State
     ) throws(State.Failure) {
-        let place = StoreRecordKey.oversold(key)
-        guard case .conflict(var conflict)? = try state.storeRecord(place) else { return }
+        let recordKey = StoreRecordKey.oversold(key)
+        guard case .conflict(var conflict)? = try state.storeRecord(recordKey) else { return }
         guard try state.level(key).reserved > 0 else { return }
         let limit = LedgerLimits.promisesNamedMax
         let held = try promises(at: key, in: .held, limit: limit, &state)
         let confirmed = try promises(at: key, in: .confirmed, limit: limit - held.count, &state)
         conflict.promises = (held + confirmed).map(\.id)
-        state.setStoreRecord(.conflict(conflict), key: place)
+        state.setStoreRecord(.conflict(conflict), key: recordKey)
     }
 
     /// A person's word on what waits.
     static func resolve<State: LedgerRows>(
         _ command: ResolveConflict,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         guard command.reason != nil else { return .refused(.reasonRequired) }
@@ -163,7 +163,7 @@ extension LedgerRules {
             switch try resolve([line], to: .record, &state) {
             case .refused(let refusal): return .refused(refusal)
             case .merged(let lines):
-                let outcome = try moveOnHand(lines, sign: 1, &state, &sheet)
+                let outcome = try moveOnHand(lines, sign: 1, &state, &pending)
                 if outcome.isRefusal { return outcome }
             }
         case (.edit, .apply):

@@ -11,7 +11,7 @@ extension LedgerRules {
         _ command: SubmitFacts,
         _ origin: CommandOrigin,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         guard let key = try state.locationKey(command.location) else {
@@ -54,11 +54,11 @@ extension LedgerRules {
             }
             previous = fact.hash
         }
-        let isCaughtUp = hear(command, &agent, now: state.header.logTime)
+        let isCaughtUp = recordReport(command, &agent, now: state.header.logTime)
         if isCaughtUp, origin.usesStoreLinks,
             agent.link.set(isConnected: true, at: state.header.position)
         {
-            sheet.reason = .storeConnected
+            pending.reason = .storeConnected
             changes.stores.append(key)
         }
         state.setStoreRecord(.agent(agent), key: .agent(key))
@@ -76,7 +76,7 @@ extension LedgerRules {
     /// Notes that the agent was heard of, and until when all is known of its store.
     ///
     /// Returns true if the agent has no further facts to send.
-    private static func hear(
+    private static func recordReport(
         _ command: SubmitFacts,
         _ agent: inout StoreAgent,
         now: LogTime
@@ -304,11 +304,11 @@ extension LedgerRules {
         guard let key = try state.locationKey(mark.location) else {
             return .refused(.locationNotFound(mark.location))
         }
-        let place = StoreRecordKey.quarantined(key, mark.epoch, mark.sequence)
-        guard case .quarantined(let aside)? = try state.storeRecord(place),
+        let recordKey = StoreRecordKey.quarantined(key, mark.epoch, mark.sequence)
+        guard case .quarantined(let aside)? = try state.storeRecord(recordKey),
             aside.fact.hash == command.hash, var agent = try agent(key, &state)
         else { return .refused(.factNotFound(mark)) }
-        state.setStoreRecord(nil, key: place)
+        state.setStoreRecord(nil, key: recordKey)
         var fates: [FactFate] = []
         if let known = command.fact {
             var fact = aside.fact

@@ -37,13 +37,13 @@ extension LedgerRules {
         var fate: FactFate = []
         let lines = fact.command.physicalLines
         let (known, unknown) = try sort(lines, at: key, &state)
-        var sheet = LevelSheet(cause: mark)
+        var pending = PendingLevels(cause: mark)
         var booked: Booking?
         if !known.isEmpty {
             let command =
                 unknown.isEmpty ? fact.command : fact.command.keeping(known.map { $0.index })
             if try isClosed(known, at: key, &state) { fate.insert(.closedPlace) }
-            booked = try book(command, mark, key, &fate, origin, &state, &sheet, &changes)
+            booked = try book(command, mark, key, &fate, origin, &state, &pending, &changes)
             if booked == nil {
                 // Beyond what a level can count: kept until somebody has looked at it.
                 try setAside(submitted, mark, [.quarantined], origin, key, &state)
@@ -58,8 +58,8 @@ extension LedgerRules {
             try setAside(submitted, mark, fate, origin, key, &state)
             return fate
         }
-        for line in known { try use(line, of: fact, &agent, &fate, &state, &sheet) }
-        try sheet.write(to: &state, &changes)
+        for line in known { try use(line, of: fact, &agent, &fate, &state, &pending) }
+        try pending.write(to: &state, &changes)
         if origin.usesStoreLinks {
             for line in known {
                 try orderAgainstCount(
@@ -74,8 +74,8 @@ extension LedgerRules {
             }
         }
         // Returning an allotment takes nothing from the shelf, so it causes no conflict.
-        let isHarmless = origin.usesStoreLinks && fact.isReturnOfRights
-        let amiss = isHarmless ? [] : sheet.movements.filter { $0.after.isAmiss }
+        let isHarmless = origin.usesStoreLinks && fact.isReturnOfAllotment
+        let amiss = isHarmless ? [] : pending.movements.filter { $0.after.isAmiss }
         if amiss.contains(where: { $0.after.onHand < 0 }) { fate.insert(.negativeOnHand) }
         var shortfalls: [Shortfall] = []
         for movement in amiss {
@@ -108,7 +108,7 @@ extension LedgerRules {
                 actor: origin.actor,
                 outcome: booked.outcome
             ),
-            movements: sheet.changedMovements,
+            movements: pending.changedMovements,
             reason: booked.reason,
             document: booked.document,
             sale: booked.sale,
@@ -148,7 +148,7 @@ extension LedgerRules {
         _ fate: inout FactFate,
         _ origin: CommandOrigin,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Booking? {
         let outcome = try execute(
@@ -156,7 +156,7 @@ extension LedgerRules {
             at: mark.location,
             origin,
             &state,
-            &sheet,
+            &pending,
             &changes
         )
         let note = command.journalNote
@@ -171,14 +171,14 @@ extension LedgerRules {
         }
         if case .quantityOverflow = refusal { return nil }
         fate.insert(.unmatched)
-        sheet = LevelSheet(cause: mark)
+        pending = PendingLevels(cause: mark)
         let moved = command.physicalLines.filter { $0.change != 0 }.map {
             StockLine(sku: $0.sku, location: mark.location, quantity: $0.change)
         }
         guard case .merged(let lines) = try resolve(moved, to: .record, &state) else {
             preconditionFailure("the items and the store of the lines were found before")
         }
-        let corrected = try moveOnHand(lines, sign: 1, &state, &sheet)
+        let corrected = try moveOnHand(lines, sign: 1, &state, &pending)
         guard !corrected.isRefusal else { return nil }
         var conflict = Conflict(
             kind: .unmatched,
@@ -218,16 +218,17 @@ extension LedgerRules {
         at location: LocationID,
         _ origin: CommandOrigin,
         _ state: inout State,
-        _ sheet: inout LevelSheet,
+        _ pending: inout PendingLevels,
         _ changes: inout LedgerChanges
     ) throws(State.Failure) -> Outcome {
         switch command {
         case .shipTransfer(let ship) where try state.transfer(ship.transfer)?.from != location:
             .refused(.transferNotFound(ship.transfer))
-        case .receiveTransfer(let arrival) where try state.transfer(arrival.transfer)?.to != location:
+        case .receiveTransfer(let arrival)
+        where try state.transfer(arrival.transfer)?.to != location:
             .refused(.transferNotFound(arrival.transfer))
         case .returnAllotment: .done
-        default: try execute(command, origin, &state, &sheet, &changes)
+        default: try execute(command, origin, &state, &pending, &changes)
         }
     }
 
@@ -239,28 +240,28 @@ extension LedgerRules {
         _ agent: inout StoreAgent,
         _ fate: inout FactFate,
         _ state: inout State,
-        _ sheet: inout LevelSheet
+        _ pending: inout PendingLevels
     ) throws(State.Failure) {
-        let right = fact.rightsEpoch == agent.epoch ? fact.right(line.index) : 0
-        if fact.isSale, right <= 0 { fate.insert(.overdrawn) }
-        guard right != 0 || fact.isCount else { return }
+        let allotmentUsed = fact.rightsEpoch == agent.epoch ? fact.allotmentUsed(line.index) : 0
+        if fact.isSale, allotmentUsed <= 0 { fate.insert(.overdrawn) }
+        guard allotmentUsed != 0 || fact.isCount else { return }
         let before = try allotment(line.level, epoch: agent.epoch, &state)
         var allotment = before
         if fact.isCount { allotment.frozen = 0 }
-        if right > 0 {
-            let used = min(right, max(0, allotment.open))
+        if allotmentUsed > 0 {
+            let used = min(allotmentUsed, max(0, allotment.open))
             allotment.used += used
-            if fact.isReturnOfRights { allotment.recalled = max(0, allotment.recalled - used) }
+            if fact.isReturnOfAllotment { allotment.recalled = max(0, allotment.recalled - used) }
             if fact.isSale, used < -line.change { fate.insert(.overdrawn) }
         } else {
             // Nobody gains more than came in.
-            allotment.used -= min(-right, max(0, line.change))
+            allotment.used -= min(-allotmentUsed, max(0, line.change))
         }
         guard allotment != before else { return }
         let change = allotment.allotted - before.allotted
-        let slot = try sheet.slot(of: line.level, &state)
+        let slot = try pending.slot(of: line.level, &state)
         // Rights that no bucket could count are not taken: the units are everybody's.
-        guard sheet.add(change, to: .allotted, slot) else { return }
+        guard pending.add(change, to: .allotted, slot) else { return }
         set(allotment, line.level, change: change, of: &agent, &state)
     }
 
@@ -290,7 +291,7 @@ extension LedgerRules {
 
 extension Fact {
     /// The rights that a line used up, or gained (below zero).
-    fileprivate func right(_ index: Int) -> Quantity {
+    fileprivate func allotmentUsed(_ index: Int) -> Quantity {
         if case .returnAllotment(let command) = command { return command.lines[index].quantity }
         return rights.isEmpty ? 0 : rights[index]
     }
@@ -308,7 +309,7 @@ extension Fact {
         if case .count = command { true } else { false }
     }
 
-    fileprivate var isReturnOfRights: Bool {
+    fileprivate var isReturnOfAllotment: Bool {
         if case .returnAllotment = command { true } else { false }
     }
 }

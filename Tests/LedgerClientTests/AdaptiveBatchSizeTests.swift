@@ -1,9 +1,9 @@
 import LedgerClient
 import Testing
 
-struct PortionTests {
+struct AdaptiveBatchSizeTests {
     /// The rows of ten calls over a line that carries so many a second.
-    private func rows(of portion: inout Portion, perSecond: Int) -> [Int] {
+    private func rows(of portion: inout AdaptiveBatchSize, perSecond: Int) -> [Int] {
         (0..<10).map { _ in
             let rows = portion.rows
             portion.note(rows, took: .seconds(rows) / perSecond)
@@ -13,7 +13,7 @@ struct PortionTests {
 
     @Test func `it doubles until it fills its time, and follows the line at once when that slows`()
     {
-        var portion = Portion(25...1_000, in: .seconds(1), timeout: .seconds(8))
+        var portion = AdaptiveBatchSize(25...1_000, in: .seconds(1), timeout: .seconds(8))
         #expect(rows(of: &portion, perSecond: 256).prefix(6) == [25, 50, 100, 200, 256, 256])
         #expect(rows(of: &portion, perSecond: 50_000).prefix(4) == [256, 512, 1_000, 1_000])
         #expect(rows(of: &portion, perSecond: 125).prefix(3) == [1_000, 125, 125])
@@ -21,7 +21,7 @@ struct PortionTests {
     }
 
     @Test func `rows too long for the line come singly, and short ones from afar do not`() {
-        var portion = Portion(64...500, in: .seconds(1), timeout: .seconds(8))
+        var portion = AdaptiveBatchSize(64...500, in: .seconds(1), timeout: .seconds(8))
         #expect(rows(of: &portion, perSecond: 1).prefix(3) == [64, 4, 4])
         for _ in 0..<3 { portion.note(portion.rows, took: .seconds(8)) }
         #expect(portion.rows == 1)
@@ -30,7 +30,7 @@ struct PortionTests {
     }
 
     @Test func `a short call that was quick changes nothing`() {
-        var portion = Portion(25...1_000, in: .seconds(1), timeout: .seconds(8))
+        var portion = AdaptiveBatchSize(25...1_000, in: .seconds(1), timeout: .seconds(8))
         _ = rows(of: &portion, perSecond: 50_000)
         portion.note(3, took: .zero)
         #expect(portion.rows == 1_000)

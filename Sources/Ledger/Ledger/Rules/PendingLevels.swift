@@ -2,7 +2,7 @@
 ///
 /// Nothing reaches the state before the command has passed all its checks, so that all lines are
 /// done or none, and a level that is touched twice has one movement.
-struct LevelSheet {
+struct PendingLevels {
     /// The bucket that a step adds to.
     enum Bucket {
         case onHand
@@ -50,15 +50,15 @@ struct LevelSheet {
     }
 
     /// Units that may be placed at a level as the command would leave it; it gets no place in the sheet.
-    mutating func room<State: LedgerRows>(
+    mutating func capacity<State: LedgerRows>(
         _ key: LevelKey,
         backorders: Bool,
         _ state: inout State
     ) throws(State.Failure) -> Quantity {
         if let slot = table.slot(of: key, in: movements, by: \.key) {
-            return level(slot).room(backorders: backorders)
+            return level(slot).capacity(backorders: backorders)
         }
-        return try state.levelToPlace(key)?.room(backorders: backorders) ?? 0
+        return try state.levelToPlace(key)?.capacity(backorders: backorders) ?? 0
     }
 
     /// Changes the settings of the only level in the sheet: a version of its own, without a movement
@@ -116,7 +116,7 @@ extension Movement {
         onHand | reserved | allotted | unavailable | incoming != 0
     }
 
-    fileprivate mutating func add(_ delta: Quantity, to bucket: LevelSheet.Bucket) -> Bool {
+    fileprivate mutating func add(_ delta: Quantity, to bucket: PendingLevels.Bucket) -> Bool {
         let changedBefore = changes
         let done =
             switch bucket {

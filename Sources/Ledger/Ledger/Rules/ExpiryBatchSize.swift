@@ -1,8 +1,8 @@
-/// How many of the holds that are due one entry ends, before anything else.
+/// The maximum number of overdue holds that one entry ends before its own command runs.
 ///
-/// When a crowd of holds runs out at once, requests leave it to the leader's ticks and go on between them.
-/// Nodes must agree on these numbers, so others need another ``EntryLevel``.
-package struct ExpiryPortion {
+/// When many holds expire at once, the leader's ticks end most of them, and requests proceed between the ticks.
+/// All nodes must agree on these numbers, so changing them needs a new ``EntryLevel``.
+package struct ExpiryBatchSize {
     var holds: Int
     /// It ends with the hold that brings it to so many lines.
     var lines: Int
@@ -33,5 +33,5 @@ package struct ExpiryPortion {
 
 extension Reservation {
     /// Whether a request may leave it for a tick to end.
-    var isLongHold: Bool { lines.count > ExpiryPortion.shortLinesMax }
+    var isLongHold: Bool { lines.count > ExpiryBatchSize.shortLinesMax }
 }

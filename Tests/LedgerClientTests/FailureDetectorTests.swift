@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Nodes that say nothing any more, while no attempt's time runs out.
-struct LookoutTests {
+struct FailureDetectorTests {
     private static let pause = Duration.milliseconds(30)
 
     /// A thread for nodes; while it stands still, their connections neither answer nor break.
@@ -32,7 +32,7 @@ struct LookoutTests {
         options.timeout = .seconds(60)
         options.attemptTimeout = options.timeout
         options.connectTimeout = options.timeout
-        options.lookoutPause = Self.pause
+        options.failureDetectorDelay = Self.pause
         if asksOnce {
             options.backoffBase = .seconds(1_000_000_000)
             options.backoffMax = options.backoffBase

@@ -6,25 +6,25 @@ import SwiftProtobuf
 /// A node that its callers reach and its leader doesn't.
 ///
 /// It can't tell that from an election, and has requests wait. A client can: it asks the other nodes.
-extension Lookout {
+extension FailureDetector {
     /// With growing pauses they outlast an election that takes two attempts.
-    private static let looksMax = 5
+    private static let checksMax = 5
 
     /// Whether the node knows no leader, while a quorum has confirmed another node well after this one.
     func isCutOff(_ link: NodeLink) async -> Bool {
         var wait = pause
-        var othersAsked = 0
-        for _ in 0..<Self.looksMax {
-            guard link.callers.areWaiting, let own = await link.standing(within: patience),
+        var othersQueried = 0
+        for _ in 0..<Self.checksMax {
+            guard link.callers.areWaiting, let own = await link.health(within: patience),
                 !own.hasLeader || own.age >= pause
             else { return false }
             // One that has a leader still may be about to miss it, or merely busy.
             if !own.hasLeader {
-                let other = await standingOfOther(othersAsked)
-                othersAsked += 1
+                let other = await healthOfOther(othersQueried)
+                othersQueried += 1
                 if let other, other.hasLeader, other.age + pause < own.age {
                     // An election may have ended between the two questions.
-                    return await link.standing(within: patience)?.hasLeader == false
+                    return await link.health(within: patience)?.hasLeader == false
                 }
             }
             try? await Task.sleep(for: wait)
@@ -36,18 +36,18 @@ extension Lookout {
     private var patience: Duration { options.attemptTimeout / 2 }
 
     /// Each in turn, over the link that callers would go on with.
-    private func standingOfOther(_ turn: Int) async -> Standing? {
+    private func healthOfOther(_ turn: Int) async -> NodeHealth? {
         let count = nodes.count
         let other = (node + 1 + turn % (count - 1)) % count
         let deadline = NIODeadline.now() + TimeAmount(options.connectTimeout)
-        return try? await nodes.link(to: other, by: deadline, mayMoveOn: true).standing(
+        return try? await nodes.link(to: other, by: deadline, mayMoveOn: true).health(
             within: patience
         )
     }
 }
 
-/// How a node stands with its cluster, by its own word.
-struct Standing {
+/// What a node reports about its contact with the cluster.
+struct NodeHealth {
     var hasLeader: Bool
     /// Of its state; as long as can be when it doesn't know.
     var age: Duration
@@ -55,7 +55,7 @@ struct Standing {
 
 extension NodeLink {
     /// Nil when the node doesn't say.
-    func standing(within time: Duration) async -> Standing? {
+    func health(within time: Duration) async -> NodeHealth? {
         let reply = try? await connection.call(
             ServicePath.getStatus,
             ByteBuffer(),
@@ -67,6 +67,6 @@ extension NodeLink {
             )
         else { return nil }
         let age = status.hasStalenessMs ? status.stalenessMs : .max
-        return Standing(hasLeader: status.hasLeaderID, age: .milliseconds(age))
+        return NodeHealth(hasLeader: status.hasLeaderID, age: .milliseconds(age))
     }
 }

@@ -1,7 +1,7 @@
-/// How many rows go into a call: as many as line and nodes get through in a given time.
+/// The number of rows for one call, adapted to what the link and the nodes handle in a target time.
 ///
-/// A call that is too long for its line fails each time, and keeps the line from everybody else meanwhile.
-package struct Portion: Sendable {
+/// A call that is too large for its link fails every time, and blocks the link for other calls meanwhile.
+package struct AdaptiveBatchSize: Sendable {
     /// Rows for the next call.
     package private(set) var rows: Int
     private let bounds: ClosedRange<Int>

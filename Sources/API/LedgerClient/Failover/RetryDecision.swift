@@ -1,7 +1,7 @@
 import LedgerAPI
 
-/// What a problem means for asking again, always with the same request id.
-enum Verdict: Equatable {
+/// Whether and where to retry after a problem, always with the same request id.
+enum RetryDecision: Equatable {
     /// Nobody else would say otherwise.
     case final
     /// Ask the leader that the node named, at once.

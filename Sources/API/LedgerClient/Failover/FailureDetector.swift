@@ -2,11 +2,11 @@ import GRPCWire
 import NIOCore
 import Synchronization
 
-/// Finds out that a node has fallen silent, as one does that loses its power, long before an attempt's time is over.
+/// Detects a node that has gone silent, such as after a power loss, long before the attempt times out.
 ///
-/// Silence alone proves nothing: the node may be waiting for an election, or the line be slow or down. So a node is
-/// left only when it takes no new connection either, while another node has taken one over the same line.
-struct Lookout: Sendable {
+/// Silence alone proves nothing: the node may be waiting for an election, or the link may be slow or down. So the
+/// client leaves a node only if it accepts no new connection while another node does.
+struct FailureDetector: Sendable {
     /// The one that is watched over, in `nodes`.
     let node: Int
     /// Those that would be asked next.
@@ -16,11 +16,11 @@ struct Lookout: Sendable {
     let options: ClientOptions
 
     /// On a slow line every long request is a false alarm, which costs two handshakes.
-    private static let restAfterAlarm = Duration.seconds(60)
+    private static let delayAfterAlarm = Duration.seconds(60)
 
     /// Three of them are as long as the longest election timeout.
     var pause: Duration {
-        options.lookoutPause ?? max(options.attemptTimeout / 10, .milliseconds(200))
+        options.failureDetectorDelay ?? max(options.attemptTimeout / 10, .milliseconds(200))
     }
 
     /// Whether a connection that is being made is still not there well after one to another node, begun later.
@@ -35,7 +35,7 @@ struct Lookout: Sendable {
         var wait = pause
         while true {
             try? await Task.sleep(for: wait)
-            guard link.callers.needLookout() else { return }
+            guard link.callers.needDetector() else { return }
             let silence = await link.silence()
             guard silence >= pause else {
                 wait = pause - silence
@@ -44,14 +44,14 @@ struct Lookout: Sendable {
             let pingedAt = ContinuousClock.now
             link.connection.ping()
             try? await Task.sleep(for: pause)
-            guard link.callers.needLookout() else { return }
+            guard link.callers.needDetector() else { return }
             if await link.silence() <= .now - pingedAt {
                 // A busy node has many who wait, and isn't asked by all of them all the time.
                 wait = max(wait, pause) * 2
             } else if await isGone(link, silentSince: pingedAt) {
                 return await link.connection.close(because: "\(link.address) has fallen silent")
             } else {
-                wait = Self.restAfterAlarm
+                wait = Self.delayAfterAlarm
             }
             if await isCutOff(link) {
                 let reason = "\(link.address) knows no leader, while another node does"
@@ -82,9 +82,9 @@ struct Lookout: Sendable {
     /// One pause after the other, so that the first answer mostly spares the rest their handshakes.
     private func anotherTakesConnection() async -> Bool {
         let (answers, sender) = AsyncStream.makeStream(of: Bool.self)
-        let attempts = others.enumerated().map { place, other in
+        let attempts = others.enumerated().map { rank, other in
             Task {
-                try await Task.sleep(for: pause * place)
+                try await Task.sleep(for: pause * rank)
                 sender.yield(await takesConnection(other))
             }
         }
@@ -99,15 +99,15 @@ struct Lookout: Sendable {
     }
 }
 
-/// Those who wait for an answer over one link, and would ask elsewhere; they share one ``Lookout``.
+/// Those who wait for an answer over one link, and would ask elsewhere; they share one ``FailureDetector``.
 final class Callers: Sendable {
-    private let state = Mutex((count: 0, hasLookout: false))
+    private let state = Mutex((count: 0, hasDetector: false))
 
     /// Counts one more; tells whether that one has to post the lookout.
     func enter() -> Bool {
         state.withLock { state in
             defer { state = (state.count + 1, true) }
-            return !state.hasLookout
+            return !state.hasDetector
         }
     }
 
@@ -116,10 +116,10 @@ final class Callers: Sendable {
     var areWaiting: Bool { state.withLock { $0.count > 0 } }
 
     /// A lookout that is told no has ended.
-    func needLookout() -> Bool {
+    func needDetector() -> Bool {
         state.withLock { state in
-            state.hasLookout = state.count > 0
-            return state.hasLookout
+            state.hasDetector = state.count > 0
+            return state.hasDetector
         }
     }
 }
