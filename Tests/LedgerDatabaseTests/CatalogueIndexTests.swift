@@ -163,15 +163,14 @@ struct CatalogueIndexTests {
         let reader = try shop.file.openReader()
         var query = cheapest
         query.attributes = ["kind:tool"]
-        var looks = 0
-        let slices = Slices(of: reader.parts.0, length: .zero) { looks += 1 }
-        defer { withExtendedLifetime(slices) {} }
+        let work = WorkCounter()
+        reader.parts.0.countWork(in: work)
         _ = try reader.search(query)
-        let ofAll = looks
+        let ofAll = work.steps
         try shop.put("n500", "Nail", price: 4, more: tool)
         try shop.commit()
         #expect(try reader.search(query).page.items.map(\.sku.text) == ["n500"])
-        #expect(looks - ofAll < ofAll / 20)
+        #expect(work.steps - ofAll < ofAll / 20)
     }
 
     @Test func `values that no item has any more do not pile up`() throws {

@@ -19,11 +19,4 @@ struct IndexSortTests {
         #expect(traces == expected)
     }
 
-    @Test func `a long sort pauses within each of its passes`() {
-        var generator = SplitMix(seed: 6)
-        var entries = (0..<50_000).map { IdentityEntry(hash: generator.next(), sequence: $0) }
-        var pauses = 0
-        IndexSort.sort(&entries) { pauses += 1 }
-        #expect(60...100 ~= pauses)
-    }
 }

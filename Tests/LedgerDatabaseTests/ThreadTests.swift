@@ -59,13 +59,10 @@ struct ThreadTests {
 
     @Test func `a transaction and a checkpoint show many signs of work, and a read none`() throws {
         let directory = try TemporaryDirectory()
-        var limits = DatabaseLimits()
-        limits.sliceMicroseconds = 0
         let path = directory.store().path
         let file = DatabaseFile(
             path: path,
             cluster: "test",
-            limits: limits,
             checksumVFS: ChecksumVFS()
         )
         try file.reopenChecksums()
@@ -77,7 +74,7 @@ struct ThreadTests {
         var before = file.writes
         running.writer.enqueue(twin.state.seal(term: 1, membership: []))
         running.writer.stop()
-        #expect(running.progress.slices > 5)
+        #expect(running.progress.writerWork.steps > 5)
         #expect(file.writes > before + 5)
         before = file.writes
         _ = try file.openReader().header()
@@ -129,28 +126,6 @@ struct ThreadTests {
         let walBytes = try #require(wal[.size] as? Int)
         // Some transactions may come between two looks at it.
         #expect(walBytes < 10 * 30 * 4_096)
-        #expect(try file.openReader().digest() == twin.memory.digest())
-    }
-
-    @Test func `a writer rests within a transaction, until more work waits or it is to stop`()
-        throws
-    {
-        let directory = try TemporaryDirectory()
-        var limits = DatabaseLimits()
-        limits.sliceMicroseconds = 0
-        limits.restMicroseconds = 3_600_000_000
-        let file = directory.store(limits: limits)
-        var twin = try Twin(file)
-        var history = RandomHistory(seed: 8)
-        for entry in history.opening() { try twin.apply(entry) }
-        try fill(&twin, &history, generations: 2)
-        let running = try Running(file)
-        running.writer.enqueue(twin.sealed[0])
-        let early = running.events.wait(timeout: .milliseconds(200)) { $0.first }
-        #expect(early == nil)
-        running.writer.enqueue(twin.sealed[1])
-        #expect(running.waitForCommit(twin.sealed[0].number))
-        #expect(running.writer.stop(within: .milliseconds(Self.limitMilliseconds)))
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 

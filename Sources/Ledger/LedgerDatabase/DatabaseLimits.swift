@@ -71,10 +71,6 @@ package struct DatabaseLimits: Equatable, Sendable {
 
     /// Journal rows in one transaction, when several generations wait for the writer.
     package var transactionEntriesMax = 16_384
-    /// So long the writer works before it rests, while it keeps up.
-    package var sliceMicroseconds = 500
-    /// And so long it rests.
-    package var restMicroseconds = 100
 
     /// Pages in the write-ahead log from which a checkpoint is due.
     package var walPagesDue = 8_000

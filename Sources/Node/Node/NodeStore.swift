@@ -47,7 +47,7 @@ final class NodeStore: Sendable {
     var damage: DatabaseError? { file.damage }
     var shelf: VolumeArchive { file.shelf }
     /// Changes all the time while a transaction or a checkpoint gets on.
-    var pulse: Int { file.writes + state.withLock { $0.threads?.progress.slices ?? 0 } }
+    var pulse: Int { file.writes + state.withLock { $0.threads?.progress.writerWork.steps ?? 0 } }
 
     /// Without a header the file is damaged: it begins as if it had been closed for its exchange.
     init(

@@ -108,7 +108,7 @@ package final class BackupFile {
             byteCount += UInt64(count)
             checksum = room.withUnsafeBytes { estoque_crc32c(checksum, $0.baseAddress, count) }
             try output.writeAll(room[..<count])
-            SharedDisk.beginWriteback(output.rawValue)
+            Writeback.begin(output.rawValue)
         }
         guard piece.isEmpty, try Self.read(input).isEmpty, byteCount == label.byteCount,
             checksum == label.checksum

@@ -83,6 +83,6 @@ final class BackupPacker {
                 try output.writeAll(room[..<count])
             } while stream.pointee.avail_out == 0
         }
-        SharedDisk.beginWriteback(output.rawValue)
+        Writeback.begin(output.rawValue)
     }
 }

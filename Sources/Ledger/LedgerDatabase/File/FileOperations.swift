@@ -1,5 +1,4 @@
 import Glibc
-import Threads
 
 /// What SQLite leaves to its caller.
 enum FileOperations {
@@ -57,7 +56,7 @@ enum FileOperations {
     }
 
     /// Removes a file of which nothing is expected, not even that it is there.
-    static func removeIfThere(_ path: String) { SharedDisk.remove(path) }
+    static func removeIfThere(_ path: String) { unlink(path) }
 
     /// The room that the file system of a file has left for this process.
     static func freeBytes(at path: String) throws(DatabaseError) -> Int {

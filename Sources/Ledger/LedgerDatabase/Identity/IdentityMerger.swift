@@ -43,7 +43,7 @@ final class IdentityMerger {
         var entries: [IdentityEntry] = []
         entries.reserveCapacity(slice.count)
         for bin in slice.bins { entries += bin }
-        IndexSort.sort(&entries, pausing: rows.connection.restIfDue)
+        IndexSort.sort(&entries)
         let cut = try rows.cut().sequence
         var next = 0
         while next < entries.count {

@@ -24,7 +24,8 @@ package final class Connection {
     /// It must outlive the handle.
     private let checksumVFS: ChecksumVFS?
     private let walPagesSeen: UnsafeMutablePointer<Int32>
-    weak var slices: Slices?
+    /// Retained here because SQLite's progress handler points at it.
+    private var workCounter: WorkCounter?
 
     /// Opens a file; `user` is the name under which the connection is listed.
     package convenience init(
@@ -176,6 +177,22 @@ package final class Connection {
                 return SQLITE_OK
             },
             walPagesSeen
+        )
+    }
+
+    /// Counts the work of all later statements in `counter`.
+    package func countWork(in counter: WorkCounter) {
+        workCounter = counter
+        sqlite3_progress_handler(
+            handle,
+            WorkCounter.instructionsPerStep,
+            { counter in
+                if let counter {
+                    Unmanaged<WorkCounter>.fromOpaque(counter).takeUnretainedValue().increment()
+                }
+                return 0
+            },
+            Unmanaged.passUnretained(counter).toOpaque()
         )
     }
 

@@ -1,5 +1,4 @@
 package import Ledger
-import Synchronization
 import Threads
 
 /// How far the store's threads have come; they share it, and anyone may look.
@@ -17,18 +16,14 @@ package final class DatabaseProgress: Sendable {
     }
 
     let monitor: Monitor<State>
-    /// Not in the monitor, whose every change wakes the checkpointer.
-    private let sliceCount = Atomic(0)
+    /// The work of the writer's statements; it is outside the monitor, where every change would wake the checkpointer.
+    package let writerWork = WorkCounter()
 
     /// What a file that was just opened holds is committed; how durable it is, nobody knows yet.
     package init(_ header: DatabaseHeader) {
         monitor = Monitor(State(committed: header.ledger.position))
     }
 
-    func noteSlice() { sliceCount.wrappingAdd(1, ordering: .relaxed) }
-
-    /// The ``Slices`` that the writer has worked.
-    package var slices: Int { sliceCount.load(ordering: .relaxed) }
     /// The position of the last committed generation: it survives the death of the process.
     package var committed: Position { monitor.current.committed }
     /// The position that survives a loss of power too: the log is needed from behind it.

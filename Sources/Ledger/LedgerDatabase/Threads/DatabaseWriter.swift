@@ -5,7 +5,7 @@ import Threads
 ///
 /// It is thin: what is written, and how, is `TransactionWriter`'s. When it falls behind, generations
 /// that wait go into one transaction, up to a boundary or a bound: the more there are, the less each
-/// costs. While it keeps up, it works in ``Slices``.
+/// costs.
 package final class DatabaseWriter: Sendable {
     /// What the writer reports, on its own thread.
     package enum Event: Equatable, Sendable {
@@ -107,20 +107,10 @@ package final class DatabaseWriter: Sendable {
         let report: @Sendable (Event) -> Void
 
         func run() {
-            let length = Duration.microseconds(limits.sliceMicroseconds)
-            let slices = Slices(of: writer.connection, length: length, rest: rest)
-            defer { extendLifetime(slices) }
+            writer.connection.countWork(in: progress.writerWork)
             while let batch = nextBatch() {
                 guard write(batch) else { return }
                 if let waiting = queue.update({ $0.chore.take() }) { perform(waiting) }
-            }
-        }
-
-        /// Leaves the processor to others, for as long as no more work waits.
-        private func rest() {
-            progress.noteSlice()
-            queue.wait(timeout: .microseconds(limits.restMicroseconds)) {
-                $0.waiting.isEmpty && !$0.isStopping ? nil : ()
             }
         }
 

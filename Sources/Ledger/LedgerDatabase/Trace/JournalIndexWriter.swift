@@ -73,7 +73,7 @@ final class JournalIndexWriter {
     func settle(through last: UInt64) throws(DatabaseError) {
         guard last - covered >= segmentRows || waitingBytes > segmentBytes else { return }
         var entries = try waiting()
-        IndexSort.sort(&entries, pausing: connection.restIfDue)
+        IndexSort.sort(&entries)
         segment += 1
         guard segment < 1 << (63 - IndexTerm.prefixBits) else {
             throw DatabaseError(.corrupt, "the journal's index has no room for another segment")
@@ -102,7 +102,6 @@ final class JournalIndexWriter {
         entries.reserveCapacity(waitingBytes / JournalIndexBlock.entryBytes * 2)
         defer { readPending.reset() }
         while try readPending.step() {
-            connection.restIfDue()
             let first = readPending.unsigned(0)
             try readPending.withBytes(1) { bytes throws(DatabaseError) in
                 try JournalIndexBlock.forEach(bytes, first: first) { term, sequence in

@@ -72,10 +72,8 @@ package struct VolumeArchive: Sendable {
         }
     }
 
-    /// Nobody waits for it; only on the log's disk is its room given back gently.
-    func remove(_ path: String) {
-        writing.later { if isMade { FileOperations.removeIfThere(path) } else { unlink(path) } }
-    }
+    /// Removes a file without waiting for the disk.
+    func remove(_ path: String) { writing.later { unlink(path) } }
 
     /// Whether a volume that ends at a time is kept, with the horizon where it is.
     func wants(_ end: LogTime, horizon: LogTime) -> Bool {

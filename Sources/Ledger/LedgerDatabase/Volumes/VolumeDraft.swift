@@ -31,7 +31,7 @@ package final class VolumeDraft {
                 guard count > 0 else { throw FileOperations.failure("write", shelf.draft) }
                 done += count
             }
-            SharedDisk.beginWriteback(file.descriptor)
+            Writeback.begin(file.descriptor)
         }
         byteCount += bytes.count
     }

@@ -13,46 +13,34 @@ enum IndexSort<Entry: IndexEntry> {
 
     /// So few are put in their places one by one.
     private static var fewMax: Int { 24 }
-    /// So many take some tens of microseconds in a pass.
-    private static var stretchMax: Int { 4_096 }
 
-    /// `pause` is called again and again meanwhile, unless they are few.
-    static func sort(_ entries: inout [Entry], pausing pause: () -> Void = {}) {
+    static func sort(_ entries: inout [Entry]) {
         let spare = Part.allocate(capacity: entries.count)
         defer { spare.deallocate() }
-        entries.withUnsafeMutableBufferPointer { sort($0, spare: spare, pause) }
+        entries.withUnsafeMutableBufferPointer { sort($0, spare: spare) }
     }
 
-    private static func sort(_ part: Part, spare: Part, _ pause: () -> Void) {
+    private static func sort(_ part: Part, spare: Part) {
         guard part.count > fewMax else { return insert(part) }
-        func pass(_ body: (Range<Int>) -> Void) {
-            for start in stride(from: 0, to: part.count, by: stretchMax) {
-                if start > 0 { pause() }
-                body(start..<min(start + stretchMax, part.count))
-            }
-        }
         let first = part[0].key
         var differing: UInt64 = 0
-        pass { for place in $0 { differing |= part[place].key ^ first } }
+        for entry in part { differing |= entry.key ^ first }
         guard differing != 0 else { return compare(part) }
         // The topmost eight bits from where the keys differ.
         let shift = max(56 - differing.leadingZeroBitCount, 0)
         func digit(_ entry: Entry) -> Int { Int(entry.key &>> shift & 0xFF) }
         withUnsafeTemporaryAllocation(of: Int.self, capacity: 257) { next in
             next.initialize(repeating: 0)
-            pass { for place in $0 { next[digit(part[place]) + 1] += 1 } }
+            for entry in part { next[digit(entry) + 1] += 1 }
             for digit in 1..<next.count { next[digit] += next[digit - 1] }
-            pass {
-                for entry in Part(rebasing: part[$0]) {
-                    spare.initializeElement(at: next[digit(entry)], to: entry)
-                    next[digit(entry)] += 1
-                }
+            for entry in part {
+                spare.initializeElement(at: next[digit(entry)], to: entry)
+                next[digit(entry)] += 1
             }
-            pass { _ = Part(rebasing: part[$0]).update(fromContentsOf: Part(rebasing: spare[$0])) }
+            _ = part.update(fromContentsOf: Part(rebasing: spare[..<part.count]))
             var start = 0
             for end in next where end > start {
-                if end - start > 1 { sort(Part(rebasing: part[start..<end]), spare: spare, pause) }
-                if end / stretchMax > start / stretchMax { pause() }
+                if end - start > 1 { sort(Part(rebasing: part[start..<end]), spare: spare) }
                 start = end
             }
         }

@@ -146,7 +146,7 @@ actor ImportShelf: ImportDesk {
             guard bytes <= ImportShelf.bytesMax else { throw .tooLong(max: ImportShelf.bytesMax) }
             do {
                 try handle.write(contentsOf: Data(piece.readableBytesView))
-                SharedDisk.beginWriteback(handle.fileDescriptor)
+                Writeback.begin(handle.fileDescriptor)
             } catch {
                 throw .failed("the file can't be kept here: \(error.localizedDescription)")
             }
@@ -177,9 +177,7 @@ actor ImportShelf: ImportDesk {
     }
 
     private func forget(_ id: String) {
-        if let order = orders.removeValue(forKey: id) {
-            SharedDisk.remove("\(path(id))/\(order.file)")
-        }
+        orders[id] = nil
         try? FileManager.default.removeItem(atPath: path(id))
     }
 

@@ -57,7 +57,7 @@ package struct CSVWriter {
         } catch {
             throw FileError("\(name) can't be written: \(error)")
         }
-        SharedDisk.beginWriteback(file.descriptor.rawValue)
+        Writeback.begin(file.descriptor.rawValue)
         buffer.removeAll(keepingCapacity: true)
     }
 

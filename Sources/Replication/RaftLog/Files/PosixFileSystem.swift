@@ -1,6 +1,5 @@
 import Glibc
 import Synchronization
-import Threads
 
 /// The operating system's files.
 package struct PosixFileSystem: FileSystem {
@@ -37,8 +36,7 @@ package struct PosixFileSystem: FileSystem {
     }
 
     package func remove(_ path: String) throws(FileSystemError) {
-        let code = SharedDisk.remove(path)
-        guard code == 0 else { throw FileSystemError(.remove, path, errno: code) }
+        guard unlink(path) == 0 else { throw FileSystemError(.remove, path, errno: errno) }
     }
 
     package func list(_ directory: String) throws(FileSystemError) -> [String] {

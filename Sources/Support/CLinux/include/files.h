@@ -4,7 +4,4 @@
 /// Sends what was written to a file on its way to the disk, and doesn't wait; a failure is the next sync's to tell.
 void estoque_begin_writeback(int descriptor);
 
-/// 0 if no process has opened or mapped the file but by this descriptor, EAGAIN if one has; else why that isn't known.
-int estoque_check_sole_user(int descriptor);
-
 #endif
