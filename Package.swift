@@ -7,6 +7,11 @@ import PackageDescription
 let support: [Target] = [
     module("Bytes", in: "Sources/Support"),
     module("Threads", in: "Sources/Support", imports: ["CLinux"]),
+    module(
+        "SQLiteSupport",
+        in: "Sources/Support",
+        imports: ["CChecksum", "CLinux", "CSQLite", "Threads"]
+    ),
 ]
 
 /// Sockets, TLS, gRPC and HTTP.
@@ -51,7 +56,17 @@ let ledger: [Target] = [
     module(
         "LedgerDatabase",
         in: "Sources/Ledger",
-        imports: ["Bytes", "CChecksum", "CLinux", "CSQLite", "CZlib", "Ledger", "Threads"]
+        imports: ["Bytes", "CChecksum", "CLinux", "CZlib", "Ledger", "SQLiteSupport", "Threads"]
+    ),
+    module(
+        "LedgerQueries",
+        in: "Sources/Ledger",
+        imports: ["CChecksum", "Ledger", "LedgerDatabase", "SQLiteSupport"]
+    ),
+    module(
+        "LedgerVerify",
+        in: "Sources/Ledger",
+        imports: ["Ledger", "LedgerDatabase", "SQLiteSupport", "Threads"]
     ),
 ]
 
@@ -76,32 +91,33 @@ let node: [Target] = [
         "Node",
         in: "Sources/Node",
         imports: [
-            "Bytes", "CChecksum", "Ledger", "LedgerDatabase", "NetSupport", "Raft", "RaftLog",
-            "RaftTransport", "Threads", .deque, .heap, .logging, .nioCore, .nioPosix,
+            "Bytes", "CChecksum", "Ledger", "LedgerDatabase", "LedgerQueries", "LedgerVerify",
+            "NetSupport", "Raft", "RaftLog", "RaftTransport", "SQLiteSupport", "Threads", .deque,
+            .heap, .logging, .nioCore, .nioPosix,
         ]
     ),
     module(
         "HTTPCommon",
         in: "Sources/Node",
         imports: [
-            "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase", "NetSupport", "Node", "Raft",
-            .nioCore, .nioHTTP1,
+            "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries", "NetSupport",
+            "Node", "Raft", .nioCore, .nioHTTP1,
         ]
     ),
     module(
         "ChangeFeed",
         in: "Sources/Node",
         imports: [
-            "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase", "NetSupport",
-            "Node", .logging, .nioCore,
+            "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries",
+            "NetSupport", "Node", .logging, .nioCore,
         ]
     ),
     module(
         "NodeRPC",
         in: "Sources/Node",
         imports: [
-            "AgentCore", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase", "Node", "Raft",
-            .nioCore, .protobuf, .serviceLifecycle,
+            "AgentCore", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries",
+            "LedgerVerify", "Node", "Raft", .nioCore, .protobuf, .serviceLifecycle,
         ]
     ),
     module(
@@ -115,8 +131,8 @@ let node: [Target] = [
         in: "Sources/Node",
         imports: [
             "ChangeFeed", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase",
-            "NetSupport", "Node", "Raft", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
-            .serviceLifecycle,
+            "LedgerQueries", "NetSupport", "Node", "Raft", "WebAssets", .logging, .nioCore,
+            .nioHTTP1, .nioPosix, .serviceLifecycle,
         ]
     ),
 ]
@@ -128,7 +144,7 @@ let store: [Target] = [
         "StoreAgent",
         in: "Sources/Store",
         imports: [
-            "AgentCore", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "RaftLog",
+            "AgentCore", "Ledger", "LedgerAPI", "LedgerClient", "RaftLog", "SQLiteSupport",
             "Threads", .serviceLifecycle,
         ]
     ),
@@ -178,9 +194,9 @@ let program: [Target] = [
         "Backup",
         in: "Sources/Program",
         imports: [
-            "CChecksum", "CLIOutput", "CZlib", "Ledger", "LedgerAPI", "LedgerDatabase", "Node",
-            "ProcessSupport", "Raft", "RaftLog", "RaftTransport", "Threads", .logging,
-            .serviceLifecycle, .system,
+            "CChecksum", "CLIOutput", "CZlib", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "LedgerVerify", "Node", "ProcessSupport", "Raft", "RaftLog", "RaftTransport",
+            "SQLiteSupport", "Threads", .logging, .serviceLifecycle, .system,
         ]
     ),
     module(
@@ -190,8 +206,9 @@ let program: [Target] = [
             "AgentCore", "Backup", "CLIArguments", "CProgram", "ChangeFeed", "GRPCWire",
             "HTTPCommon", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node",
             "NodeHTTP", "NodeRPC", "ProcessSupport", "Raft", "RaftLog", "RaftTransport",
-            "SecureWire", "StoreAgent", "Threads", "TillHTTP", "WebAssets", .argumentParser,
-            .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
+            "SQLiteSupport", "SecureWire", "StoreAgent", "Threads", "TillHTTP", "WebAssets",
+            .argumentParser, .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system,
+            .unixSignals,
         ]
     ),
     module(
@@ -199,9 +216,9 @@ let program: [Target] = [
         in: "Sources/Program",
         imports: [
             "Backup", "CLIArguments", "CLIOutput", "CProgram", "ImportExport", "Ledger",
-            "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node", "ProcessSupport", "Raft",
-            "RaftTransport", "SecureWire", "Server", "StoreAgent", "Tabular", "Threads",
-            .argumentParser, .logging, .nioPosix, .system,
+            "LedgerAPI", "LedgerClient", "LedgerDatabase", "LedgerVerify", "Node", "ProcessSupport",
+            "Raft", "RaftTransport", "SQLiteSupport", "SecureWire", "Server", "StoreAgent",
+            "Tabular", "Threads", .argumentParser, .logging, .nioPosix, .system,
         ]
     ),
     executable("estoque", in: "Sources/Program", imports: ["CLI"]),
@@ -221,7 +238,7 @@ let laboratory: [Target] = [
         in: "Sources/Laboratory",
         imports: [
             "AgentCore", "Bytes", "Doubles", "Histories", "Ledger", "LedgerDatabase", "Node",
-            "Raft", "RaftLog",
+            "Raft", "RaftLog", "SQLiteSupport",
         ]
     ),
     executable(
@@ -339,7 +356,7 @@ let testing: [Target] = [
         "StoreAgentTests",
         imports: [
             "AgentCore", "AgentTesting", "Doubles", "GRPCWire", "Ledger", "LedgerAPI",
-            "LedgerClient", "LedgerDatabase", "RaftLog", "StoreAgent", "TestSupport", .nioCore,
+            "LedgerClient", "RaftLog", "SQLiteSupport", "StoreAgent", "TestSupport", .nioCore,
             .nioPosix, .protobuf,
         ]
     ),

@@ -120,7 +120,9 @@ struct CatalogueIndexTests {
                 #expect(try shop.find(query, by: reader) == found.map(\.sku), "\(query)")
                 let facets = Set(found.flatMap { ["a:\($0.title)"] + $0.attributes }).sorted()
                 #expect(
-                    try reader.search(query).page.facets?.map { "\($0.name):\($0.value)" }
+                    try ItemSearcher(reader).search(query).page.facets?.map {
+                        "\($0.name):\($0.value)"
+                    }
                         == (query.wantsFacets ? facets : nil)
                 )
             }
@@ -164,12 +166,12 @@ struct CatalogueIndexTests {
         var query = cheapest
         query.attributes = ["kind:tool"]
         let work = WorkCounter()
-        reader.parts.0.countWork(in: work)
-        _ = try reader.search(query)
+        reader.connection.countWork(in: work)
+        _ = try ItemSearcher(reader).search(query)
         let ofAll = work.steps
         try shop.put("n500", "Nail", price: 4, more: tool)
         try shop.commit()
-        #expect(try reader.search(query).page.items.map(\.sku.text) == ["n500"])
+        #expect(try ItemSearcher(reader).search(query).page.items.map(\.sku.text) == ["n500"])
         #expect(work.steps - ofAll < ofAll / 20)
     }
 
@@ -180,7 +182,11 @@ struct CatalogueIndexTests {
         for number in 0..<30 {
             try shop.put("cup", "Cup \(number)")
             try shop.commit()
-            #expect(try reader.search(cheapest).page.facets?.map(\.value) == ["Cup \(number)"])
+            #expect(
+                try ItemSearcher(reader).search(cheapest).page.facets?.map(\.value) == [
+                    "Cup \(number)"
+                ]
+            )
         }
         #expect(try #require(reader.catalogue).numbers.count <= 3)
     }
@@ -196,7 +202,7 @@ struct CatalogueIndexTests {
             try shop.put("n\(number)", "Nail \(number)", more: more)
         }
         try shop.commit()
-        let facets = try shop.file.openReader().search(cheapest).page.facets
+        let facets = try ItemSearcher(shop.file.openReader()).search(cheapest).page.facets
         #expect(facets?.map(\.value) == (0..<100).map { "Nail \($0)" }.sorted() + [values[0]])
     }
 

@@ -21,9 +21,10 @@ struct ChangesTests {
         try twin.settle()
         let reader = try twin.file.openReader()
         func lengths(after sequence: UInt64) throws -> [Int] {
-            try reader.changes(after: sequence, limit: 500).map(\.movements.count).filter { $0 > 0 }
+            try ChangeReader(reader).changes(after: sequence, limit: 500).map(\.movements.count)
+                .filter { $0 > 0 }
         }
-        #expect(try reader.changes(after: 0, limit: 500).count == 500)
+        #expect(try ChangeReader(reader).changes(after: 0, limit: 500).count == 500)
         #expect(try lengths(after: start) == Array(repeating: 1_000, count: 5))
         #expect(try lengths(after: start + 5) == Array(repeating: 1_000, count: 7))
     }

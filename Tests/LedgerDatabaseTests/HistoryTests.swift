@@ -90,7 +90,7 @@ struct HistoryTests {
         var query = query
         var entries: [HistoryEntry] = []
         repeat {
-            let page = try reader.history(query).page
+            let page = try HistoryReader(reader).history(query).page
             #expect(page.entries.count <= query.pageSize)
             entries += page.entries
             query.pageToken = page.nextPageToken
@@ -120,7 +120,7 @@ struct HistoryTests {
         let expected = try read(query, reader)
         var entries: [HistoryEntry] = []
         repeat {
-            let page = try reader.history(query).page
+            let page = try HistoryReader(reader).history(query).page
             entries += page.entries
             query.pageToken = page.nextPageToken
             for _ in 0..<20 { try twin.apply(history.next()) }
@@ -153,11 +153,15 @@ struct HistoryTests {
                 )
             }.sorted { $0.location < $1.location }
             for moment in [AsOf.position(state.header.position), .time(state.header.logTime)] {
-                let found = try reader.levels(sku, at: nil, asOf: moment)
+                let found = try HistoryReader(reader).levels(sku, at: nil, asOf: moment)
                 #expect(found.levels.levels == expected)
                 #expect(found.levels.position <= state.header.position)
                 #expect(found.position == twin.memory.header.position)
-                let one = try reader.levels(sku, at: history.locations[1], asOf: moment)
+                let one = try HistoryReader(reader).levels(
+                    sku,
+                    at: history.locations[1],
+                    asOf: moment
+                )
                 #expect(
                     one.levels.levels == expected.filter { $0.location == history.locations[1] }
                 )
@@ -166,10 +170,11 @@ struct HistoryTests {
         let header = twin.memory.header
         let beyond = AsOf.position(Position(header.position.rawValue + 1))
         #expect(throws: LedgerQueryError.ahead(stored: header.position)) {
-            _ = try reader.levels(history.skus[0], at: nil, asOf: beyond)
+            _ = try HistoryReader(reader).levels(history.skus[0], at: nil, asOf: beyond)
         }
         #expect(
-            try reader.levels(history.skus[0], at: nil, asOf: .position(Position(0))).levels.levels
+            try HistoryReader(reader).levels(history.skus[0], at: nil, asOf: .position(Position(0)))
+                .levels.levels
                 == []
         )
     }
@@ -178,11 +183,11 @@ struct HistoryTests {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory, DatabaseLimits())
         let reader = try twin.file.openReader()
-        let page = try reader.history(HistoryQuery(.all, pageSize: 2)).page
+        let page = try HistoryReader(reader).history(HistoryQuery(.all, pageSize: 2)).page
         let token = try #require(page.nextPageToken)
         func reason(_ query: HistoryQuery) -> String? {
             do throws(LedgerQueryError) {
-                _ = try reader.history(query)
+                _ = try HistoryReader(reader).history(query)
                 return nil
             } catch {
                 guard case .malformed(let field, let reason) = error else { return "\(error)" }
@@ -207,11 +212,13 @@ struct HistoryTests {
         #expect(reason(HistoryQuery(.all, pageSize: HistoryQuery.pageSizeMax + 1)) != nil)
         let unknown = SKU(unchecked: "no-such")
         #expect(throws: LedgerQueryError.itemNotFound(unknown)) {
-            _ = try reader.history(HistoryQuery(.level(unknown, history.locations[0])))
+            _ = try HistoryReader(reader).history(
+                HistoryQuery(.level(unknown, history.locations[0]))
+            )
         }
         let nowhere = LocationID(unchecked: "nowhere")
         #expect(throws: LedgerQueryError.locationNotFound(nowhere)) {
-            _ = try reader.history(HistoryQuery(.location(nowhere)))
+            _ = try HistoryReader(reader).history(HistoryQuery(.location(nowhere)))
         }
     }
 

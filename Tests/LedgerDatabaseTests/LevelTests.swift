@@ -47,7 +47,7 @@ struct LevelTests {
         var count = 0
         var token: String?
         repeat {
-            let page = try reader.list(.levels, pageSize: 4, pageToken: token).list
+            let page = try TableLister(reader).list(.levels, pageSize: 4, pageToken: token).list
             guard case .levels(let views) = page.rows else { break }
             for view in views {
                 guard let item = memory.itemKey(view.sku),

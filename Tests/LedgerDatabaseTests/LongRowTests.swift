@@ -66,7 +66,7 @@ struct LongRowTests {
         let reader = try twin.file.openReader()
         for table in [LedgerTable.offers, .reservations, .transfers] {
             let found = try lengths {
-                let page = try reader.list(table, pageSize: 100, pageToken: $0).list
+                let page = try TableLister(reader).list(table, pageSize: 100, pageToken: $0).list
                 let rows =
                     switch page.rows {
                     case .offers(let rows): rows.count
@@ -80,7 +80,7 @@ struct LongRowTests {
         }
         for table in [StoreTable.offers(shop), .openReservations(shop), .openTransfers(shop)] {
             let found = try lengths {
-                let page = try reader.list(table, pageSize: 100, pageToken: $0).list
+                let page = try StoreLister(reader).list(table, pageSize: 100, pageToken: $0).list
                 let rows = page.rows.offers.count + page.rows.reservations.count
                 return (rows + page.rows.transfers.count, page.nextPageToken)
             }
@@ -89,7 +89,7 @@ struct LongRowTests {
         for var query in [ItemSearch(text: "long"), ItemSearch(skuPrefix: "long-")] {
             let found = try lengths {
                 query.pageToken = $0
-                let page = try reader.search(query).page
+                let page = try ItemSearcher(reader).search(query).page
                 return (page.items.count, page.nextPageToken)
             }
             #expect(found == [2, 2, 1])
@@ -105,7 +105,7 @@ struct LongRowTests {
         var query = HistoryQuery(.reservation(id))
         let found = try lengths {
             query.pageToken = $0
-            let page = try reader.history(query).page
+            let page = try HistoryReader(reader).history(query).page
             return (page.entries.count, page.nextPageToken)
         }
         #expect(found == [14, 2])

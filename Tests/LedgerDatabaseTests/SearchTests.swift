@@ -65,7 +65,7 @@ struct SearchTests {
             var query = query
             var found: [String] = []
             repeat {
-                let page = try reader.search(query).page
+                let page = try ItemSearcher(reader).search(query).page
                 #expect(page.items.count <= query.pageSize)
                 for item in page.items { #expect(item.attributes.first?.value == item.title) }
                 found += page.items.map(\.sku.text)
@@ -179,9 +179,15 @@ struct SearchTests {
         let reader = try shop.file.openReader()
         var query = ItemSearch(pageSize: 1)
         query.wantsFacets = true
-        #expect(try reader.search(query).page.facets?.map(\.value) == ["food", "tool"])
+        #expect(
+            try ItemSearcher(reader).search(query).page.facets?.map(\.value) == ["food", "tool"]
+        )
         query.text = "knife"
-        #expect(try reader.search(query).page.facets?.map(\.value) == ["bread knife", "tool"])
+        #expect(
+            try ItemSearcher(reader).search(query).page.facets?.map(\.value) == [
+                "bread knife", "tool",
+            ]
+        )
     }
 
     @Test func `SKUs are found by their beginning, in their order`() throws {
@@ -240,7 +246,7 @@ struct SearchTests {
         let file = directory.store()
         try file.prepare()
         #expect {
-            _ = try file.openReader().search(query)
+            _ = try ItemSearcher(file.openReader()).search(query)
         } throws: { error in
             if case LedgerQueryError.malformed = error { true } else { false }
         }

@@ -29,7 +29,7 @@ struct StoreListTests {
         var pages: [StoreRows] = []
         var token: String?
         repeat {
-            let page = try reader.list(table, pageSize: size, pageToken: token).list
+            let page = try StoreLister(reader).list(table, pageSize: size, pageToken: token).list
             pages.append(page.rows)
             token = page.nextPageToken
         } while token != nil
@@ -57,7 +57,9 @@ struct StoreListTests {
             #expect(listed.map { .conflict($0.conflict) } == conflicts.map(\.1))
             let aside = try pages(.quarantined(place), reader, size: size).flatMap(\.quarantined)
             #expect(aside.map { .quarantined($0) } == known(.quarantined).map(\.1))
-            for fact in aside { #expect(try reader.quarantinedFact(fact.mark).fact == fact) }
+            for fact in aside {
+                #expect(try StoreLister(reader).quarantinedFact(fact.mark).fact == fact)
+            }
             if place == nil { #expect(!conflicts.isEmpty && !aside.isEmpty && !stores.isEmpty) }
             guard let place else { continue }
             if let store = stores.first {
@@ -111,23 +113,27 @@ struct StoreListTests {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory, seed: 9)
         let reader = try twin.file.openReader()
-        let page = try reader.list(.stores(nil), pageSize: 1, pageToken: nil).list
+        let page = try StoreLister(reader).list(.stores(nil), pageSize: 1, pageToken: nil).list
         let token = try #require(page.nextPageToken)
         #expect(throws: LedgerQueryError.self) {
-            try reader.list(.conflicts(nil), pageSize: 1, pageToken: token)
+            try StoreLister(reader).list(.conflicts(nil), pageSize: 1, pageToken: token)
         }
         let nowhere = LocationID(unchecked: "nowhere")
         #expect(throws: LedgerQueryError.locationNotFound(nowhere)) {
-            try reader.list(.allotments(nowhere), pageSize: 1, pageToken: nil)
+            try StoreLister(reader).list(.allotments(nowhere), pageSize: 1, pageToken: nil)
         }
         #expect(throws: LedgerQueryError.self) {
-            try reader.list(.levels(history.base.locations[0]), pageSize: 0, pageToken: nil)
+            try StoreLister(reader).list(
+                .levels(history.base.locations[0]),
+                pageSize: 0,
+                pageToken: nil
+            )
         }
         // What the token says of another kind than it lists ends the list; it reads nothing else.
         let table = StoreTable.stores(nil)
         let key = StoreRecordKey(kind: .quarantined, place: .max, sequence: .max, line: .max)
         let forged = PageToken(fingerprint: table.fingerprint, key: key).text
-        let rows = try reader.list(table, pageSize: 9, pageToken: forged).list
+        let rows = try StoreLister(reader).list(table, pageSize: 9, pageToken: forged).list
         #expect(rows.rows == .stores([]) && rows.nextPageToken == nil)
     }
 
@@ -136,7 +142,7 @@ struct StoreListTests {
         let directory = try TemporaryDirectory()
         let (twin, history) = try filled(directory, seed: 10)
         let reader = try twin.file.openReader()
-        let summary = try reader.storeSummary().summary
+        let summary = try StoreLister(reader).storeSummary().summary
         let now = twin.memory.header.logTime
         let agents = twin.memory.storeRecords(.agent).compactMap { row -> StoreAgent? in
             if case .agent(let agent) = row.record { agent } else { nil }
@@ -161,7 +167,7 @@ struct StoreListTests {
             #expect(open.count == twin.memory.storeRecords(open.kind).count)
         }
         // The list of locations says when their agents were heard of.
-        let list = try reader.list(.locations, pageSize: 9, pageToken: nil).list
+        let list = try TableLister(reader).list(.locations, pageSize: 9, pageToken: nil).list
         #expect(list.logTime == now)
         let seen = Dictionary(uniqueKeysWithValues: agents.map { ($0.location, $0.lastSeen) })
         #expect(list.seen == seen && seen.count < history.base.locations.count + 1)

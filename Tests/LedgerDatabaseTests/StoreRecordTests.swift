@@ -84,7 +84,7 @@ struct StoreRecordTests {
             )
         )
         try twin.settle()
-        let page = try file.openReader().history(
+        let page = try HistoryReader(file.openReader()).history(
             HistoryQuery(.location(store), order: .oldestFirst)
         ).page
         let kinds = page.entries.filter { $0.row.sequence > before }.map(\.row.kind)

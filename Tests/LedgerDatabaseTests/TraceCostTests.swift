@@ -65,7 +65,7 @@ struct TraceCostTests {
         try shop.receive(2, times: 8_000, together: generationRows)
         let reader = try shop.twin.file.openReader()
         func pages(_ subject: HistoryQuery.Subject) throws -> Int {
-            _ = try reader.history(HistoryQuery(subject))
+            _ = try HistoryReader(reader).history(HistoryQuery(subject))
             return reader.rows.connection.takePageCount()
         }
         #expect(try pages(.document(Reference(unchecked: "first"))) > 80)

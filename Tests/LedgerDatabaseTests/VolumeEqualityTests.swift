@@ -150,7 +150,8 @@ struct VolumeEqualityTests {
             }?.after
             for moment in [AsOf.position(then.position), .time(then.logTime)] {
                 try #require(
-                    try reader.levels(sku, at: place, asOf: moment).levels.levels.first?.level
+                    try HistoryReader(reader).levels(sku, at: place, asOf: moment).levels.levels
+                        .first?.level
                         == level
                 )
             }

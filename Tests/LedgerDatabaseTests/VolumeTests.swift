@@ -150,7 +150,11 @@ struct VolumeTests {
             )
             for closing in closings.suffix(7) + [random.pick(closings)] {
                 let moment = AsOf.time(Shop.time(closing.day + 1))
-                let then = try shop.reader.levels(Shop.tea, at: Shop.place, asOf: moment).levels
+                let then = try HistoryReader(shop.reader).levels(
+                    Shop.tea,
+                    at: Shop.place,
+                    asOf: moment
+                ).levels
                     .levels
                 #expect(then.map(\.level.onHand) == [closing.onHand])
             }
@@ -274,10 +278,10 @@ struct VolumeTests {
         var shop = try Shop()
         try shop.pass(days: 12)
         let cut = try shop.reader.rows.cut()
-        #expect(try shop.reader.sequence(at: cut.position) == cut.sequence)
-        #expect(try shop.reader.changes(after: cut.sequence, limit: 99).count == 9)
+        #expect(try ChangeReader(shop.reader).sequence(at: cut.position) == cut.sequence)
+        #expect(try ChangeReader(shop.reader).changes(after: cut.sequence, limit: 99).count == 9)
         let error = #expect(throws: DatabaseError.self) {
-            try shop.reader.sequence(at: Position(1))
+            try ChangeReader(shop.reader).sequence(at: Position(1))
         }
         #expect(error?.code == .notKept)
     }
@@ -305,9 +309,13 @@ struct VolumeTests {
                 && shop.reader.retentionReport().report.missing.isEmpty
         )
         #expect(throws: LedgerQueryError.store(.dropped)) {
-            try shop.reader.levels(Shop.tea, at: nil, asOf: .time(Shop.time(3)))
+            try HistoryReader(shop.reader).levels(Shop.tea, at: nil, asOf: .time(Shop.time(3)))
         }
-        let kept = try shop.reader.levels(Shop.tea, at: nil, asOf: .time(Shop.time(12).midnight))
+        let kept = try HistoryReader(shop.reader).levels(
+            Shop.tea,
+            at: nil,
+            asOf: .time(Shop.time(12).midnight)
+        )
         #expect(kept.levels.levels.map(\.level.onHand) == [1_000_000 - 11])
     }
 
@@ -368,7 +376,9 @@ struct VolumeTests {
             failure.update { $0 = found }
         }
         #expect(try !isKept())
-        let recent = try shop.reader.history(HistoryQuery(.item(Shop.tea), pageSize: 3))
+        let recent = try HistoryReader(shop.reader).history(
+            HistoryQuery(.item(Shop.tea), pageSize: 3)
+        )
         #expect(recent.page.entries.map(\.row) == shop.twin.memory.journal.suffix(3).reversed())
         if file == \.note {
             #expect(throws: DatabaseError.silentShelf) { try shop.reader.retentionReport() }

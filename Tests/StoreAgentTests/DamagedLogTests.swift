@@ -1,6 +1,6 @@
 import AgentCore
 import Ledger
-import LedgerDatabase
+import SQLiteSupport
 import StoreAgent
 import TestSupport
 import Testing

@@ -2,7 +2,7 @@ import AgentCore
 import Glibc
 import Ledger
 import LedgerClient
-import LedgerDatabase
+import SQLiteSupport
 import StoreAgent
 import TestSupport
 import Testing

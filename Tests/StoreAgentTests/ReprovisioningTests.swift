@@ -1,8 +1,8 @@
 import AgentCore
 import Foundation
 import Ledger
-import LedgerDatabase
 import RaftLog
+import SQLiteSupport
 import Synchronization
 import TestSupport
 import Testing

@@ -1,7 +1,7 @@
 import AgentCore
 import Doubles
 import Ledger
-import LedgerDatabase
+import SQLiteSupport
 import StoreAgent
 import TestSupport
 import Testing

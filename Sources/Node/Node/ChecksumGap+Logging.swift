@@ -1,5 +1,6 @@
 import LedgerDatabase
 import Logging
+import SQLiteSupport
 
 extension ChecksumGap {
     /// Logs the gap, because damage that the database has at this moment will never be detected.

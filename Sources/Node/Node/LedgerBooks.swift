@@ -1,5 +1,7 @@
 package import Ledger
 package import LedgerDatabase
+package import LedgerQueries
+package import LedgerVerify
 package import NIOCore
 
 /// Why a question about the books has no answer.

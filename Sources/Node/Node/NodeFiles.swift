@@ -5,6 +5,7 @@ import Logging
 import Raft
 import RaftLog
 import RaftTransport
+import SQLiteSupport
 import Threads
 
 /// A node's data directory, opened: what was found there, and the threads that write it.

@@ -8,6 +8,7 @@ import NetSupport
 import Raft
 import RaftLog
 import RaftTransport
+import SQLiteSupport
 
 extension ReplicaNode {
     /// Opens a node's data directory, brings it to where it was, and joins its cluster.

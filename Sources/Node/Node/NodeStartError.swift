@@ -1,6 +1,7 @@
 import LedgerDatabase
 package import Raft
 import RaftLog
+import SQLiteSupport
 
 /// Why a node could not start; its description is for the operator.
 package enum NodeStartError: Error, CustomStringConvertible, Sendable {

@@ -1,8 +1,10 @@
 import Dispatch
 import Ledger
 import LedgerDatabase
+import LedgerVerify
 import NIOPosix
 import Raft
+import SQLiteSupport
 import Synchronization
 import Threads
 

@@ -5,6 +5,7 @@ import Logging
 import Raft
 import RaftLog
 import RaftTransport
+import SQLiteSupport
 
 /// What a data directory holds, after whatever a crash interrupted was completed or undone.
 ///

@@ -1,6 +1,7 @@
 import LedgerDatabase
 import Raft
 import RaftLog
+import SQLiteSupport
 
 extension ReplicaHalt {
     /// What has to happen before the node may run again.

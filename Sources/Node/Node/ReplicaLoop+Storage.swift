@@ -6,6 +6,7 @@ import NetSupport
 import Raft
 import RaftLog
 import RaftTransport
+import SQLiteSupport
 
 /// The log and the database beside the loop: what they report, and when a transaction closes.
 extension ReplicaLoop {

@@ -1,6 +1,9 @@
 package import Ledger
 package import LedgerDatabase
+package import LedgerQueries
+package import LedgerVerify
 package import NIOCore
+import SQLiteSupport
 
 /// Questions about the books go to the readers' threads; the loop is asked only to wait for a position.
 extension ReplicaNode: LedgerBooks {
@@ -11,7 +14,7 @@ extension ReplicaNode: LedgerBooks {
         completion: @escaping @Sendable (Result<Stamped<HistoryPage>, BookFailure>) -> Void
     ) {
         read(minPosition, deadline, completion) { (reader) throws(LedgerQueryError) in
-            let answer = try reader.history(query)
+            let answer = try HistoryReader(reader).history(query)
             return (answer.page, answer.position)
         }
     }
@@ -33,7 +36,7 @@ extension ReplicaNode: LedgerBooks {
             minPosition = position
         }
         read(minPosition, deadline, completion) { (reader) throws(LedgerQueryError) in
-            let answer = try reader.levels(sku, at: location, asOf: moment)
+            let answer = try HistoryReader(reader).levels(sku, at: location, asOf: moment)
             return (answer.levels, answer.position)
         }
     }
@@ -46,7 +49,7 @@ extension ReplicaNode: LedgerBooks {
     ) {
         let pool = query.needsIndex ? store.visitors : nil
         read(minPosition, deadline, completion, on: pool) { (reader) throws(LedgerQueryError) in
-            let answer = try reader.search(query)
+            let answer = try ItemSearcher(reader).search(query)
             return (answer.page, answer.position)
         }
     }
@@ -60,7 +63,11 @@ extension ReplicaNode: LedgerBooks {
         completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, BookFailure>) -> Void
     ) {
         read(minPosition, deadline, completion) { [shared] (reader) throws(LedgerQueryError) in
-            let answer = try reader.list(table, pageSize: pageSize, pageToken: pageToken)
+            let answer = try TableLister(reader).list(
+                table,
+                pageSize: pageSize,
+                pageToken: pageToken
+            )
             return (shared.refreshed(answer.list), answer.position)
         }
     }
@@ -74,7 +81,11 @@ extension ReplicaNode: LedgerBooks {
         completion: @escaping @Sendable (Result<Stamped<StoreList>, BookFailure>) -> Void
     ) {
         read(minPosition, deadline, completion) { [shared] (reader) throws(LedgerQueryError) in
-            let answer = try reader.list(table, pageSize: pageSize, pageToken: pageToken)
+            let answer = try StoreLister(reader).list(
+                table,
+                pageSize: pageSize,
+                pageToken: pageToken
+            )
             return (shared.refreshed(answer.list, asOf: answer.position), answer.position)
         }
     }
@@ -84,7 +95,7 @@ extension ReplicaNode: LedgerBooks {
         completion: @escaping @Sendable (Result<Stamped<StoreSummary>, BookFailure>) -> Void
     ) {
         read(nil, deadline, completion) { [shared] (reader) throws(LedgerQueryError) in
-            let answer = try reader.storeSummary(
+            let answer = try StoreLister(reader).storeSummary(
                 now: { shared.now(atLeast: $0) },
                 refreshing: { shared.contacts.refreshed($0, asOf: $1) }
             )
@@ -114,7 +125,7 @@ extension ReplicaNode: LedgerBooks {
         completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, BookFailure>) -> Void
     ) {
         read(minPosition, deadline, completion) { (reader) throws(LedgerQueryError) in
-            let answer = try reader.quarantinedFact(mark)
+            let answer = try StoreLister(reader).quarantinedFact(mark)
             return (answer.fact, answer.position)
         }
     }

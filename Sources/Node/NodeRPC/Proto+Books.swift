@@ -1,6 +1,7 @@
 import Ledger
 import LedgerAPI
 import LedgerDatabase
+import LedgerQueries
 import Node
 
 /// Questions to the books, from their messages.

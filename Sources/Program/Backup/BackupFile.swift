@@ -2,7 +2,9 @@ import CChecksum
 import CZlib
 import Glibc
 package import LedgerDatabase
+package import LedgerVerify
 import ProcessSupport
+import SQLiteSupport
 import SystemPackage
 import Threads
 

@@ -1,5 +1,6 @@
 package import LedgerDatabase
 package import ProcessSupport
+import SQLiteSupport
 
 /// The volumes that a backup's database refers to, and where their files are.
 ///

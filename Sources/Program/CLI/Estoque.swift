@@ -3,6 +3,7 @@ import CProgram
 import Foundation
 import LedgerDatabase
 import ProcessSupport
+import SQLiteSupport
 
 /// The command line of Estoque: a subcommand for each noun.
 package struct Estoque: AsyncParsableCommand {

@@ -4,6 +4,7 @@ import LedgerDatabase
 import Node
 import Raft
 import RaftLog
+import SQLiteSupport
 
 /// How a node's process ends without its will.
 enum CrashKind: Sendable {

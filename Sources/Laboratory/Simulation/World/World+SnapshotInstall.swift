@@ -4,6 +4,7 @@ import LedgerDatabase
 import Node
 import Raft
 import RaftLog
+import SQLiteSupport
 
 /// The exchange of a node's state for one that was brought to it, with production's code, and what a
 /// start makes of one that a crash interrupted.

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// A file and the log beside it, when nobody has them open.
 extension DatabaseFile {

@@ -1,4 +1,5 @@
 import Ledger
+package import SQLiteSupport
 
 /// A store's database file: where it is, whose it is, and how it is opened.
 package struct DatabaseFile: Sendable {

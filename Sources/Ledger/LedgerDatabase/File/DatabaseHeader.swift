@@ -1,5 +1,6 @@
 import CChecksum
 package import Ledger
+import SQLiteSupport
 
 /// What a store's one transaction says of itself: the place in the log that its rows show.
 ///

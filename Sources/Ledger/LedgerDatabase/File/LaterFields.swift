@@ -1,8 +1,9 @@
-import Ledger
+package import Ledger
+package import SQLiteSupport
 
 /// The fields that items have got since the first release, a row a value: a further one needs no migration, and
 /// earlier programs open a file that has the table.
-final class LaterFields {
+package final class LaterFields {
     static let schema = """
         CREATE TABLE IF NOT EXISTS item_field (
             item INTEGER NOT NULL,
@@ -34,7 +35,7 @@ final class LaterFields {
         delete = try connection.prepare("DELETE FROM item_field WHERE item = ?1")
     }
 
-    func holder(of code: ItemCode) throws(DatabaseError) -> ItemKey? {
+    package func holder(of code: ItemCode) throws(DatabaseError) -> ItemKey? {
         byCode.bind(1, code.text)
         defer { byCode.reset() }
         return try byCode.step() ? ItemKey(UInt32(truncatingIfNeeded: byCode.integer(0))) : nil

@@ -1,7 +1,8 @@
 import Ledger
+package import SQLiteSupport
 
 /// The numbers that locations have got since the first release, kept as ``LaterFields`` keeps those of items.
-final class LocationFields {
+package final class LocationFields {
     static let schema = """
         CREATE TABLE IF NOT EXISTS location_field (
             location TEXT NOT NULL,
@@ -15,7 +16,7 @@ final class LocationFields {
     private let replace: Statement
 
     /// Nil in an earlier program's file that is only looked at.
-    init?(_ connection: Connection) throws(DatabaseError) {
+    package init?(_ connection: Connection) throws(DatabaseError) {
         let tables = "SELECT count(*) FROM sqlite_schema WHERE name = 'location_field'"
         guard try connection.integer(tables) == 1 else { return nil }
         select = try connection.prepare(

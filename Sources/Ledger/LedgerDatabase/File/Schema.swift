@@ -31,7 +31,7 @@ import Ledger
 /// meta              one row: the position up to which everything here is, and the counters, with a
 ///                   checksum: they decide from where the log is replayed
 /// ```
-enum Schema {
+package enum Schema {
     /// "ESTQ": tells the file from other programs' SQLite files.
     static let applicationID: Int64 = 0x4553_5451
     /// Raised with every change of the tables or of what is packed in them.
@@ -196,5 +196,5 @@ enum Schema {
             WHERE kind = \(transferKind);
         """
     /// Of the rows that make transfers, as it is written in statements that use their index.
-    static let transferKind = JournalRow.Kind.createTransfer.rawValue
+    package static let transferKind = JournalRow.Kind.createTransfer.rawValue
 }

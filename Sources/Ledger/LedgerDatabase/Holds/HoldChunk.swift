@@ -1,5 +1,6 @@
 import Bytes
-import Ledger
+package import Ledger
+package import SQLiteSupport
 
 /// The open holds that were created by 64 neighbouring journal rows: a row of `hold`.
 ///
@@ -11,22 +12,22 @@ import Ledger
 /// 1      bytes of the owner's reference
 /// n      the owner's reference
 /// ```
-struct HoldChunk {
+package struct HoldChunk {
     struct Hold {
         var place: UInt8
         var owner: UInt32
         var expireTime: LogTime
     }
 
-    static let bits: UInt64 = 6
-    static let never = LogTime(microseconds: .max)
+    package static let bits: UInt64 = 6
+    package static let never = LogTime(microseconds: .max)
 
     /// Sorted by place.
     private(set) var holds: [Hold] = []
 
-    static func chunk(of key: UInt64) -> UInt64 { key >> bits }
+    package static func chunk(of key: UInt64) -> UInt64 { key >> bits }
     static func place(of key: UInt64) -> UInt8 { UInt8(key & (1 << bits - 1)) }
-    static func key(chunk: UInt64, place: UInt8) -> UInt64 { chunk << bits | UInt64(place) }
+    package static func key(chunk: UInt64, place: UInt8) -> UInt64 { chunk << bits | UInt64(place) }
 
     func hold(at place: UInt8) -> Hold? {
         position(of: place).found.map { holds[$0] }
@@ -76,13 +77,13 @@ struct HoldChunk {
     }
 
     /// A hold as it is on disk.
-    struct Packed {
-        var place: UInt8
-        var expireTime: LogTime
-        var owner: Owner
+    package struct Packed {
+        package var place: UInt8
+        package var expireTime: LogTime
+        package var owner: Owner
     }
 
-    static func unpack(_ bytes: [UInt8]) throws(DatabaseError) -> [Packed] {
+    package static func unpack(_ bytes: [UInt8]) throws(DatabaseError) -> [Packed] {
         var holds: [Packed] = []
         var rest = bytes[...]
         while !rest.isEmpty {

@@ -1,4 +1,5 @@
 import Ledger
+import SQLiteSupport
 
 /// The reservations that hold stock (HELD and CONFIRMED): their order of expiry, and how many each
 /// owner has.

@@ -5,7 +5,7 @@
 /// the sorted index on disk walks through memory once. When a layer is full the next one has four times
 /// its room; at the bound of bytes the last layer takes the rest and errs more often. It never errs
 /// the other way.
-struct IdentityFilter {
+package struct IdentityFilter {
     private typealias Block = SIMD4<UInt64>
 
     private struct Layer {
@@ -43,7 +43,7 @@ struct IdentityFilter {
     private let bytesMax: Int
 
     /// Room for the expected identities and a quarter more, within the bound.
-    init(expected: Int, bytesMax: Int) {
+    package init(expected: Int, bytesMax: Int) {
         self.bytesMax = max(bytesMax, Self.blocksMin * Self.blockBytes)
         let wanted = max(Self.blocksMin, expected / Self.entriesPerBlock * 5 / 4)
         let count = min(wanted, self.bytesMax / Self.blockBytes)
@@ -54,7 +54,7 @@ struct IdentityFilter {
     var byteCount: Int { layers.reduce(cleared.count) { $0 + $1.blocks.count } * Self.blockBytes }
 
     /// False only if the identity was never inserted.
-    func mayContain(_ hash: UInt64) -> Bool {
+    package func mayContain(_ hash: UInt64) -> Bool {
         let bits = Self.bits(hash)
         // By index: a layer handed to a closure would be retained and released.
         for index in layers.indices where layers[index].contains(hash, bits) { return true }
@@ -65,7 +65,7 @@ struct IdentityFilter {
         for index in layers.indices { layers[index].prefetch(hash) }
     }
 
-    mutating func insert(_ hash: UInt64) {
+    package mutating func insert(_ hash: UInt64) {
         let last = layers.count - 1
         layers[last].insert(hash)
         if layers[last].isFull { clearMore() }

@@ -1,18 +1,18 @@
-import Ledger
+package import Ledger
 
 /// Hashes the identifiers that clients mint (of requests, reservations, sales, …) to 63 bits.
 ///
 /// The hash is without a seed, since it is kept on disk. It finds candidates only: whoever looks up
 /// an identifier compares it with the one in the journal row, so a collision costs a read and no
 /// more.
-struct IdentityHasher: Sendable {
+package struct IdentityHasher: Sendable {
     /// Which of the hash's bits are used; a hash is never negative as a signed integer.
     private let mask: UInt64
 
     /// In the lowest bit: whether what the hash is of is found for ever.
     ///
     /// Answers to requests are forgotten after a while, and their identities go with them.
-    static let permanent: UInt64 = 1
+    package static let permanent: UInt64 = 1
 
     /// Uses the topmost `bits` of 63; fewer than all of them are for tests of collisions.
     init(bits: Int) {
@@ -21,23 +21,23 @@ struct IdentityHasher: Sendable {
         mask = all & ~(all >> UInt64(bits)) & ~Self.permanent
     }
 
-    func hash(_ id: RequestID) -> UInt64 {
+    package func hash(_ id: RequestID) -> UInt64 {
         hash(id, domain: 0x9E37_79B9_7F4A_7C15)
     }
 
-    func hash(_ id: ReservationID) -> UInt64 {
+    package func hash(_ id: ReservationID) -> UInt64 {
         hash(id, domain: 0xC2B2_AE3D_27D4_EB4F) | Self.permanent
     }
 
-    func hash(_ id: SaleID) -> UInt64 {
+    package func hash(_ id: SaleID) -> UInt64 {
         hash(id, domain: 0x1656_67B1_9E37_79F9) | Self.permanent
     }
 
-    func hash(_ id: TransferID) -> UInt64 {
+    package func hash(_ id: TransferID) -> UInt64 {
         hash(id, domain: 0x85EB_CA77_C2B2_AE63) | Self.permanent
     }
 
-    func hash(_ document: Reference) -> UInt64 {
+    package func hash(_ document: Reference) -> UInt64 {
         hash(document, domain: 0x27D4_EB2F_1656_67C5) | Self.permanent
     }
 
@@ -78,20 +78,20 @@ struct IdentityHasher: Sendable {
 }
 
 /// Where an identifier was first seen: the hash of it, and the journal row to look into.
-struct IdentityEntry: IndexEntry, Comparable {
-    var hash: UInt64
+package struct IdentityEntry: IndexEntry, Comparable {
+    package var hash: UInt64
     /// For a request, the row that answered it; else the row that made what it names.
-    var sequence: UInt64
+    package var sequence: UInt64
 
-    var key: UInt64 { hash }
+    package var key: UInt64 { hash }
 
     /// Whether the identity is needed no more once answers in rows up to `forgotten` aren't.
     @inline(__always)
-    func isForgotten(through forgotten: UInt64) -> Bool {
+    package func isForgotten(through forgotten: UInt64) -> Bool {
         hash & IdentityHasher.permanent == 0 && sequence <= forgotten
     }
 
-    static func < (left: Self, right: Self) -> Bool {
+    package static func < (left: Self, right: Self) -> Bool {
         (left.hash, left.sequence) < (right.hash, right.sequence)
     }
 }

@@ -1,10 +1,11 @@
 import Bytes
+package import SQLiteSupport
 
 /// The packed form of identities on disk: 8 bytes of hash and 6 of sequence each, little-endian,
 /// sorted by hash, then sequence.
 ///
 /// A row of `identity` is a leaf: all identities with a hash from its key up to the next row's key.
-enum IdentityLeaf {
+package enum IdentityLeaf {
     static let entryBytes = 14
     /// Sequences are below this: 2⁴⁸ rows of journal.
     static let sequenceEnd: UInt64 = 1 << 48
@@ -20,7 +21,7 @@ enum IdentityLeaf {
         }
     }
 
-    static func count(_ bytes: UnsafeRawBufferPointer) throws(DatabaseError) -> Int {
+    package static func count(_ bytes: UnsafeRawBufferPointer) throws(DatabaseError) -> Int {
         guard bytes.count.isMultiple(of: entryBytes) else {
             throw DatabaseError(.corrupt, "a leaf of identities of \(bytes.count) bytes")
         }
@@ -38,7 +39,7 @@ enum IdentityLeaf {
     }
 
     @inline(__always)
-    static func entry(_ bytes: UnsafeRawBufferPointer, at index: Int) -> IdentityEntry {
+    package static func entry(_ bytes: UnsafeRawBufferPointer, at index: Int) -> IdentityEntry {
         let offset = index * entryBytes
         let low = bytes.loadUnaligned(fromByteOffset: offset + 8, as: UInt32.self)
         let high = bytes.loadUnaligned(fromByteOffset: offset + 12, as: UInt16.self)

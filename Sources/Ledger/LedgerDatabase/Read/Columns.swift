@@ -1,11 +1,12 @@
-import Ledger
+package import Ledger
+package import SQLiteSupport
 
 /// The columns of `item`, in the order in which they are read and written.
-enum ItemColumns {
-    static let names = "sku, title, price, currency, state, version"
+package enum ItemColumns {
+    package static let names = "sku, title, price, currency, state, version"
 
     /// The same, of a table with another name.
-    static func names(of table: String) -> String {
+    package static func names(of table: String) -> String {
         "\(table)." + names.replacing(", ", with: ", \(table).")
     }
 
@@ -41,10 +42,10 @@ enum ItemColumns {
 }
 
 /// The columns of `location`, in the order in which they are read and written.
-enum LocationColumns {
-    static let names = "id, name, kind, priority, sells_online, state, version"
+package enum LocationColumns {
+    package static let names = "id, name, kind, priority, sells_online, state, version"
 
-    static func location(
+    package static func location(
         _ row: Statement,
         _ later: LocationFields?,
         from first: Int32 = 0
@@ -85,13 +86,15 @@ enum LocationColumns {
 }
 
 /// The columns of `store_record`, in the order in which they are read and written.
-enum StoreRecordColumns {
-    static let names = "kind, place, sequence, line, body"
+package enum StoreRecordColumns {
+    package static let names = "kind, place, sequence, line, body"
     /// Whether a row has the key in the first four parameters.
     static let isKey = "kind = ?1 AND place = ?2 AND sequence = ?3 AND line = ?4"
 
-    static func key(_ row: Statement, from first: Int32 = 0) throws(DatabaseError) -> StoreRecordKey
-    {
+    package static func key(
+        _ row: Statement,
+        from first: Int32 = 0
+    ) throws(DatabaseError) -> StoreRecordKey {
         let number = row.integer(first)
         guard let kind = UInt8(exactly: number).flatMap(StoreRecordKey.Kind.init(rawValue:)),
             let line = UInt16(exactly: row.integer(first + 3))
@@ -106,7 +109,7 @@ enum StoreRecordColumns {
         )
     }
 
-    static func record(
+    package static func record(
         _ row: Statement,
         _ column: Int32,
         _ key: StoreRecordKey
@@ -130,13 +133,13 @@ enum StoreRecordColumns {
 }
 
 /// The columns of `level` that make up the level, in the order in which they are read and written.
-enum LevelColumns {
-    static let names = """
+package enum LevelColumns {
+    package static let names = """
         on_hand, reserved, allotted, unavailable, incoming, safety_stock, backorder_limit, version
         """
-    static let count: Int32 = 8
+    package static let count: Int32 = 8
 
-    static func level(_ row: Statement, from first: Int32 = 0) -> StockLevel {
+    package static func level(_ row: Statement, from first: Int32 = 0) -> StockLevel {
         var level = StockLevel()
         level.onHand = row.integer(first)
         level.reserved = row.integer(first + 1)

@@ -1,4 +1,5 @@
 import Ledger
+package import SQLiteSupport
 
 extension DatabaseReader {
     /// Whether the ledger grants a role to anybody.

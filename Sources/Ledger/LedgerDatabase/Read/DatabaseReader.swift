@@ -1,18 +1,19 @@
 package import Ledger
+package import SQLiteSupport
 
 /// Reads what is committed, on a connection and thread of its own.
 ///
 /// Each method sees one consistent state; `snapshot` makes several see the same one.
 package final class DatabaseReader {
-    private let connection: Connection
-    let rows: RowReader
-    let hasher: IdentityHasher
-    let limits: DatabaseLimits
-    let shelf: VolumeArchive
+    package let connection: Connection
+    package let rows: RowReader
+    package let hasher: IdentityHasher
+    package let limits: DatabaseLimits
+    package let shelf: VolumeArchive
     var openVolume: VolumeFile?
-    let itemEdits: ItemEdits
-    /// Made by the first search that needs it.
-    var catalogue: CatalogueIndex?
+    package let itemEdits: ItemEdits
+    /// The in-memory index that searches build on first use; its type belongs to the module above this one.
+    package var searchIndex: AnyObject?
     private let pending: LevelOverlay
     /// No level was read yet in the read transaction under way.
     private var isOverlayStale = true
@@ -66,13 +67,10 @@ package final class DatabaseReader {
         try DatabaseHeader.read(connection)
     }
 
-    /// For walks over everything.
-    var parts: (Connection, RowReader) { (connection, rows) }
-
     /// What the levels' own rows lack.
     ///
     /// - Precondition: a read transaction is under way, or the two could be as of different positions.
-    func overlay() throws(DatabaseError) -> LevelOverlay {
+    package func overlay() throws(DatabaseError) -> LevelOverlay {
         precondition(connection.isInTransaction, "levels are read within a snapshot")
         if isOverlayStale { try pending.refresh() }
         isOverlayStale = false
@@ -88,7 +86,7 @@ package final class DatabaseReader {
     }
 
     /// The SKU of an item: it never changes, so it may be remembered.
-    func sku(_ key: ItemKey) throws(DatabaseError) -> SKU? {
+    package func sku(_ key: ItemKey) throws(DatabaseError) -> SKU? {
         if let sku = skus[key] { return sku }
         guard let sku = try rows.sku(key) else { return nil }
         if skus.count >= Self.namesMax { skus = [:] }
@@ -97,7 +95,7 @@ package final class DatabaseReader {
     }
 
     /// The id of a location, which never changes either.
-    func locationID(_ key: LocationKey) throws(DatabaseError) -> LocationID? {
+    package func locationID(_ key: LocationKey) throws(DatabaseError) -> LocationID? {
         if let id = locationIDs[key] { return id }
         guard let id = try rows.location(key)?.id else { return nil }
         if locationIDs.count >= Self.namesMax { locationIDs = [:] }
@@ -114,7 +112,7 @@ package final class DatabaseReader {
         return (key, item)
     }
 
-    func locationKey(_ id: LocationID) throws(DatabaseError) -> LocationKey? {
+    package func locationKey(_ id: LocationID) throws(DatabaseError) -> LocationKey? {
         try rows.locationKey(id)
     }
 
@@ -123,12 +121,12 @@ package final class DatabaseReader {
     }
 
     /// Where the newest state of a reservation that changed is.
-    func reservationPlace(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
+    package func reservationPlace(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
         try rows.reservation(key)
     }
 
     /// The journal row that carries the newest state of a changed sale or transfer.
-    func documentCarrier(_ key: UInt64) throws(DatabaseError) -> UInt64? {
+    package func documentCarrier(_ key: UInt64) throws(DatabaseError) -> UInt64? {
         try rows.documentCarrier(key)
     }
 
@@ -136,7 +134,9 @@ package final class DatabaseReader {
     package func offer(_ key: LevelKey) throws(DatabaseError) -> Offer? { try rows.offer(key) }
 
     /// A statement for one use.
-    func prepare(_ sql: String) throws(DatabaseError) -> Statement { try connection.prepare(sql) }
+    package func prepare(_ sql: String) throws(DatabaseError) -> Statement {
+        try connection.prepare(sql)
+    }
 
     package func location(_ key: LocationKey) throws(DatabaseError) -> Location? {
         try rows.location(key)

@@ -1,4 +1,5 @@
 import Ledger
+import SQLiteSupport
 
 /// A walk over everything that the store holds, within the read transaction under way.
 struct LedgerWalk {

@@ -1,11 +1,12 @@
-import Ledger
+package import Ledger
+import SQLiteSupport
 
 /// Changes of levels that are not in the levels' own rows yet, as one reader sees them.
 ///
 /// It follows `level_pending` from one read transaction to the next: what it has read already, it keeps. A
 /// change that was dropped meanwhile does no harm, since the level's own row says the same, until it is
 /// changed again, which is read.
-final class LevelOverlay {
+package final class LevelOverlay {
     private struct Slot {
         var key: LevelKey
         var number: UInt64
@@ -48,12 +49,12 @@ final class LevelOverlay {
     }
 
     /// The newest state of a level that its own row lacks.
-    func newest(_ key: LevelKey) -> StockLevel? {
+    package func newest(_ key: LevelKey) -> StockLevel? {
         index.slot(key.slotHash) { slots[$0].key == key }.map { slots[$0].level }
     }
 
     /// The levels that it knows.
-    var keys: [LevelKey] { slots.map(\.key) }
+    package var keys: [LevelKey] { slots.map(\.key) }
 
     private func range() throws(DatabaseError) -> ClosedRange<UInt64>? {
         defer { ends.reset() }

@@ -1,22 +1,30 @@
-import Ledger
+package import Ledger
+package import SQLiteSupport
 
 /// A document as it is now.
-struct NewestDocument {
-    var document: Document
+package struct NewestDocument {
+    package var document: Document
     /// The row that made it.
-    var key: UInt64
+    package var key: UInt64
     /// The row that carries it as it is; nil for a reservation that another has replaced.
-    var carrier: UInt64?
-    var changedAt: LogTime
+    package var carrier: UInt64?
+    package var changedAt: LogTime
 
-    func isRetired(by horizon: LogTime) -> Bool {
+    package init(document: Document, key: UInt64, carrier: UInt64? = nil, changedAt: LogTime) {
+        self.document = document
+        self.key = key
+        self.carrier = carrier
+        self.changedAt = changedAt
+    }
+
+    package func isRetired(by horizon: LogTime) -> Bool {
         document.isRetired(changed: changedAt, horizon: horizon)
     }
 }
 
 extension RowReader {
     /// What has become of the document that a row made; nil when it made none.
-    func newest(madeBy row: JournalRow) throws(DatabaseError) -> NewestDocument? {
+    package func newest(madeBy row: JournalRow) throws(DatabaseError) -> NewestDocument? {
         guard row.makesDocument, let made = row.carried else { return nil }
         let key = row.sequence
         var carrier = key

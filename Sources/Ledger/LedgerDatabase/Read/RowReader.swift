@@ -1,14 +1,15 @@
-import Ledger
+package import Ledger
+package import SQLiteSupport
 
 /// The point reads of one connection, by statements that are kept.
 ///
 /// Each read sees what was committed before it began, or, within a read transaction, the snapshot of
 /// that.
-final class RowReader {
+package final class RowReader {
     let connection: Connection
-    let laterFields: LaterFields?
-    let locationFields: LocationFields?
-    let volumes: VolumeTables?
+    package let laterFields: LaterFields?
+    package let locationFields: LocationFields?
+    package let volumes: VolumeTables?
     private let begin: Statement
     private let end: Statement
     private let itemKeyBySKU: Statement
@@ -99,7 +100,7 @@ final class RowReader {
     }
 
     /// The last row of the journal at or before a time, looked for by halves; the cut if there is none behind that.
-    func rows(through time: LogTime, of last: UInt64) throws(DatabaseError) -> UInt64 {
+    package func rows(through time: LogTime, of last: UInt64) throws(DatabaseError) -> UInt64 {
         var low = try cut().sequence
         var high = last
         while low < high {
@@ -132,7 +133,7 @@ final class RowReader {
         return (key, try Self.state(itemKeyBySKU.integer(1), of: key))
     }
 
-    func item(_ key: ItemKey) throws(DatabaseError) -> Item? {
+    package func item(_ key: ItemKey) throws(DatabaseError) -> Item? {
         itemByKey.bind(1, key.rawValue)
         defer { itemByKey.reset() }
         guard try itemByKey.step() else { return nil }
@@ -140,7 +141,7 @@ final class RowReader {
     }
 
     /// The item whose own columns a statement stands on.
-    func item(_ key: ItemKey, in row: Statement) throws(DatabaseError) -> Item {
+    package func item(_ key: ItemKey, in row: Statement) throws(DatabaseError) -> Item {
         var item = try ItemColumns.item(row, attributes: try attributes(key))
         try laterFields?.read(into: &item, key)
         return item
@@ -163,7 +164,7 @@ final class RowReader {
         return state
     }
 
-    func sku(_ key: ItemKey) throws(DatabaseError) -> SKU? {
+    package func sku(_ key: ItemKey) throws(DatabaseError) -> SKU? {
         skuByKey.bind(1, key.rawValue)
         defer { skuByKey.reset() }
         return try skuByKey.step() ? SKU(unchecked: skuByKey.text(0)) : nil
@@ -188,7 +189,7 @@ final class RowReader {
         return LocationKey(UInt32(truncatingIfNeeded: locationKeyByID.integer(0)))
     }
 
-    func location(_ key: LocationKey) throws(DatabaseError) -> Location? {
+    package func location(_ key: LocationKey) throws(DatabaseError) -> Location? {
         locationByKey.bind(1, key.rawValue)
         defer { locationByKey.reset() }
         guard try locationByKey.step() else { return nil }
@@ -197,7 +198,7 @@ final class RowReader {
 
     // MARK: Levels
 
-    func level(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
+    package func level(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
         levelByKey.bind(1, key.rawValue)
         defer { levelByKey.reset() }
         guard try levelByKey.step() else { return nil }
@@ -248,7 +249,7 @@ final class RowReader {
 
     // MARK: Journal and reservations
 
-    func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
+    package func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow? {
         journalBySequence.bind(1, sequence)
         defer { journalBySequence.reset() }
         guard try journalBySequence.step() else { return nil }
@@ -284,7 +285,7 @@ final class RowReader {
         return try documentByKey.step() ? documentByKey.unsigned(0) : nil
     }
 
-    func offer(_ key: LevelKey) throws(DatabaseError) -> Offer? {
+    package func offer(_ key: LevelKey) throws(DatabaseError) -> Offer? {
         offerByKey.bind(1, key.rawValue)
         defer { offerByKey.reset() }
         guard try offerByKey.step() else { return nil }
@@ -303,14 +304,14 @@ final class RowReader {
     }
 
     /// One of the rows that are kept for store agents.
-    func storeRecord(_ key: StoreRecordKey) throws(DatabaseError) -> StoreRecord? {
+    package func storeRecord(_ key: StoreRecordKey) throws(DatabaseError) -> StoreRecord? {
         StoreRecordColumns.bind(key, storeRecordByKey)
         defer { storeRecordByKey.reset() }
         guard try storeRecordByKey.step() else { return nil }
         return try StoreRecordColumns.record(storeRecordByKey, 0, key)
     }
 
-    static func offer(_ row: Statement, _ column: Int32) throws(DatabaseError) -> Offer {
+    package static func offer(_ row: Statement, _ column: Int32) throws(DatabaseError) -> Offer {
         try row.withBytes(column) { bytes throws(DatabaseError) in
             do throws(LedgerCodecError) {
                 return try Offer.decode(bytes.bytes)
@@ -330,13 +331,13 @@ final class RowReader {
 }
 
 /// Where the newest state of a reservation is.
-enum ReservationSource: Equatable, Sendable {
+package enum ReservationSource: Equatable, Sendable {
     /// In the journal row with this sequence.
     case journal(UInt64)
     /// In the `reservation` row itself.
     case body(Reservation)
 
-    init(
+    package init(
         _ row: Statement,
         carrier: Int32,
         body: Int32,

@@ -1,3 +1,5 @@
+package import SQLiteSupport
+
 extension DatabaseFile {
     /// Makes a store that nobody has open this cluster's, with another header; leaves one file, and it is durable.
     package func adopt(

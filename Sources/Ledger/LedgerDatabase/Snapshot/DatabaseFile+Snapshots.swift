@@ -1,3 +1,5 @@
+package import SQLiteSupport
+
 extension DatabaseFile {
     /// Looks through a file that was brought here whether it is a whole, sound store of this
     /// cluster, and gives its header.

@@ -1,3 +1,4 @@
+package import SQLiteSupport
 import Threads
 
 /// A copy of a store, made on a thread of its own while the store's writer goes on.

@@ -1,3 +1,5 @@
+import SQLiteSupport
+
 /// A copy of a store in the making: it is as of the moment that this was made.
 ///
 /// Confined to one thread. As long as it lives, the write-ahead log can't be emptied beyond its

@@ -1,4 +1,5 @@
 package import Ledger
+import SQLiteSupport
 
 /// Which answers are still remembered: those in the rows behind `forgottenRows`.
 ///

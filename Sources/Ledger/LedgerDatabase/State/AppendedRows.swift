@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// Neighbouring rows of the journal as bytes, for whoever follows the ledger before SQLite has them.
 package struct AppendedRows: Sendable {

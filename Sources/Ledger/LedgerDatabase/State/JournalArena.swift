@@ -1,4 +1,5 @@
-import Ledger
+package import Ledger
+package import SQLiteSupport
 
 /// Journal rows, encoded one behind the other, in the order of their sequences.
 struct JournalArena: Sendable {
@@ -68,7 +69,7 @@ struct JournalArena: Sendable {
 
 extension RawSpan {
     /// The journal row that these bytes are.
-    func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
+    package func journalRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         let row: JournalRow
         do throws(LedgerCodecError) {
             row = try JournalRow.decode(self)

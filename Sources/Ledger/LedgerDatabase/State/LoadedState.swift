@@ -1,4 +1,5 @@
 import Ledger
+import SQLiteSupport
 
 /// What a state needs in memory from the start, read in one transaction.
 struct LoadedState {

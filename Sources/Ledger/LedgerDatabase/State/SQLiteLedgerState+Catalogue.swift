@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// Items and locations: by key, and by the text that names them.
 extension SQLiteLedgerState {

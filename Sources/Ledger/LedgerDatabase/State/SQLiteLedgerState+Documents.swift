@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// A sale or a transfer in memory.
 struct CachedDocument {

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// Stock levels: one by one, and all of an item or a location.
 extension SQLiteLedgerState {

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// Where lines may be placed, and where it is no use to look.
 extension SQLiteLedgerState {

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// The promises that hold units of a level.
 extension SQLiteLedgerState {

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 extension SQLiteLedgerState {
     /// What a return needs to go with it.

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// What is kept for store agents.
 extension SQLiteLedgerState {

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 import Threads
 
 /// The thread that copies the write-ahead log into the database file, so that the writer never does.

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 import Threads
 
 /// How far the store's threads have come; they share it, and anyone may look.

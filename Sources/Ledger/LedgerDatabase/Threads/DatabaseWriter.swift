@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 import Threads
 
 /// The thread that writes generations behind the answers.

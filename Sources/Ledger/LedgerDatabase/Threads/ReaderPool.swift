@@ -1,3 +1,4 @@
+package import SQLiteSupport
 import Threads
 
 /// A few threads with a reader each, for pages of the books: short reads that never run on a loop.

@@ -1,4 +1,5 @@
 import Ledger
+package import SQLiteSupport
 
 /// Making a volume of the oldest rows. They never change, so no read transaction has to last.
 extension DatabaseReader {

@@ -1,4 +1,5 @@
 package import Ledger
+package import SQLiteSupport
 
 /// How it stands with what has left the database.
 package struct RetentionReport: Equatable, Sendable {
@@ -71,7 +72,7 @@ extension DatabaseReader {
     }
 
     /// The last row before `end` and behind `floor` that concerns something, and of which it is so.
-    func newestRow(
+    package func newestRow(
         _ range: IndexTermRange,
         before end: UInt64,
         behind floor: UInt64 = 0,
@@ -95,7 +96,7 @@ extension DatabaseReader {
     }
 
     /// The first `limit` rows within bounds that concern something, or anything; those that were dropped are left out.
-    func sequences(
+    package func sequences(
         _ range: IndexTermRange?,
         in bounds: ClosedRange<UInt64>,
         newestFirst: Bool,
@@ -145,13 +146,13 @@ extension DatabaseReader {
     }
 
     /// A row that must be there, in the database or in a volume.
-    func anyRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
+    package func anyRow(_ sequence: UInt64) throws(DatabaseError) -> JournalRow {
         if let row = try journalRow(sequence) { return row }
         return try volume(with: sequence).row(sequence)
     }
 
     /// The same for its place alone; all zeros before the first row.
-    func place(of sequence: UInt64) throws(DatabaseError) -> JournalPoint {
+    package func place(of sequence: UInt64) throws(DatabaseError) -> JournalPoint {
         if let (position, time) = try rows.journalPlace(sequence) {
             return JournalPoint(sequence: sequence, position: position, logTime: time)
         }
@@ -182,7 +183,7 @@ extension DatabaseReader {
     }
 
     /// The file that has a row; it stays open until the snapshot ends, or another is needed.
-    func volume(with sequence: UInt64) throws(DatabaseError) -> VolumeFile {
+    package func volume(with sequence: UInt64) throws(DatabaseError) -> VolumeFile {
         if let openVolume, openVolume.volume.rows.contains(sequence) { return openVolume }
         let volume = try sealed(with: sequence).volume
         do {
@@ -203,11 +204,11 @@ extension DatabaseReader {
 }
 
 extension DatabaseError {
-    static let dropped = DatabaseError(.notKept, "the history of that time was dropped")
+    package static let dropped = DatabaseError(.notKept, "the history of that time was dropped")
 }
 
 extension IdentityHasher {
-    func hash(_ name: Document.Name) -> UInt64 {
+    package func hash(_ name: Document.Name) -> UInt64 {
         switch name {
         case .reservation(let id): hash(id)
         case .sale(let id): hash(id)

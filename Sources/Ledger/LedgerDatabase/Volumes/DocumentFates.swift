@@ -1,4 +1,5 @@
 import Ledger
+import SQLiteSupport
 
 /// Follows rows behind the cut, in their order and before the horizon, and tells with which of them documents end.
 ///
@@ -64,7 +65,7 @@ struct DocumentFates {
 
 extension Document.Name {
     /// As the table `kept` has it.
-    var text: String {
+    package var text: String {
         switch self {
         case .reservation(let id): "reservation \(id.text)"
         case .sale(let id): "sale \(id.text)"

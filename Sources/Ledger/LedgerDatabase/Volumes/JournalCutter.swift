@@ -1,4 +1,5 @@
 import Ledger
+import SQLiteSupport
 
 /// Takes the rows of sealed volumes out of the database, on the writer's connection and within its transaction.
 struct JournalCutter {

@@ -28,7 +28,7 @@ package struct JournalPoint: Equatable, Sendable {
     package var logTime = LogTime(microseconds: 0)
 
     /// By what the journal is in order.
-    enum Scale {
+    package enum Scale {
         case sequence
         case position
         case time

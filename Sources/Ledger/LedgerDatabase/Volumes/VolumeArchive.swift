@@ -1,5 +1,6 @@
 import Glibc
 import Ledger
+package import SQLiteSupport
 import Threads
 
 /// The directory of a node's volumes, and how long they stay there.

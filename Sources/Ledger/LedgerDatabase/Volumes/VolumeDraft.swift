@@ -1,5 +1,6 @@
 import Glibc
 import Ledger
+package import SQLiteSupport
 import Threads
 
 /// A volume's file while it is written; it is removed unless it is shelved.

@@ -1,14 +1,15 @@
 import Bytes
 import Glibc
-import Ledger
+package import Ledger
+package import SQLiteSupport
 
 /// A volume, open for reading.
 ///
 /// One that turns out to be damaged gets another name, so that the node misses it and fetches a sound one.
-final class VolumeFile {
+package final class VolumeFile {
     private typealias Entry = VolumeFormat.Entry
 
-    let volume: Volume
+    package let volume: Volume
     private let path: String
     private let way: VolumeIO
     private let file: VolumeDescriptor
@@ -91,7 +92,7 @@ final class VolumeFile {
     }
 
     /// A block of the documents that end in it; nil behind the last.
-    func documents(
+    package func documents(
         _ section: VolumeFormat.Section,
         block: UInt64
     ) throws(DatabaseError) -> [Document]? {

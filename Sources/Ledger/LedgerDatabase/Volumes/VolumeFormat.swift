@@ -12,11 +12,11 @@ import Ledger
 /// ```
 /// An entry has a checksum of its part and one of its own, which begins with the volume's checksum and the entry's place.
 /// So whatever is read was checked, and a question reads a few entries and a part, however large the file is.
-enum VolumeFormat {
+package enum VolumeFormat {
     static let magic = Array("ESTQVOL1".utf8)
     static let trailerBytes = 16
 
-    enum Section: UInt64 {
+    package enum Section: UInt64 {
         /// Rows of the journal, under the last one's sequence.
         case rows = 1
         /// ``JournalIndexLeaf``s, under their prefix.

@@ -1,4 +1,5 @@
 import Glibc
+import SQLiteSupport
 import Threads
 
 /// How the files of a shelf are reached: by the thread that needs them, or by a courier where the disk may not answer.

@@ -1,4 +1,5 @@
 import Ledger
+package import SQLiteSupport
 import Threads
 
 /// The thread that seals old rows into volumes, has them cut out of the database, drops volumes that are too old, and

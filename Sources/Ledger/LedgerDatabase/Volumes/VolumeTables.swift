@@ -1,4 +1,5 @@
-import Ledger
+package import Ledger
+package import SQLiteSupport
 
 /// What the database knows of the rows that have left it.
 ///
@@ -10,7 +11,7 @@ import Ledger
 /// opening_edit   how often those rows edited an item, a location or an offer
 /// reopened       reservations that were made anew, so that a list leaves out what they were before
 /// ```
-final class VolumeTables {
+package final class VolumeTables {
     static let schema = """
         CREATE TABLE IF NOT EXISTS volume (
             last INTEGER PRIMARY KEY,
@@ -85,7 +86,7 @@ final class VolumeTables {
         return try next.step() ? Self.volume(next) : nil
     }
 
-    func last() throws(DatabaseError) -> SealedVolume? {
+    package func last() throws(DatabaseError) -> SealedVolume? {
         defer { previous.reset() }
         return try previous.step() ? Self.volume(previous) : nil
     }
@@ -97,14 +98,14 @@ final class VolumeTables {
         return all
     }
 
-    func openingLevel(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
+    package func openingLevel(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
         opening.bind(1, key.rawValue)
         defer { opening.reset() }
         return try opening.step() ? LevelColumns.level(opening) : nil
     }
 
     /// Whether the reservation was made anew behind a row.
-    func isReopened(
+    package func isReopened(
         _ reservation: Reservation,
         after sequence: UInt64
     ) throws(DatabaseError) -> Bool {
@@ -134,15 +135,17 @@ final class VolumeTables {
 
 extension RowReader {
     /// The last row that has left the database, or is there only for its document; all zeros when none has.
-    func cut() throws(DatabaseError) -> JournalPoint { try volumes?.cut() ?? JournalPoint() }
+    package func cut() throws(DatabaseError) -> JournalPoint {
+        try volumes?.cut() ?? JournalPoint()
+    }
 
     /// Whether a row is still in the database.
-    func has(_ sequence: UInt64, cut: UInt64) throws(DatabaseError) -> Bool {
+    package func has(_ sequence: UInt64, cut: UInt64) throws(DatabaseError) -> Bool {
         if sequence > cut { return true }
         return try journalKind(sequence) != nil
     }
 
-    func retention() throws(DatabaseError) -> Retention {
+    package func retention() throws(DatabaseError) -> Retention {
         guard case .retention(let found)? = try storeRecord(.retention) else { return Retention() }
         return found
     }

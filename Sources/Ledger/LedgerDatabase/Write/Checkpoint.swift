@@ -1,5 +1,5 @@
-import CSQLite
 import Ledger
+import SQLiteSupport
 
 /// Copies what is in the write-ahead log into the database file: the one way in which that happens.
 ///
@@ -45,7 +45,7 @@ final class Checkpoint {
         self.file = file
         holder = try file.openForWriting(user: "checkpoint")
         copier = try file.openForWriting(user: "checkpoint")
-        sqlite3_busy_timeout(holder.handle, file.limits.holdMilliseconds)
+        holder.setBusyTimeout(milliseconds: file.limits.holdMilliseconds)
     }
 
     /// Nothing was copied yet, so nobody knows whether the log has anything at all: the writer must be held.
@@ -88,19 +88,7 @@ final class Checkpoint {
         let note = CheckpointMarker(salts: log.salts ?? 0, position: position, isWhole: false)
         try note.write(to: file.notePath)
         self.note = note
-        var frames: Int32 = 0
-        var copied: Int32 = 0
-        let code = sqlite3_wal_checkpoint_v2(
-            copier.handle,
-            nil,
-            SQLITE_CHECKPOINT_PASSIVE,
-            &frames,
-            &copied
-        )
-        guard code == SQLITE_OK else {
-            throw DatabaseError(sqlite: code, on: copier.handle, doing: "checkpoint")
-        }
-        return frames == copied
+        return try copier.checkpoint()
     }
 
     /// Copies everything, and removes the log once this is gone, unless somebody else has the file open.

@@ -1,5 +1,6 @@
 import CChecksum
 import Ledger
+import SQLiteSupport
 
 /// How much of its write-ahead log a database file has, noted beside the two.
 ///

@@ -1,4 +1,5 @@
 import Ledger
+import SQLiteSupport
 
 /// The statements that write rows, on the writer's connection.
 final class RowWriter {

@@ -1,5 +1,5 @@
-import CSQLite
 import Ledger
+package import SQLiteSupport
 
 /// Writes generations, each in one transaction with the position that it brings the store to.
 ///
@@ -43,7 +43,7 @@ package final class TransactionWriter {
         connection.countWalPages()
         // Whoever writes tries again by itself, and looks meanwhile whether it is to end.
         let patience = min(Int(limits.busyMilliseconds), limits.retryMilliseconds)
-        sqlite3_busy_timeout(connection.handle, Int32(patience))
+        connection.setBusyTimeout(milliseconds: Int32(patience))
     }
 
     /// Pages in the write-ahead log after the last generation.

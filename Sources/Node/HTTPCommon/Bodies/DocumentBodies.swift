@@ -1,7 +1,8 @@
 import HTTPSupport
 package import Ledger
 import LedgerAPI
-package import LedgerDatabase
+import LedgerDatabase
+package import LedgerQueries
 import NIOCore
 
 /// Documents as JSON objects; no line's end, since they stand in entries of history too.

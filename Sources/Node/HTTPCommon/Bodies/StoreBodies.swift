@@ -1,7 +1,8 @@
 import HTTPSupport
 package import Ledger
 import LedgerAPI
-package import LedgerDatabase
+import LedgerDatabase
+package import LedgerQueries
 import NIOCore
 
 /// What is known of stores as JSON.

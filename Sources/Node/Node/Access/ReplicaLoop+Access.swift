@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import SQLiteSupport
 
 /// The grants of the state, where the edges can ask for them.
 extension ReplicaLoop {

@@ -2,6 +2,7 @@ package import Ledger
 import LedgerDatabase
 import Raft
 import RaftLog
+import SQLiteSupport
 import Threads
 
 /// What a backup is of.

@@ -1,7 +1,9 @@
 import DequeModule
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
+import SQLiteSupport
 
 /// The newest changes, and who waits for others: what ``ChangeDesk`` knows.
 ///
@@ -256,9 +258,9 @@ struct ChangeBook: Sendable {
             let sequence =
                 switch question.cursor {
                 case .sequence(let sequence): sequence
-                case .position(let position): try reader.sequence(at: position)
+                case .position(let position): try ChangeReader(reader).sequence(at: position)
                 }
-            let entries = try reader.changes(after: sequence, limit: question.limit)
+            let entries = try ChangeReader(reader).changes(after: sequence, limit: question.limit)
             steps += entries.count
             guard let last = entries.last?.row else {
                 // Memory lets go only of what is committed, so there is something to read.

@@ -1,6 +1,7 @@
 import Ledger
 import LedgerDatabase
 import NIOCore
+import SQLiteSupport
 import Synchronization
 
 /// The one place from which agents, `watch` and the feeds of HTTP take what has changed.

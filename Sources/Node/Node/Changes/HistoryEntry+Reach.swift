@@ -1,5 +1,6 @@
 package import Ledger
-package import LedgerDatabase
+import LedgerDatabase
+import LedgerQueries
 
 /// Whom a change concerns, of those who follow one location.
 package enum ChangeReach: Equatable, Sendable {

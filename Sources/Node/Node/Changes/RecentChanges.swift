@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 
 /// The newest rows that somebody has read, for the next who wants them.
 struct RecentChanges: Sendable {

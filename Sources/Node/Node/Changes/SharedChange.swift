@@ -1,4 +1,5 @@
-package import LedgerDatabase
+import LedgerDatabase
+package import LedgerQueries
 import Synchronization
 
 /// A row of the journal as all who follow it share it: read, named and encoded once, however many there are.

@@ -3,6 +3,7 @@ import LedgerDatabase
 package import Raft
 package import RaftLog
 package import RaftTransport
+import SQLiteSupport
 
 /// A cluster of one node that goes on with the ledger of another cluster.
 ///

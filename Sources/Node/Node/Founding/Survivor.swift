@@ -5,6 +5,7 @@ package import Logging
 package import Raft
 import RaftLog
 import RaftTransport
+import SQLiteSupport
 import Threads
 
 /// What is left of a cluster that has lost its majority: the files of one stopped node.

@@ -2,6 +2,7 @@ import Ledger
 package import LedgerDatabase
 package import Raft
 package import RaftLog
+package import SQLiteSupport
 
 /// A state that is being brought here, in a file beside the present one.
 ///
@@ -21,14 +22,17 @@ package final class IncomingSnapshot {
 
     /// What is asked of the disk beside ``FileSystem``.
     package struct Inspection {
+        /// The compiler reports an import as unused if only a `throws` clause names its type.
+        package typealias Failure = DatabaseError
+
         /// Verifies the file as a store of this cluster.
-        package var verify: (_ path: String) throws(DatabaseError) -> DatabaseHeader
+        package var verify: (_ path: String) throws(Failure) -> DatabaseHeader
         /// The room that the disk has.
-        package var freeBytes: () throws(DatabaseError) -> Int
+        package var freeBytes: () throws(Failure) -> Int
 
         package init(
-            verify: @escaping (_ path: String) throws(DatabaseError) -> DatabaseHeader,
-            freeBytes: @escaping () throws(DatabaseError) -> Int
+            verify: @escaping (_ path: String) throws(Failure) -> DatabaseHeader,
+            freeBytes: @escaping () throws(Failure) -> Int
         ) {
             self.verify = verify
             self.freeBytes = freeBytes

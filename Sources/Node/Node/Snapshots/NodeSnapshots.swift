@@ -3,6 +3,7 @@ import LedgerDatabase
 import NIOPosix
 import Raft
 import RaftLog
+import SQLiteSupport
 import Synchronization
 
 /// The files of states on their way, as the loop uses them: what blocks runs on a thread of its own

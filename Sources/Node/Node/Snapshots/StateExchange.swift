@@ -2,6 +2,7 @@ import Ledger
 package import LedgerDatabase
 package import Raft
 package import RaftLog
+import SQLiteSupport
 
 /// The exchange of the ledger's database for a state that was brought here.
 ///
@@ -119,7 +120,7 @@ extension StateExchange {
         _ directory: DataDirectory,
         _ fileSystem: any FileSystem,
         _ log: LogStorage,
-        verify: (_ path: String) throws(DatabaseError) -> DatabaseHeader
+        verify: (_ path: String) throws(IncomingSnapshot.Inspection.Failure) -> DatabaseHeader
     ) throws -> Completion {
         let draft = DataDirectory.draft(of: directory.marker)
         if try fileSystem.exists(draft) { try fileSystem.remove(draft) }

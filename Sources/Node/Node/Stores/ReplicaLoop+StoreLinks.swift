@@ -2,6 +2,7 @@ import Ledger
 import LedgerDatabase
 import NIOCore
 import Raft
+import SQLiteSupport
 
 /// What the loop keeps of all stores' agents, so that it needn't search the state for them.
 struct StoreLinks {

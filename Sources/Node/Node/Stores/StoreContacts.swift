@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import Synchronization
 
 /// When the stores' agents were heard of, beyond what the log says.

@@ -4,6 +4,7 @@ import Logging
 import NIOCore
 import Raft
 import RaftTransport
+import SQLiteSupport
 
 /// What the loop knows of the keeper of volumes.
 struct VolumeWatch {

@@ -1,6 +1,8 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
+import SQLiteSupport
 
 /// What has retired, for returns and for those who ask for it by its name.
 extension ReplicaNode {

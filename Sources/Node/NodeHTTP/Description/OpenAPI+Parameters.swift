@@ -1,5 +1,6 @@
 import HTTPSupport
 import LedgerDatabase
+import LedgerQueries
 
 extension OpenAPI {
     /// A parameter in a query or in a path, by its name.

@@ -1,4 +1,5 @@
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
 import NIOPosix
 import Node

@@ -3,6 +3,7 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
 import Node
 

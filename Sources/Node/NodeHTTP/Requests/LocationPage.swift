@@ -2,6 +2,7 @@ import HTTPCommon
 import Ledger
 import LedgerAPI
 import LedgerDatabase
+import LedgerQueries
 
 /// Which of an item's locations are asked for: pages in the order of their ids.
 struct LocationPage: Equatable, Sendable {

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import Node
 
 /// A read, understood: what is asked for and how fresh it must be.

@@ -2,6 +2,7 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
 import Node
 import SwiftProtobuf

@@ -7,6 +7,7 @@ import Ledger
 import LedgerAPI
 import LedgerClient
 import LedgerDatabase
+import LedgerVerify
 import Node
 import ProcessSupport
 import SystemPackage

@@ -4,7 +4,9 @@ import CLIOutput
 import Foundation
 import Ledger
 import LedgerDatabase
+import LedgerVerify
 import ProcessSupport
+import SQLiteSupport
 
 /// Proves a backup without a cluster.
 struct BackupVerify: AsyncParsableCommand {

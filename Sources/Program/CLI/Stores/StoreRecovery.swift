@@ -5,6 +5,7 @@ import Ledger
 import LedgerClient
 import LedgerDatabase
 import ProcessSupport
+import SQLiteSupport
 import StoreAgent
 
 /// Which directory of which store.

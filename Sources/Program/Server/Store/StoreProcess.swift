@@ -13,6 +13,7 @@ import NodeHTTP
 import NodeRPC
 import ProcessSupport
 import RaftTransport
+import SQLiteSupport
 import SecureWire
 import ServiceLifecycle
 import StoreAgent

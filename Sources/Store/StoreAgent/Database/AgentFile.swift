@@ -1,6 +1,6 @@
 import AgentCore
 package import Ledger
-package import LedgerDatabase
+package import SQLiteSupport
 
 /// The database file of a store's agent: made, opened and checked here.
 package enum AgentFile {

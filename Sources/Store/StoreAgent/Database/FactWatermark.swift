@@ -1,7 +1,7 @@
 import AgentCore
 import Ledger
-import LedgerDatabase
 import RaftLog
+import SQLiteSupport
 
 /// A file beside the agent's database that records the last committed fact.
 ///

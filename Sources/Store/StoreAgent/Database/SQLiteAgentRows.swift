@@ -1,6 +1,6 @@
 package import AgentCore
 package import Ledger
-package import LedgerDatabase
+package import SQLiteSupport
 
 /// The rows of an agent in a SQLite file; used by one thread at a time.
 package struct SQLiteAgentRows: AgentRows {

@@ -1,4 +1,4 @@
-import LedgerDatabase
+import SQLiteSupport
 
 /// The prepared statements of an agent's file.
 final class Statements {

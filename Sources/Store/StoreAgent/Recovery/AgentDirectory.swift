@@ -1,5 +1,5 @@
-package import LedgerDatabase
 import RaftLog
+package import SQLiteSupport
 import Threads
 
 /// The directory in which a store's agent keeps its database; nothing in it is ever deleted here.

@@ -1,7 +1,7 @@
 import Glibc
 package import Ledger
-package import LedgerDatabase
 import RaftLog
+package import SQLiteSupport
 
 /// An agent's directory that this process has locked until it releases the lock or exits.
 package struct LockedAgentDirectory: Sendable {

@@ -2,8 +2,8 @@ import AgentCore
 import Glibc
 package import Ledger
 package import LedgerClient
-import LedgerDatabase
 import RaftLog
+import SQLiteSupport
 
 /// Gives a store a new database, which takes it over with the next epoch.
 ///

@@ -1,7 +1,7 @@
 import AgentCore
 package import Ledger
 package import LedgerClient
-import LedgerDatabase
+import SQLiteSupport
 
 /// Tells the ledger what an old disk has beyond what was taken in of its epoch; it is put aside there, for a
 /// person to look at.

@@ -1,4 +1,4 @@
-package import LedgerDatabase
+package import SQLiteSupport
 
 /// Why the agent's thread has exited.
 package enum AgentExit: Error, Equatable, Sendable, CustomStringConvertible {

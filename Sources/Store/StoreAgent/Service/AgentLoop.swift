@@ -1,6 +1,6 @@
 import AgentCore
 import Ledger
-import LedgerDatabase
+import SQLiteSupport
 import Threads
 
 /// The thread that owns an agent's core: the disk is written here, and never on a thread of others.

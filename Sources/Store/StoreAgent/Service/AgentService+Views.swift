@@ -1,6 +1,6 @@
 package import AgentCore
 package import Ledger
-import LedgerDatabase
+import SQLiteSupport
 
 /// What the agent shows; none of it asks the cluster.
 extension AgentService {

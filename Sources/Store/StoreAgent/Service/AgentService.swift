@@ -1,6 +1,6 @@
 package import AgentCore
 package import Ledger
-package import LedgerDatabase
+package import SQLiteSupport
 import Synchronization
 
 /// The agent of a store as it runs: its core on a thread of its own, the cluster on the other side, and

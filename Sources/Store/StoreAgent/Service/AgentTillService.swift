@@ -1,6 +1,6 @@
 package import AgentCore
 package import Ledger
-import LedgerDatabase
+import SQLiteSupport
 
 /// Adapts an ``AgentService`` to the `TillService` protocol of the HTTP and gRPC servers.
 package struct AgentTillService<Codec: FactCodec>: TillService {

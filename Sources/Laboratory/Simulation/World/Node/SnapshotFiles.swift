@@ -4,6 +4,7 @@ import LedgerDatabase
 import Node
 import Raft
 import RaftLog
+import SQLiteSupport
 import Synchronization
 
 /// A simulated state machine's file: where it stands, and bytes that follow from its digest, so that

@@ -1,0 +1,92 @@
+package import Ledger
+
+/// What a trace is of: a level, a location, or the hash of a name, in one number.
+///
+/// ```
+/// 00 item (30 bits) location (32 bits)     a level; location 0 is the item itself
+/// 01 location, shifted by 24               a location
+/// 1  hash (63 bits)                        a request, reservation, document, …
+/// ```
+/// A leaf of the index on disk is found by the topmost 40 bits, which keep all levels of an item
+/// together and locations apart. A hash finds candidates: whoever reads compares the names in the row.
+package struct IndexTerm: BitwiseCopyable, Hashable, Comparable, Sendable {
+    /// Bits that decide which leaf a term is in.
+    package static let prefixBits: UInt64 = 40
+    fileprivate static let shift: UInt64 = 64 - prefixBits
+    fileprivate static let locationMark: UInt64 = 1 << 62
+    private static let hashMark: UInt64 = 1 << 63
+
+    package let rawValue: UInt64
+
+    package init(rawValue: UInt64) { self.rawValue = rawValue }
+
+    /// A level.
+    @inline(__always)
+    package init(_ key: LevelKey) {
+        rawValue = key.rawValue << 32 | key.rawValue >> 32
+    }
+
+    /// An item as such: before those of its levels.
+    package init(_ item: ItemKey) { rawValue = UInt64(item.rawValue) << 32 }
+
+    package init(_ location: LocationKey) {
+        rawValue = Self.locationMark | UInt64(location.rawValue) << Self.shift
+    }
+
+    /// A name, by a hash that ``IdentityHasher`` made.
+    package init(hash: UInt64) { rawValue = Self.hashMark | hash }
+
+    /// What finds the leaf.
+    package var prefix: UInt64 { rawValue >> Self.shift }
+
+    /// The location of a level; nil for what is no level, and for an item as such.
+    package var location: LocationKey? {
+        guard rawValue < Self.locationMark else { return nil }
+        let location = UInt32(truncatingIfNeeded: rawValue)
+        return location == 0 ? nil : LocationKey(location)
+    }
+
+    /// The item of a level.
+    var item: ItemKey { ItemKey(UInt32(rawValue >> 32)) }
+
+    package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
+}
+
+/// That a journal row concerns something.
+package struct JournalIndexEntry: IndexEntry, Equatable {
+    package var term: IndexTerm
+    package var sequence: UInt64
+
+    package init(term: IndexTerm, sequence: UInt64) {
+        self.term = term
+        self.sequence = sequence
+    }
+
+    package var key: UInt64 { term.rawValue }
+}
+
+/// Which terms a question is about: one, or an item with all its levels.
+package struct IndexTermRange: Equatable, Sendable {
+    var terms: ClosedRange<IndexTerm>
+
+    package init(_ term: IndexTerm) { terms = term...term }
+
+    /// An item and its levels.
+    package init(_ item: ItemKey) {
+        let first = IndexTerm(item)
+        terms = first...IndexTerm(rawValue: first.rawValue | 0xFFFF_FFFF)
+    }
+
+    func contains(_ term: IndexTerm) -> Bool { terms.contains(term) }
+
+    /// Of a trace that waits: those name levels only, so a location's are found among them.
+    ///
+    /// Levels and hashes come in no order: each comparison here is nearly always false, which the processor foresees.
+    @inline(__always)
+    func isConcerned(by term: IndexTerm) -> Bool {
+        let (first, last) = (terms.lowerBound.rawValue, terms.upperBound.rawValue)
+        if term.rawValue &- first <= last - first { return true }
+        let asLocation = IndexTerm.locationMark | (term.rawValue & 0xFFFF_FFFF) << IndexTerm.shift
+        return asLocation == first && term.location != nil
+    }
+}

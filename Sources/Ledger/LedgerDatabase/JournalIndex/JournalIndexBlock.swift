@@ -1,0 +1,56 @@
+import Bytes
+package import SQLiteSupport
+
+/// The traces of neighbouring rows as they wait to be sorted: 8 bytes of term and 4 of distance from the
+/// block's first row each, little-endian, as they came.
+package enum JournalIndexBlock {
+    static let entryBytes = 12
+    /// A block is read whole for each question that it may concern; earlier programs wrote longer ones.
+    static let rowsMax: UInt64 = 256
+
+    /// The traces that identities are, and others, of some rows: a block for each ``rowsMax`` of them.
+    static func pack(
+        _ identities: [IdentityEntry],
+        _ traces: [JournalIndexEntry],
+        of rows: Range<UInt64>
+    ) -> [(first: UInt64, bytes: [UInt8])] {
+        var blocks = stride(from: rows.lowerBound, to: rows.upperBound, by: Int(rowsMax)).map {
+            (first: $0, bytes: [UInt8]())
+        }
+        let usualBytes = ((identities.count + traces.count) / rows.count + 1) * entryBytes
+        for index in blocks.indices {
+            blocks[index].bytes.reserveCapacity(usualBytes * min(rows.count, Int(rowsMax)))
+        }
+        func put(_ term: IndexTerm, _ sequence: UInt64) {
+            let index = min(Int((sequence - rows.lowerBound) / rowsMax), blocks.count - 1)
+            let distance = UInt32(sequence - blocks[index].first)
+            blocks[index].bytes.append(addingCapacity: entryBytes) {
+                $0.append(littleEndian: term.rawValue)
+                $0.append(littleEndian: distance)
+            }
+        }
+        for identity in identities { put(IndexTerm(hash: identity.hash), identity.sequence) }
+        for trace in traces { put(trace.term, trace.sequence) }
+        return blocks
+    }
+
+    /// Shows each entry.
+    @inline(__always)
+    package static func forEach(
+        _ bytes: UnsafeRawBufferPointer,
+        first: UInt64,
+        _ body: (IndexTerm, UInt64) -> Void
+    ) throws(DatabaseError) {
+        guard bytes.count.isMultiple(of: entryBytes) else {
+            throw DatabaseError(.corrupt, "a block of traces of \(bytes.count) bytes")
+        }
+        for offset in stride(from: 0, to: bytes.count, by: entryBytes) {
+            let term = bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+            let distance = bytes.loadUnaligned(fromByteOffset: offset + 8, as: UInt32.self)
+            body(
+                IndexTerm(rawValue: UInt64(littleEndian: term)),
+                first + UInt64(UInt32(littleEndian: distance))
+            )
+        }
+    }
+}

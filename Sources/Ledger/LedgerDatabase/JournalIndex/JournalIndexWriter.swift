@@ -1,0 +1,117 @@
+import SQLiteSupport
+import Threads
+
+/// Writes the index of the journal, as a part of the writer's transactions.
+///
+/// Traces are not put into a sorted table one by one: most rows touch names and levels that no other
+/// row near them does, so each would cost a page. A generation's wait as they came, in appended rows of
+/// `trace_pending`; once enough rows of the journal wait, all their traces are sorted and written
+/// as one *segment*, a run of full pages at the table's end, which is never written again. A question looks
+/// at what waits and into each segment, the newest first: the price of cheap writes.
+final class JournalIndexWriter {
+    private let connection: Connection
+    private let appendPending: Statement
+    private let readPending: Statement
+    private let dropPending: Statement
+    private let insertSegment: Statement
+    private let insertLeaf: Statement
+    private let segmentRows: UInt64
+    private let segmentBytes: Int
+    private let leafBytes: Int
+    /// The last segment, and the last journal row that is in one.
+    private var segment: UInt64
+    private var covered: UInt64
+    private var waitingBytes: Int
+
+    init(_ connection: Connection, _ limits: DatabaseLimits) throws(DatabaseError) {
+        self.connection = connection
+        appendPending = try connection.prepare("INSERT INTO trace_pending VALUES (?1, ?2)")
+        readPending = try connection.prepare(
+            "SELECT first, entries FROM trace_pending ORDER BY first"
+        )
+        dropPending = try connection.prepare("DELETE FROM trace_pending")
+        insertSegment = try connection.prepare("INSERT INTO trace_segment VALUES (?1, ?2, ?3)")
+        insertLeaf = try connection.prepare("INSERT INTO trace VALUES (?1, ?2)")
+        segmentRows = UInt64(max(limits.indexSegmentRows, 1))
+        segmentBytes = limits.indexSegmentEntries * JournalIndexBlock.entryBytes
+        waitingBytes = Int(
+            try connection.integer("SELECT coalesce(sum(length(entries)), 0) FROM trace_pending")
+        )
+        leafBytes = max(limits.pageBytes - 96, 64)
+        let last = try connection.prepare(
+            "SELECT number, last FROM trace_segment ORDER BY first DESC LIMIT 1"
+        )
+        let isThere = try last.step()
+        segment = isThere ? last.unsigned(0) : 0
+        covered = isThere ? last.unsigned(1) : 0
+    }
+
+    /// What a transaction that was not kept must restore.
+    var mark: (segment: UInt64, covered: UInt64, waitingBytes: Int) {
+        get { (segment, covered, waitingBytes) }
+        set { (segment, covered, waitingBytes) = newValue }
+    }
+
+    /// Notes what a generation's journal rows concern.
+    func note(_ generation: WriteBatch) throws(DatabaseError) {
+        let rows = generation.journal.sequences
+        guard !rows.isEmpty else { return }
+        for (first, packed) in JournalIndexBlock.pack(
+            generation.identities,
+            generation.traces,
+            of: rows
+        ) {
+            waitingBytes += packed.count
+            appendPending.bind(1, first)
+            try packed.span.bytes.withUnsafeBytes { bytes throws(DatabaseError) in
+                appendPending.bind(2, borrowing: bytes)
+                try appendPending.run()
+            }
+        }
+    }
+
+    /// Makes a segment of what waits, if it is enough; `last` is the journal's last row.
+    func settle(through last: UInt64) throws(DatabaseError) {
+        guard last - covered >= segmentRows || waitingBytes > segmentBytes else { return }
+        var entries = try waiting()
+        IndexSort.sort(&entries)
+        segment += 1
+        guard segment < 1 << (63 - IndexTerm.prefixBits) else {
+            throw DatabaseError(.corrupt, "the journal's index has no room for another segment")
+        }
+        insertSegment.bind(1, covered + 1)
+        insertSegment.bind(2, last)
+        insertSegment.bind(3, segment)
+        try insertSegment.run()
+        try JournalIndexLeaf.pack(
+            entries,
+            base: covered + 1,
+            bytesMax: leafBytes
+        ) { (prefix, leaf) throws(DatabaseError) in
+            insertLeaf.bind(1, segment << IndexTerm.prefixBits | prefix)
+            insertLeaf.bind(2, leaf)
+            try insertLeaf.run()
+        }
+        try dropPending.run()
+        (covered, waitingBytes) = (last, 0)
+    }
+
+    /// All that waits; a level's traces are its location's too.
+    private func waiting() throws(DatabaseError) -> [JournalIndexEntry] {
+        var entries: [JournalIndexEntry] = []
+        // Room that stays unused is never touched, and costs nothing; growing copies megabytes.
+        entries.reserveCapacity(waitingBytes / JournalIndexBlock.entryBytes * 2)
+        defer { readPending.reset() }
+        while try readPending.step() {
+            let first = readPending.unsigned(0)
+            try readPending.withBytes(1) { bytes throws(DatabaseError) in
+                try JournalIndexBlock.forEach(bytes, first: first) { term, sequence in
+                    entries.append(JournalIndexEntry(term: term, sequence: sequence))
+                    guard let location = term.location else { return }
+                    entries.append(JournalIndexEntry(term: IndexTerm(location), sequence: sequence))
+                }
+            }
+        }
+        return entries
+    }
+}

@@ -1,0 +1,94 @@
+import SQLiteSupport
+
+/// Finds rows among the traces that wait unsorted, which are megabytes.
+///
+/// It reads them by *stretches*, the blocks that begin within the same 256 rows, and keeps a sieve of each that it
+/// has read. Blocks never change, so later questions read only the stretches that may concern them.
+final class PendingJournalIndex {
+    private struct Stretch {
+        /// Where its blocks begin; the last stretch grows.
+        var firsts: ClosedRange<UInt64>
+        var sieve: TermBloomFilter
+    }
+
+    private static let stretchRows = JournalIndexBlock.rowsMax
+
+    private let ends: Statement
+    private let blocks: Statement
+    /// Where the first block begins; it moves when a segment is made.
+    private var origin: UInt64 = 0
+    private var stretches: [Stretch?] = []
+
+    init(_ connection: Connection) throws(DatabaseError) {
+        ends = try connection.prepare(
+            """
+            SELECT (SELECT min(first) FROM trace_pending), (SELECT max(first) FROM trace_pending),
+                (SELECT max(first) FROM trace_pending WHERE first <= ?1)
+            """
+        )
+        blocks = try connection.prepare(
+            "SELECT first, entries FROM trace_pending WHERE first BETWEEN ?1 AND ?2"
+        )
+    }
+
+    /// Shows the sequences within the bounds, unordered within each stretch, for as long as more are wanted.
+    func find(
+        _ range: IndexTermRange,
+        in bounds: ClosedRange<UInt64>,
+        newestFirst: Bool,
+        wantsMore: (inout [UInt64]) -> Bool
+    ) throws(DatabaseError) {
+        guard let waiting = try firsts(from: bounds.lowerBound),
+            waiting.lowerBound <= bounds.upperBound
+        else { return }
+        let oldest = stretch(of: waiting.lowerBound)
+        let newest = stretch(of: min(waiting.upperBound, bounds.upperBound))
+        while stretches.count <= newest { stretches.append(nil) }
+        for step in 0...newest - oldest {
+            let number = newestFirst ? newest - step : oldest + step
+            let start = origin + UInt64(number) * Self.stretchRows
+            let firsts = start...min(start + Self.stretchRows - 1, waiting.upperBound)
+            if stretches[number]?.firsts != firsts {
+                var terms: [IndexTerm] = []
+                try forEach(in: firsts) { term, _ in terms.append(term) }
+                stretches[number] = Stretch(firsts: firsts, sieve: TermBloomFilter(terms))
+            }
+            guard stretches[number]?.sieve.mayHave(range) == true else { continue }
+            var found: [UInt64] = []
+            try forEach(in: firsts) { term, sequence in
+                if range.isConcerned(by: term), bounds.contains(sequence) { found.append(sequence) }
+            }
+            guard wantsMore(&found) else { return }
+        }
+    }
+
+    private func stretch(of first: UInt64) -> Int { Int((first - origin) / Self.stretchRows) }
+
+    /// Where the blocks begin that may have a row or later ones; nil when nothing waits.
+    private func firsts(from sequence: UInt64) throws(DatabaseError) -> ClosedRange<UInt64>? {
+        ends.bind(1, sequence)
+        defer { ends.reset() }
+        guard try ends.step(), !ends.isNull(0) else { return nil }
+        guard ends.integer(0) > 0 else {
+            throw DatabaseError(.corrupt, "a block of traces begins at row \(ends.integer(0))")
+        }
+        if ends.unsigned(0) != origin { (origin, stretches) = (ends.unsigned(0), []) }
+        return (ends.isNull(2) ? origin : ends.unsigned(2))...ends.unsigned(1)
+    }
+
+    @inline(__always)
+    private func forEach(
+        in firsts: ClosedRange<UInt64>,
+        _ body: (IndexTerm, UInt64) -> Void
+    ) throws(DatabaseError) {
+        blocks.bind(1, firsts.lowerBound)
+        blocks.bind(2, firsts.upperBound)
+        defer { blocks.reset() }
+        while try blocks.step() {
+            let first = blocks.unsigned(0)
+            try blocks.withBytes(1) { bytes throws(DatabaseError) in
+                try JournalIndexBlock.forEach(bytes, first: first, body)
+            }
+        }
+    }
+}

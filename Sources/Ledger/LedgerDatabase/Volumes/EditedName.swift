@@ -1,0 +1,38 @@
+import Ledger
+
+/// An item, a location, or with both an offer.
+package struct EditedName {
+    package var sku: String
+    package var location: String
+
+    package init(sku: String = "", location: String = "") {
+        self.sku = sku
+        self.location = location
+    }
+
+}
+
+extension Item {
+    package var editedName: EditedName { EditedName(sku: sku.text) }
+}
+
+extension Location {
+    package var editedName: EditedName { EditedName(location: id.text) }
+}
+
+extension Offer {
+    package var editedName: EditedName { EditedName(sku: sku.text, location: location.text) }
+}
+
+extension JournalRow {
+    /// What the row has made a version of in the catalogue.
+    package var edited: EditedName? {
+        switch kind {
+        case .upsertItem where refusal == nil: document.map { EditedName(sku: $0.text) }
+        case .upsertLocation where refusal == nil: document.map { EditedName(location: $0.text) }
+        case .setOffer, .resolveConflict: offer?.editedName
+        default: nil
+        }
+    }
+
+}

@@ -1,0 +1,54 @@
+package import Ledger
+package import LedgerDatabase
+package import SQLiteSupport
+
+/// The journal as a feed of changes.
+package struct ChangeReader {
+    let reader: DatabaseReader
+
+    package init(_ reader: DatabaseReader) { self.reader = reader }
+
+    private static let cutOff = DatabaseError(
+        .notKept,
+        "changes that old have left the database: read the present anew, or ask for history"
+    )
+
+    /// What a ``JournalPageBudget`` of `limit` rows takes behind a sequence, and all of each entry's; empty at the journal's end.
+    package func changes(
+        after sequence: UInt64,
+        limit: Int
+    ) throws(DatabaseError) -> [HistoryEntry] {
+        try reader.snapshot { (reader) throws(DatabaseError) in
+            guard sequence >= (try reader.rows.cut().sequence) else { throw Self.cutOff }
+            var room = JournalPageBudget(rows: limit)
+            var rows = try reader.journal(sequence + 1...UInt64.max, limit: limit) { row in
+                room.take(row)
+                return room.isFull
+            }
+            if room.isFull, let last = rows.last {
+                // The rest of the last entry, which has a bounded number of rows.
+                let end = try reader.firstRow(
+                    after: last.position,
+                    through: try reader.header().ledger.journalSequence
+                )
+                if end > last.sequence + 1 {
+                    rows += try reader.journal(last.sequence + 1...end - 1, limit: Int.max)
+                }
+            }
+            var entries: [HistoryEntry] = []
+            entries.reserveCapacity(rows.count)
+            for row in rows { entries.append(try reader.entry(row)) }
+            return entries
+        }
+    }
+
+    /// The sequence of the last row at or before a position.
+    package func sequence(at position: Position) throws(DatabaseError) -> UInt64 {
+        try reader.snapshot { (reader) throws(DatabaseError) in
+            guard position >= (try reader.rows.cut().position) else { throw Self.cutOff }
+            let last = try reader.header().ledger.journalSequence
+            return try reader.firstRow(after: position, through: last) - 1
+        }
+    }
+
+}

@@ -1,0 +1,91 @@
+package import Ledger
+package import LedgerDatabase
+
+/// Pages of history, each from one read transaction: its cost is that of the page, and a look into each
+/// part of the journal's index that may hold rows of it.
+package struct HistoryReader {
+    let reader: DatabaseReader
+
+    package init(_ reader: DatabaseReader) { self.reader = reader }
+
+    /// A page, and the position that it is as of.
+    package func history(
+        _ query: HistoryQuery
+    ) throws(LedgerQueryError) -> (page: HistoryPage, position: Position) {
+        guard (1...HistoryQuery.pageSizeMax).contains(query.pageSize) else {
+            throw .malformed(
+                field: "page_size",
+                reason: "must be 1 to \(HistoryQuery.pageSizeMax)"
+            )
+        }
+        return try reader.runQuery {
+            let header = try reader.header().ledger
+            let page = try page(query, through: header.journalSequence)
+            return (page, header.position)
+        }
+    }
+
+    private func page(
+        _ query: HistoryQuery,
+        through last: UInt64
+    ) throws -> HistoryPage {
+        let fingerprint = query.fingerprint
+        let isBackwards = query.order == .newestFirst
+        var bounds = try reader.bounds(from: query.from, until: query.until, through: last)
+        if let text = query.pageToken, let known = bounds {
+            let number = try PageToken.number(text, fingerprint)
+            bounds =
+                isBackwards
+                ? Self.range(known.lowerBound, min(known.upperBound, number))
+                : Self.range(max(known.lowerBound, number), known.upperBound)
+        }
+        guard let bounds else { return HistoryPage(entries: [], nextPageToken: nil) }
+        let range = try traceRange(query.subject)
+        let sequences = try reader.sequences(
+            range,
+            in: bounds,
+            newestFirst: isBackwards,
+            limit: query.pageSize + 1
+        )
+        var entries: [HistoryEntry] = []
+        var room = JournalPageBudget(rows: query.pageSize)
+        for (index, sequence) in sequences.enumerated() {
+            guard index < query.pageSize, !room.isFull else {
+                let token = PageToken(fingerprint: fingerprint, number: sequence)
+                return HistoryPage(entries: entries, nextPageToken: token.text)
+            }
+            let entry = try reader.entry(try reader.anyRow(sequence))
+            // Two names may have one hash.
+            guard entry.row.concerns(query.subject, entry.movements) else { continue }
+            room.take(entry.row)
+            entries.append(entry)
+        }
+        return HistoryPage(entries: entries, nextPageToken: nil)
+    }
+
+    private static func range(_ first: UInt64, _ last: UInt64) -> ClosedRange<UInt64>? {
+        first <= last ? first...last : nil
+    }
+
+    private func traceRange(
+        _ subject: HistoryQuery.Subject
+    ) throws -> IndexTermRange? {
+        switch subject {
+        case .all: return nil
+        case .item(let sku): return IndexTermRange(try reader.knownItem(sku))
+        case .location(let id): return IndexTermRange(IndexTerm(try reader.knownLocation(id)))
+        case .level(let sku, let id):
+            let key = LevelKey(
+                location: try reader.knownLocation(id),
+                item: try reader.knownItem(sku)
+            )
+            return IndexTermRange(IndexTerm(key))
+        case .reservation(let id): return IndexTermRange(IndexTerm(hash: reader.hasher.hash(id)))
+        case .document(let id): return IndexTermRange(IndexTerm(hash: reader.hasher.hash(id)))
+        case .request(let id): return IndexTermRange(IndexTerm(hash: reader.hasher.hash(id)))
+        case .sale(let id): return IndexTermRange(IndexTerm(hash: reader.hasher.hash(id)))
+        case .transfer(let id): return IndexTermRange(IndexTerm(hash: reader.hasher.hash(id)))
+        }
+    }
+
+}

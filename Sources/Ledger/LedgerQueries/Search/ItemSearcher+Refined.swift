@@ -1,0 +1,111 @@
+import Ledger
+import LedgerDatabase
+import SQLiteSupport
+
+/// Searches that a ``CatalogueIndex`` answers, within a read transaction at `position`.
+extension ItemSearcher {
+    func refinedPage(
+        _ query: ItemSearch,
+        _ words: [String],
+        at position: Position
+    ) throws -> ItemPage {
+        let after = try query.pageToken.map { try PageToken.number($0, query.fingerprint) } ?? 0
+        let found = try find(query, words, after: Int(clamping: after), at: position)
+        var page = PageRows<Item>(query.pageSize, reader.limits)
+        for key in found.keys where !page.isFull {
+            guard let item = try reader.item(ItemKey(UInt32(key))) else {
+                throw DatabaseError(.corrupt, "the item \(key) is gone")
+            }
+            page.append(item)
+        }
+        var result = ItemPage(items: page.rows, nextPageToken: nil)
+        if page.rows.count < found.keys.count {
+            let last = UInt64(found.keys[page.rows.count - 1])
+            result.nextPageToken = PageToken(fingerprint: query.fingerprint, number: last).text
+        }
+        if query.wantsFacets { result.facets = found.facets }
+        return result
+    }
+
+    /// The facets of a search whose page comes from elsewhere.
+    func facets(
+        _ query: ItemSearch,
+        _ words: [String],
+        at position: Position
+    ) throws(DatabaseError) -> [Attribute] {
+        try find(query, words, after: 0, at: position).facets
+    }
+
+    private func find(
+        _ query: ItemSearch,
+        _ words: [String],
+        after: Int,
+        at position: Position
+    ) throws(DatabaseError) -> (keys: [Int], facets: [Attribute]) {
+        let index = try catalogueIndex(at: position)
+        let question = query.question(after: after)
+        let finding: Finding
+        if let kept = index.findings[question] {
+            finding = kept
+        } else {
+            // Damage may leave a title without its item.
+            let candidates =
+                try candidates(query, words)?.filter(index.rows.indices.contains) ?? index.keys
+            finding = index.find(query, among: candidates, after: after)
+            index.findings.keep(finding, for: question)
+        }
+        return (finding.keys, finding.facets.map(index.numbers.attribute))
+    }
+
+    /// Returns the reader's index, brought up to date or rebuilt.
+    private func catalogueIndex(at position: Position) throws(DatabaseError) -> CatalogueIndex {
+        // The index is detached while it changes, so that one that an error leaves half updated is dropped.
+        var cached = reader.searchIndex.take() as? CatalogueIndex
+        if cached?.isWorn == true { cached = nil }
+        try cached?.advance(to: position, by: reader.itemEdits)
+        let index = if let cached { cached } else { try CatalogueIndex(reader, at: position) }
+        reader.searchIndex = index
+        return index
+    }
+
+    /// The keys of what the words and the beginning of the SKU find, in their order; nil where neither is asked for.
+    private func candidates(_ query: ItemSearch, _ words: [String]) throws(DatabaseError) -> [Int]?
+    {
+        var bySKU: [Int]?
+        if let prefix = query.skuPrefix, !prefix.isEmpty { bySKU = try keys(fromSKU: prefix) }
+        guard !words.isEmpty else { return bySKU.map(Self.ordered) }
+        let match = try TextMatch(words, isForgiving: query.isForgiving, in: reader)
+        let titles = try reader.prepare(
+            "SELECT rowid FROM item_search WHERE item_search MATCH ?1 ORDER BY rowid"
+        )
+        titles.bind(1, match.expression)
+        var found = try titles.integers()
+        if !match.prefixes.isEmpty {
+            for prefix in match.prefixes { found += try keys(fromSKU: prefix) }
+            found = Self.ordered(found)
+        }
+        return bySKU.map { found.filter(Set($0).contains) } ?? found
+    }
+
+    private func keys(fromSKU prefix: String) throws(DatabaseError) -> [Int] {
+        let statement = try reader.prepare("SELECT key FROM item WHERE sku >= ?1 AND sku < ?2")
+        statement.bindPrefix(prefix, 1, 2)
+        return try statement.integers()
+    }
+
+    /// Each key once; one letter may begin all SKUs, which are slow to sort.
+    private static func ordered(_ keys: [Int]) -> [Int] {
+        var isThere = [Bool](repeating: false, count: (keys.max() ?? 0) + 1)
+        for key in keys { isThere[key] = true }
+        return isThere.indices.filter { isThere[$0] }
+    }
+}
+
+extension Statement {
+    /// The first column of all rows.
+    fileprivate func integers() throws(DatabaseError) -> [Int] {
+        var found: [Int] = []
+        while try step() { found.append(Int(integer(0))) }
+        return found
+    }
+}

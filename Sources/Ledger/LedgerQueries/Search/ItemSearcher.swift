@@ -1,0 +1,143 @@
+package import Ledger
+package import LedgerDatabase
+import SQLiteSupport
+
+/// Items by words of their titles and by the beginnings of their SKUs; a code finds its item alone.
+///
+/// With words, or without anything, in the order of their creation; by SKU alone, in the order of SKUs. Both are
+/// the same on every node, and a page's cost is its own: pages go on behind a key, not at an offset.
+/// Other orders, filters and facets look at all that is found, in a ``CatalogueIndex``.
+package struct ItemSearcher {
+    let reader: DatabaseReader
+
+    package init(_ reader: DatabaseReader) { self.reader = reader }
+
+    /// A page of items, and the position that it is as of.
+    package func search(
+        _ query: ItemSearch
+    ) throws(LedgerQueryError) -> (page: ItemPage, position: Position) {
+        guard (1...ItemSearch.pageSizeMax).contains(query.pageSize) else {
+            throw .malformed(
+                field: "page_size",
+                reason: "must be 1 to \(ItemSearch.pageSizeMax)"
+            )
+        }
+        let words = try query.words()
+        let prefix = query.skuPrefix ?? ""
+        // A letter more, since a SKU can go on where it can't end: after a blank.
+        guard prefix.isEmpty || SKU(prefix.utf8.count < 64 ? prefix + "-" : prefix) != nil else {
+            throw .malformed(field: "sku_prefix", reason: "must be the beginning of a SKU")
+        }
+        return try reader.runQuery {
+            let position = try reader.header().ledger.position
+            if let item = try item(withCode: query.text), item.sku.text.hasPrefix(prefix),
+                item.state == .active || query.includesArchived
+            {
+                var page = ItemPage(items: [item], nextPageToken: nil)
+                if query.wantsFacets { page.facets = [] }
+                return (page, position)
+            }
+            if query.isRefined {
+                return (try refinedPage(query, words, at: position), position)
+            }
+            var page =
+                words.isEmpty && !prefix.isEmpty
+                ? try pageBySKU(query, prefix) : try page(query, words, prefix)
+            if query.wantsFacets { page.facets = try facets(query, words, at: position) }
+            return (page, position)
+        }
+    }
+
+    private func item(withCode text: String?) throws(DatabaseError) -> Item? {
+        guard let words = text?.split(separator: " "), words.count == 1,
+            let key = try reader.rows.laterFields?.holder(of: ItemCode(String(words[0])))
+        else { return nil }
+        return try reader.rows.item(key)
+    }
+
+    private func page(_ query: ItemSearch, _ words: [String], _ prefix: String) throws -> ItemPage {
+        let fingerprint = query.fingerprint
+        let after = try query.pageToken.map { try PageToken.number($0, fingerprint) } ?? 0
+        let (source, key) =
+            words.isEmpty
+            ? ("item i WHERE 1", "i.key")
+            : ("item_search s JOIN item i ON i.key = s.rowid WHERE item_search MATCH ?3", "s.rowid")
+        let statement = try reader.prepare(
+            """
+            SELECT \(ItemColumns.names(of: "i")), i.key FROM \(source) \(query.stateClause)
+            \(prefix.isEmpty ? "" : "AND sku >= ?4 AND sku < ?5")
+            AND \(key) > ?1 ORDER BY \(key) LIMIT ?2
+            """
+        )
+        if !words.isEmpty {
+            statement.bind(3, try TextMatch(words, isForgiving: false, in: reader).expression)
+        }
+        if !prefix.isEmpty { statement.bindPrefix(prefix, 4, 5) }
+        statement.bind(1, min(after, UInt64(Int64.max)))
+        statement.bind(2, Int64(query.pageSize) + 1)
+        var page = PageRows<Item>(query.pageSize, reader.limits)
+        var last: UInt64 = 0
+        while try statement.step() {
+            guard !page.isFull else {
+                let token = PageToken(fingerprint: fingerprint, number: last)
+                return ItemPage(items: page.rows, nextPageToken: token.text)
+            }
+            last = statement.unsigned(6)
+            page.append(try item(statement))
+        }
+        return ItemPage(items: page.rows, nextPageToken: nil)
+    }
+
+    private func pageBySKU(_ query: ItemSearch, _ prefix: String) throws -> ItemPage {
+        let fingerprint = query.fingerprint
+        var after = ""
+        if let text = query.pageToken {
+            do throws(PageToken.Flaw) {
+                let token = try PageToken(text, fingerprint: fingerprint)
+                after = String(decoding: token.place, as: UTF8.self)
+            } catch {
+                throw LedgerQueryError.malformed(field: "page_token", reason: error.reason)
+            }
+        }
+        let statement = try reader.prepare(
+            """
+            SELECT \(ItemColumns.names), key FROM item
+            WHERE sku > ?1 AND sku >= ?3 AND sku < ?4 \(query.stateClause)
+            ORDER BY sku LIMIT ?2
+            """
+        )
+        statement.bind(1, after)
+        statement.bind(2, Int64(query.pageSize) + 1)
+        statement.bindPrefix(prefix, 3, 4)
+        var page = PageRows<Item>(query.pageSize, reader.limits)
+        while try statement.step() {
+            if page.isFull, let last = page.rows.last {
+                let place = Array(last.sku.text.utf8)
+                let token = PageToken(fingerprint: fingerprint, place: place)
+                return ItemPage(items: page.rows, nextPageToken: token.text)
+            }
+            page.append(try item(statement))
+        }
+        return ItemPage(items: page.rows, nextPageToken: nil)
+    }
+
+    /// The item in the columns 0 to 5, its key in column 6.
+    private func item(_ statement: Statement) throws(DatabaseError) -> Item {
+        let key = ItemKey(UInt32(truncatingIfNeeded: statement.integer(6)))
+        return try reader.rows.item(key, in: statement)
+    }
+}
+
+extension ItemSearch {
+    fileprivate var stateClause: String {
+        includesArchived ? "" : "AND state = \(Item.State.active.rawValue)"
+    }
+}
+
+extension Statement {
+    /// Binds the bounds of what begins with a prefix.
+    func bindPrefix(_ prefix: String, _ first: Int32, _ end: Int32) {
+        bind(first, prefix)
+        bind(end, ItemSearch.end(ofPrefix: prefix))
+    }
+}

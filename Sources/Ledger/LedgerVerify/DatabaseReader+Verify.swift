@@ -1,0 +1,69 @@
+import Ledger
+import LedgerDatabase
+package import SQLiteSupport
+
+extension DatabaseReader {
+    /// Checks every invariant of the ledger, as of one position, and that the indexes say what the rows say.
+    ///
+    /// It reads everything at least once and writes nothing; what it takes of memory doesn't grow with the
+    /// journal. Throws `.cancelled` soon after `isCancelled` says so.
+    package func verify(
+        progress: @escaping (VerifyProgress) -> Void = { _ in },
+        isCancelled: @escaping () -> Bool = { false }
+    ) throws(DatabaseError) -> VerifyReport {
+        try snapshot { (reader) throws(DatabaseError) in
+            let header = try reader.header().ledger
+
+            let walk = try VerifyWalk(
+                connection,
+                rows,
+                reader.overlay(),
+                progress: progress,
+                isCancelled: isCancelled
+            )
+            let dayAgo = header.logTime.earlier(by: LedgerLimits.answerRetention)
+            // What a missing row makes unknown is forgotten: the row is named anyway.
+            let forgotten = (try? rows.rows(through: dayAgo, of: header.journalSequence)) ?? 0
+            // A record that can't be read is named by the walk.
+            let horizon = ((try? rows.retention()) ?? Retention()).horizon
+            let tracer = IndexTermExtractor(reader.hasher, rows)
+            let index = IndexCheck(
+                walk: walk,
+                hasher: reader.hasher,
+                forgotten: forgotten,
+                horizon: horizon
+            )
+            var check = LedgerCheck(
+                header,
+                hasher: reader.hasher,
+                forgotten: forgotten,
+                horizon: horizon,
+                describe: { walk.describe($0) },
+                tracer: tracer
+            )
+            try walk.walk(header, "journal", &check)
+            try walk.visitUncarried { check.checkUncarried($0) }
+            try index.identities(&check)
+            try index.traces(&check)
+            var report = check.finish()
+            if walk.cut > 0 {
+                report.unchecked.append(
+                    "rows 1 to \(walk.cut), which are in volumes: the books are checked from what those left"
+                )
+            }
+            var search = DamageSearch(
+                check,
+                hasher: reader.hasher,
+                forgotten: forgotten,
+                tracer: tracer,
+                describe: { walk.describe($0) }
+            )
+            guard search.isNeeded else { return report }
+            try walk.walk(header, "journal, for what differs", &search)
+            try index.identities(&search)
+            try index.traces(&search)
+            for fault in search.finish() { report.add(fault.invariant, fault.detail) }
+            return report
+        }
+    }
+}

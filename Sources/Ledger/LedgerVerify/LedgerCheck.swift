@@ -1,0 +1,347 @@
+import Ledger
+import LedgerDatabase
+import SQLiteSupport
+
+/// The first look at a whole store: everything is seen once, in bounded memory, and compared by sums; where
+/// a sum isn't zero, ``DamageSearch`` looks again.
+///
+/// What is held against what (the numbers are those of the ledger's invariants):
+/// ```
+/// chain      2, 10   each movement leads a level from one state to the next, and the last is stored
+/// promised   1       reserved and allotted = what open reservations and rights hold, by names
+/// stores     1, 8    what is allotted to a store, its last fact, and its open conflicts are as its
+///                    rights, the journal and its levels say
+/// incoming   5       incoming = what transfers have in transit
+/// versions   10      each version of a reservation, sale or transfer has its row
+/// edits      10      an item, location or offer has as many versions as edits
+/// identities 8       each name that must be found is in the index, and nothing else is
+/// traces     10      the journal's index names each row under all that it concerns
+/// ```
+struct LedgerCheck: VerifyVisitor {
+    private(set) var report = VerifyReport()
+    private var digester = LedgerDigester()
+
+    private(set) var chain = BalanceSheet()
+    private(set) var promised = BalanceSheet()
+    private(set) var versions = BalanceSheet()
+    private(set) var edits = BalanceSheet()
+    private(set) var identities = BalanceSheet()
+    private(set) var traces = BalanceSheet()
+
+    private let hasher: IdentityHasher
+    private let header: LedgerHeader
+    /// Answers in rows up to here are forgotten.
+    private let forgotten: UInt64
+    /// What is before it is checked while it is here, and is no part of the digest.
+    private let horizon: LogTime
+    private let describe: (LevelKey) -> String
+    private let tracer: IndexTermExtractor
+
+    private var settings = LevelSettings()
+    private var stores = StoreRecordCheck()
+    /// Reservations that rows have replaced by others.
+    private var replaced = IdentityFilter(expected: 0, bytesMax: 64 << 20)
+    private var last: (sequence: UInt64, position: Position, logTime: LogTime)?
+    private var overdue = OverdueHolds()
+    private var goods: Int64 = 0
+    private var batch: (id: RequestID, count: Int)?
+
+    init(
+        _ header: LedgerHeader,
+        hasher: IdentityHasher,
+        forgotten: UInt64,
+        horizon: LogTime,
+        describe: @escaping (LevelKey) -> String,
+        tracer: IndexTermExtractor
+    ) {
+        self.header = header
+        self.hasher = hasher
+        self.forgotten = forgotten
+        self.horizon = horizon
+        self.describe = describe
+        self.tracer = tracer
+        report.position = header.position
+    }
+
+    mutating func fault(_ invariant: Int, _ detail: String) { report.add(invariant, detail) }
+
+    /// What is left to say when everything was seen.
+    mutating func finish() -> VerifyReport {
+        digester.visit(header)
+        report.digest = digester.finalize()
+        for key in settings.differences() {
+            fault(
+                10,
+                "\(describe(key)): its safety stock or backorder limit is not the one last set"
+            )
+        }
+        if settings.isOverfull {
+            report.unchecked.append(
+                "safety stocks and backorder limits: more than \(LevelSettings.levelsMax) levels have them"
+            )
+        }
+        for violation in stores.finish() { fault(violation.invariant, violation.detail) }
+        if stores.isOverfull {
+            report.unchecked.append(
+                "facts of stores beyond \(StoreRecordCheck.epochsMax) epochs"
+            )
+        }
+        if goods != 0 {
+            fault(6, "\(goods) units are there or on their way beyond those that the journal knows")
+        }
+        if let last, last.position > header.position || last.logTime > header.logTime {
+            fault(9, "the journal ends after the header")
+        }
+        for id in overdue.found(at: header.logTime) { fault(9, "\(id) should have expired") }
+        return report
+    }
+
+    // MARK: - Catalogue
+
+    mutating func visit(_ item: Item, key: ItemKey) {
+        report.items += 1
+        digester.visit(item, key: key)
+        edits.add(quantity: Int64(item.version), item.editedName.hash)
+    }
+
+    mutating func visit(_ location: Location, key: LocationKey) {
+        report.locations += 1
+        digester.visit(location, key: key)
+        edits.add(quantity: Int64(location.version), location.editedName.hash)
+    }
+
+    mutating func visit(_ offer: Offer, key: LevelKey) {
+        report.offers += 1
+        digester.visit(offer, key: key)
+        edits.add(quantity: Int64(offer.version), offer.editedName.hash)
+    }
+
+    // MARK: - Stores
+
+    mutating func visit(_ record: StoreRecord, key: StoreRecordKey, names: UInt64, name: String) {
+        stores.visit(record, key: key, name: name)
+        digester.visit(record, key: key)
+        guard case .allotment(let allotment) = record else { return }
+        promised.add(
+            quantity: -allotment.allotted,
+            BalanceHash.of(names, Bucket.allotted)
+        )
+    }
+
+    // MARK: - Levels
+
+    mutating func visit(_ level: StockLevel, key: LevelKey, names: UInt64) {
+        report.levels += 1
+        digester.visit(level, key: key)
+        let part = SlotHash.of(key.rawValue)
+        chain.take(level.token(key), part)
+        chain.add(StockLevel().token(key), part)
+        promised.add(quantity: level.reserved, BalanceHash.of(names, Bucket.reserved))
+        promised.add(quantity: level.allotted, BalanceHash.of(names, Bucket.allotted))
+        promised.add(quantity: level.incoming, BalanceHash.of(names, Bucket.incoming))
+        goods += level.onHand + level.incoming
+        settings.note(level, key)
+    }
+
+    // MARK: - Journal
+
+    mutating func open(_ level: StockLevel, key: LevelKey) {
+        let part = SlotHash.of(key.rawValue)
+        chain.add(level.token(key), part)
+        chain.take(StockLevel().token(key), part)
+        goods -= level.onHand + level.incoming
+        settings.open(level, key)
+    }
+
+    mutating func open(_ edited: EditedName, edits count: Int64) {
+        edits.add(quantity: -count, edited.hash)
+    }
+
+    mutating func visit(kept row: JournalRow) {
+        if row.carried == nil { fault(10, "journal row \(row.sequence) is kept for no document") }
+        followDocuments(row)
+        noteIdentities(of: row)
+    }
+
+    private mutating func noteIdentities(of row: JournalRow) {
+        for hash in row.identities(hasher, forgotten: forgotten) {
+            identities.add(BalanceHash.of(hash, row.sequence), SlotHash.of(hash))
+        }
+    }
+
+    mutating func visit(_ row: JournalRow, bytes: RawSpan) throws(DatabaseError) {
+        report.journalRows += 1
+        if row.logTime >= horizon { digester.visit(encodedRow: bytes) }
+        checkOrder(row)
+        checkBatch(row)
+        for violation in row.violations() {
+            fault(violation.invariant, "journal row \(row.sequence): \(violation.detail)")
+        }
+        for movement in row.movements {
+            let part = SlotHash.of(movement.key.rawValue)
+            chain.add(movement.after.token(movement.key), part)
+            chain.take(movement.before.token(movement.key), part)
+            goods -= movement.onHand + movement.incoming
+            if let detail = settings.follow(movement, in: row.kind) {
+                fault(10, "journal row \(row.sequence): \(describe(movement.key)): \(detail)")
+            }
+        }
+        stores.follow(row)
+        if row.outcome?.isRefusal != true { followDocuments(row) }
+        noteIdentities(of: row)
+        for term in try tracer.terms(of: row) {
+            traces.add(BalanceHash.of(term.rawValue, row.sequence), SlotHash.of(term.rawValue))
+        }
+    }
+
+    private mutating func checkOrder(_ row: JournalRow) {
+        defer { last = (row.sequence, row.position, row.logTime) }
+        if let last {
+            let isSame = row.position == last.position && row.logTime == last.logTime
+            let isLater = row.position > last.position && row.logTime > last.logTime
+            if !isSame, !isLater {
+                fault(9, "journal row \(row.sequence): log time or position did not rise")
+            }
+        }
+        overdue.follow(row)
+    }
+
+    /// The parts of a batch come one behind the other, and then the batch itself.
+    private mutating func checkBatch(_ row: JournalRow) {
+        switch row.cause {
+        case .expiry, .fact, .cure: break
+        case .part where row.kind == .reopen: break
+        case .part(of: let id, let index, actor: _, outcome: _):
+            if index != (batch?.count ?? 0) || batch.map({ $0.id != id }) ?? false {
+                fault(10, "journal row \(row.sequence): a part of batch \(id) out of its order")
+            }
+            batch = (id, index + 1)
+        case .request(let id, digest: _, actor: _, let outcome):
+            var count = 0
+            if case .batch(let outcomes) = outcome { count = outcomes.count }
+            if batch?.count ?? 0 != count || batch.map({ $0.id != id }) ?? false {
+                fault(10, "journal row \(row.sequence): batch \(id) and its parts don't agree")
+            }
+            batch = nil
+        }
+    }
+
+    /// Each version has its row: the row of a version stands for it and against the one before.
+    private mutating func followDocuments(_ row: JournalRow) {
+        if row.kind == .reopen, let document = row.carried {
+            // It stands for all versions until then.
+            let name = hasher.hash(document.name)
+            versions.add(BalanceHash.of(name, document.version), name << 1)
+            versions.take(BalanceHash.of(name, row.changedSale == nil ? 0 : 1), name << 1)
+        } else if let reservation = row.reservation {
+            step(hasher.hash(reservation.id), to: reservation.version)
+            if row.kind == .reserve, let document = row.document {
+                replaced.insert(hasher.hash(ReservationID(unchecked: document.text)))
+            }
+        } else if let transfer = row.transfer {
+            step(hasher.hash(transfer.id), to: transfer.version)
+        } else if let sale = row.changedSale {
+            step(hasher.hash(sale.id), to: sale.version)
+        } else if let edited = row.edited {
+            edits.add(quantity: -1, edited.hash)
+        }
+    }
+
+    private mutating func step(_ name: UInt64, to version: UInt64) {
+        versions.add(BalanceHash.of(name, version), name << 1)
+        versions.take(BalanceHash.of(name, version - 1), name << 1)
+    }
+
+    private mutating func settle(_ name: UInt64, at version: UInt64, from first: UInt64) {
+        versions.take(BalanceHash.of(name, version), name << 1)
+        versions.add(BalanceHash.of(name, first), name << 1)
+    }
+
+    // MARK: - Indexes
+
+    mutating func visit(_ identity: IdentityEntry) {
+        identities.take(
+            BalanceHash.of(identity.hash, identity.sequence),
+            SlotHash.of(identity.hash)
+        )
+    }
+
+    mutating func visit(_ trace: JournalIndexEntry) {
+        traces.take(
+            BalanceHash.of(trace.term.rawValue, trace.sequence),
+            SlotHash.of(trace.term.rawValue)
+        )
+    }
+
+    // MARK: - What rows have made
+
+    mutating func visit(_ now: NewestDocument) {
+        let isKnown = !now.isRetired(by: horizon)
+        switch now.document {
+        case .reservation(let reservation):
+            check(reservation, isCarried: now.carrier != nil)
+            guard isKnown else { return }
+            report.reservations += 1
+            digester.visit(reservation)
+        case .sale(let sale):
+            check(sale)
+            if isKnown, now.carrier != now.key { digester.visit(sale) }
+        case .transfer(let transfer):
+            check(transfer)
+            guard isKnown else { return }
+            report.transfers += 1
+            digester.visit(transfer)
+        }
+    }
+
+    private mutating func check(_ reservation: Reservation, isCarried: Bool) {
+        let name = hasher.hash(reservation.id)
+        settle(name, at: reservation.version, from: 0)
+        if !isCarried {
+            // Its last step has no row of its own: another reservation took its place.
+            step(name, to: reservation.version)
+        }
+        overdue.visit(reservation, at: header.logTime)
+        for line in reservation.lines {
+            if line.requested <= 0 || line.open < 0 || line.fulfilled < 0 || line.released < 0 {
+                fault(3, "\(reservation.id): \(line)")
+            }
+            if !(0...max(0, line.fulfilled)).contains(line.returned) {
+                fault(7, "\(reservation.id): \(line)")
+            }
+            guard reservation.isOpen, line.open != 0 else { continue }
+            let names = VerifyWalk.names(line.sku, line.location)
+            let bucket =
+                reservation.owner.kind == .store ? Bucket.allotted : Bucket.reserved
+            promised.add(quantity: -line.open, BalanceHash.of(names, bucket))
+        }
+    }
+
+    /// A reservation that no row carries, once all rows that replace others were seen.
+    mutating func checkUncarried(_ reservation: Reservation) {
+        guard !replaced.mayContain(hasher.hash(reservation.id)) || reservation.isOpen
+        else { return }
+        fault(10, "\(reservation.id) changed, and no row of the journal says how")
+    }
+
+    private mutating func check(_ sale: Sale) {
+        settle(hasher.hash(sale.id), at: sale.version, from: 1)
+        for line in sale.lines where !(0...max(0, line.sold)).contains(line.returned) {
+            fault(7, "\(sale.id): \(line)")
+        }
+    }
+
+    private mutating func check(_ transfer: Transfer) {
+        settle(hasher.hash(transfer.id), at: transfer.version, from: 0)
+        for line in transfer.lines {
+            if line.inTransit < 0 || line.unshipped < 0 || line.received < 0 || line.rejected < 0
+                || line.lost < 0 || !transfer.isOpen && line.inTransit != 0
+            {
+                fault(5, "\(transfer.id), \(transfer.state): \(line)")
+            }
+            guard line.inTransit != 0 else { continue }
+            let names = VerifyWalk.names(line.sku, transfer.to)
+            promised.add(quantity: -line.inTransit, BalanceHash.of(names, Bucket.incoming))
+        }
+    }
+}

@@ -1,0 +1,88 @@
+import CSQLite
+import Glibc
+import Synchronization
+import Threads
+
+/// Stands between SQLite and the files of one database, as a VFS: pages are summed as they are written, and checked
+/// as they are read.
+package final class ChecksumVFS: @unchecked Sendable {
+    // Proof for @unchecked Sendable: what `vfs` points at is changed by SQLite alone, under its own lock.
+    private let vfs = UnsafeMutablePointer<sqlite3_vfs>.allocate(capacity: 1)
+    private let current = Mutex<PageChecksums?>(nil)
+
+    /// By which a connection asks for it.
+    var name: UnsafePointer<CChar> { vfs.pointee.zName }
+
+    /// Those of the file that is the database now; a connection keeps the ones that it began with.
+    var sums: PageChecksums? {
+        get { current.withLock { $0 } }
+        set { current.withLock { $0 = newValue } }
+    }
+
+    package init() {
+        SQLiteLibrary.configure()
+        vfs.initialize(to: sqlite3_vfs_find(nil).pointee)
+        vfs.pointee.zName = UnsafePointer(strdup("estoque-\(vfs)"))
+        vfs.pointee.pAppData = Unmanaged.passUnretained(self).toOpaque()
+        vfs.pointee.xOpen = { vfs, name, file, flags, granted in
+            guard let vfs, let file, let plain = sqlite3_vfs_find(nil) else { return SQLITE_MISUSE }
+            let code = plain.pointee.xOpen(plain, name, file, flags, granted)
+            let owner = Unmanaged<ChecksumVFS>.fromOpaque(vfs.pointee.pAppData)
+                .takeUnretainedValue()
+            let hasPages = flags & (SQLITE_OPEN_MAIN_DB | SQLITE_OPEN_WAL) != 0
+            if code == SQLITE_OK, hasPages, let sums = owner.sums {
+                ChecksummedFile.wrap(file, sums, isLog: flags & SQLITE_OPEN_WAL != 0)
+            }
+            return code
+        }
+        sqlite3_vfs_register(vfs, 0)
+    }
+
+    deinit {
+        sqlite3_vfs_unregister(vfs)
+        free(UnsafeMutablePointer(mutating: name))
+        vfs.deallocate()
+    }
+
+    /// Starts checking the database at `path`, which nobody may have open.
+    ///
+    /// `report` is called before checksums are dropped, so that a later failure can't hide the loss.
+    package func beginChecking(
+        _ path: String,
+        checksumsPath: String,
+        newFilePageBytes: Int,
+        report: (ChecksumGap) -> Void
+    ) throws(DatabaseError) {
+        sums = nil
+        let file: ChecksumFile
+        do throws(DatabaseError) {
+            file = try ChecksumFile(checksumsPath)
+        } catch {
+            guard error.code == .full else { throw error }
+            // The database must open on a full disk too. The next start computes its checksums.
+            return report(.noSpace)
+        }
+        sums = try PageChecksums(
+            of: path,
+            newFilePageBytes: newFilePageBytes,
+            in: file,
+            report: report
+        )
+    }
+
+    /// The first damaged page that any connection has found.
+    package var damage: DatabaseError? { sums?.damage.current }
+
+    /// The number of writes to the database and its write-ahead log since checking began.
+    package var writes: Int { sums?.writes.load(ordering: .relaxed) ?? 0 }
+}
+
+/// Why the pages of a database are accepted as they are, without checksums to verify them.
+package enum ChecksumGap: Equatable, Sendable {
+    /// The database has none yet. They are computed in the background.
+    case missing
+    /// They belonged to another state of the database. They are computed again in the background.
+    case dropped
+    /// Their file could not be created, so the database has none until it is opened again.
+    case noSpace
+}

@@ -1,0 +1,163 @@
+import CChecksum
+import Synchronization
+import Threads
+
+/// A CRC-32C of each page of a database and of its write-ahead log.
+///
+/// They stand beside the file, which so stays what any SQLite and any earlier program opens; and a write that the
+/// disk has dropped shows, too. The two files can't change as one, and need not: a checkpoint writes only pages that
+/// the log has, and the log stays until both are synced.
+final class PageChecksums: Sendable {
+    let pageBytes: Int
+    /// The first that anybody has found.
+    let damage = Monitor<DatabaseError?>(nil)
+    /// Into either file.
+    let writes = Atomic(0)
+
+    private let path: String
+    private let sums: ChecksumFile
+    /// Whether a checkpoint has begun to write; locked while a page and its sum may differ.
+    private let isCopying = Mutex(false)
+    /// By the offset of the page in the log.
+    private let frames = Mutex<[Int: UInt32]>([:])
+
+    /// Pages count from 1; this place names the log of a checkpoint that hasn't ended.
+    private static let unfinished = 0
+    /// The page with the store's header, which each transaction changes, and which has a checksum of its own.
+    private static let headerPage = 2
+
+    /// Opens the sums of a database that nobody has open; drops them if a program without sums has written it.
+    init(
+        of path: String,
+        newFilePageBytes: Int,
+        in sums: ChecksumFile,
+        report: (ChecksumGap) -> Void
+    ) throws(DatabaseError) {
+        self.path = path
+        self.sums = sums
+        let storedPageBytes = try Self.pageBytes(of: path)
+        pageBytes = storedPageBytes ?? newFilePageBytes
+        let log = try WALPrefix(of: path + "-wal")
+        if sums.isEmpty {
+            if storedPageBytes != nil { report(.missing) }
+        } else if try !areOfThisFile(beside: log) {
+            report(.dropped)
+            try sums.removeAll()
+        }
+        var hidden = Set<Int>()
+        try log?.forEachPage { number, offset, bytes in
+            hidden.insert(number)
+            bytes.withUnsafeBytes { wroteFrame($0, at: offset) }
+        }
+        // A checkpoint may have been cut off at any of these; the next one writes them again.
+        for page in hidden {
+            guard let known = sums[page], case let actual = try storedSum(page), actual != known
+            else { continue }
+            try sums.set(page, to: actual)
+        }
+    }
+
+    private static func pageBytes(of path: String) throws(DatabaseError) -> Int? {
+        guard let field = try FileOperations.read(path, at: 16, count: 2), field.count == 2
+        else { return nil }
+        // SQLite writes 65,536 as 1.
+        let bytes = Int(field[0]) << 8 | Int(field[1]) << 16
+        return (512...65_536).contains(bytes) && bytes.nonzeroBitCount == 1 ? bytes : nil
+    }
+
+    private func areOfThisFile(beside log: WALPrefix?) throws(DatabaseError) -> Bool {
+        guard let header = try storedSum(Self.headerPage) else { return false }
+        guard let copied = sums[Self.unfinished] else { return header == sums[Self.headerPage] }
+        return copied == Self.name(of: log)
+    }
+
+    private static func name(of log: WALPrefix?) -> UInt32? {
+        log?.salts.map { UInt32(truncatingIfNeeded: $0) }
+    }
+
+    private func storedSum(_ page: Int) throws(DatabaseError) -> UInt32? {
+        let bytes = try FileOperations.read(path, at: (page - 1) * pageBytes, count: pageBytes)
+        return bytes?.count == pageBytes ? bytes?.withUnsafeBytes(Self.sum) : nil
+    }
+
+    private static func sum(_ page: UnsafeRawBufferPointer) -> UInt32 {
+        estoque_crc32c(0, page.baseAddress, page.count)
+    }
+
+    // MARK: - The database
+
+    /// Whether a page is what was written; `reread` fills it anew.
+    func isSound(_ page: UnsafeRawBufferPointer, at offset: Int, reread: () -> Void) -> Bool {
+        let number = offset / pageBytes + 1
+        func matches() -> Bool { sums[number].map { $0 == Self.sum(page) } ?? true }
+        if matches() { return true }
+        // A checkpoint may have been at it.
+        let isSound = isCopying.withLock { _ in
+            reread()
+            return matches()
+        }
+        if !isSound { found("page \(number) of \(path)") }
+        return isSound
+    }
+
+    /// Gives a page that has no sum the one of what `read` finds there; false if it has one.
+    func adopt(
+        _ page: UnsafeRawBufferPointer,
+        at offset: Int,
+        read: () -> Bool
+    ) throws(DatabaseError) -> Bool {
+        let number = offset / pageBytes + 1
+        guard sums[number] == nil else { return false }
+        try isCopying.withLock { (_) throws(DatabaseError) in
+            if read() { try sums.set(number, to: Self.sum(page)) }
+        }
+        return true
+    }
+
+    /// Notes a page's sum, and lets `write` write it.
+    func writing(
+        _ page: UnsafeRawBufferPointer,
+        at offset: Int,
+        write: () -> Bool
+    ) throws(DatabaseError) {
+        let number = offset / pageBytes + 1
+        try isCopying.withLock { (isCopying) throws(DatabaseError) in
+            if !isCopying {
+                try sums.set(Self.unfinished, to: Self.name(of: WALPrefix(of: path + "-wal")))
+                // If a page reached the disk before this mark, the start after a power cut would take the file for
+                // another program's, and drop all checksums.
+                try sums.sync()
+                isCopying = true
+            }
+            try sums.note(number, as: Self.sum(page))
+            if !write() { try sums.note(number, as: nil) }
+        }
+    }
+
+    /// SQLite has synced the database, as it does once all of the log is in it.
+    func synced() throws(DatabaseError) {
+        try isCopying.withLock { (isCopying) throws(DatabaseError) in
+            try sums.set(Self.unfinished, to: nil)
+            isCopying = false
+        }
+        try sums.sync()
+    }
+
+    // MARK: - Its log
+
+    /// SQLite checks its own sums of the log only after a crash.
+    func wroteFrame(_ page: UnsafeRawBufferPointer, at offset: Int) {
+        let sum = Self.sum(page)
+        frames.withLock { $0[offset] = sum }
+    }
+
+    func isSoundFrame(_ page: UnsafeRawBufferPointer, at offset: Int) -> Bool {
+        guard let sum = frames.withLock({ $0[offset] }), sum != Self.sum(page) else { return true }
+        found("the page at byte \(offset) of \(path)-wal")
+        return false
+    }
+
+    private func found(_ page: String) {
+        damage.update { $0 = $0 ?? DatabaseError(.corrupt, "\(page) is not what was written") }
+    }
+}

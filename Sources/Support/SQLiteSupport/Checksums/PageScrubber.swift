@@ -1,0 +1,94 @@
+import CSQLite
+import Threads
+
+/// The thread that reads all pages, slowly and again and again, so that damage is found before anybody needs the page.
+package final class PageScrubber: Sendable {
+    private let isStopping = Monitor(false)
+    private let sums: PageChecksums
+    private let thread: PlatformThread
+
+    /// How fast the scrubber reads.
+    package struct Pace: Sendable {
+        var bytesPerSecond: Int
+        /// The rate for pages that have no checksum yet.
+        var unprotectedBytesPerSecond: Int
+        /// The time between two passes over the file.
+        var pause: Duration
+
+        package init(bytesPerSecond: Int, unprotectedBytesPerSecond: Int, pause: Duration) {
+            self.bytesPerSecond = bytesPerSecond
+            self.unprotectedBytesPerSecond = unprotectedBytesPerSecond
+            self.pause = pause
+        }
+    }
+
+    /// Starts the thread, or returns nil if the database has no checksums.
+    ///
+    /// `connect` must open the database through `vfs`. `report` is called after each pass, and a last time with the
+    /// first damage that any connection has found.
+    package init?(
+        _ vfs: ChecksumVFS,
+        pace: Pace,
+        connect: @escaping @Sendable () throws(DatabaseError) -> Connection,
+        report: @escaping @Sendable (DatabaseError?) -> Void
+    ) {
+        guard let sums = vfs.sums else { return nil }
+        self.sums = sums
+        let walk = Walk(connect: connect, pace: pace, sums: sums, isStopping: isStopping)
+        thread = PlatformThread(name: "store-patrol", priority: .background) {
+            repeat {
+                // For want of room or of a descriptor: the next round may have it.
+                if (try? walk.round()) == true { report(nil) }
+            } while walk.rest(pace.pause)
+            if let damage = sums.damage.current { report(damage) }
+        }
+    }
+
+    package func stop() {
+        isStopping.update { $0 = true }
+        sums.damage.update { _ in }
+        thread.join()
+    }
+
+    private struct Walk {
+        let connect: @Sendable () throws(DatabaseError) -> Connection
+        let pace: Pace
+        let sums: PageChecksums
+        let isStopping: Monitor<Bool>
+
+        /// False when it has ended early.
+        func round() throws(DatabaseError) -> Bool {
+            // By SQLite's descriptor: closing one of our own would take all locks that the process has on the file.
+            let connection = try connect()
+            defer { withExtendedLifetime(connection) {} }
+            var handle: ChecksummedFile.Handle?
+            sqlite3_file_control(connection.handle, "main", SQLITE_FCNTL_FILE_POINTER, &handle)
+            var pages = ChecksummedFile.of(handle).pointee
+            let page = UnsafeMutableRawBufferPointer.allocate(
+                byteCount: sums.pageBytes,
+                alignment: 8
+            )
+            defer { page.deallocate() }
+            var owedSeconds = 0.0
+            for offset in stride(from: 0, to: pages.byteCount, by: page.count) {
+                let isNew = try sums.adopt(UnsafeRawBufferPointer(page), at: offset) {
+                    pages.readUnchecked(page, at: offset) == SQLITE_OK
+                }
+                guard isNew || pages.read(page, at: offset) == SQLITE_OK else { return false }
+                // Until it has its sum a page is unprotected.
+                let rate =
+                    isNew ? pace.unprotectedBytesPerSecond : pace.bytesPerSecond
+                owedSeconds += Double(page.count) / Double(rate)
+                guard owedSeconds >= 0.05 else { continue }
+                guard rest(.seconds(owedSeconds)) else { return false }
+                owedSeconds = 0
+            }
+            return true
+        }
+
+        /// False when there is no more to do.
+        func rest(_ time: Duration) -> Bool {
+            sums.damage.wait(timeout: time) { $0 != nil || isStopping.current ? true : nil } == nil
+        }
+    }
+}

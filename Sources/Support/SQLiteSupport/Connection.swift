@@ -1,0 +1,288 @@
+import CSQLite
+import Glibc
+
+/// One connection to one database file, confined to one thread at a time.
+///
+/// It is opened without SQLite's own mutexes: whoever holds the connection is its only user. It is closed
+/// with the last reference to it, statements among them; ``DatabaseUsers`` tells when that is done.
+package final class Connection {
+    /// The version of the SQLite that is linked.
+    package static var libraryVersion: String { String(cString: sqlite3_libversion()) }
+
+    /// What a connection is for.
+    package enum Mode {
+        /// Reads and writes; the file is created when it is not there.
+        case write
+        /// Reads only. It still opens the file for writing, since readers of a write-ahead log mark
+        /// their place in its index.
+        case read
+    }
+
+    let handle: OpaquePointer
+    private let path: String
+    private let user: String
+    /// It must outlive the handle.
+    private let checksumVFS: ChecksumVFS?
+    private let walPagesSeen: UnsafeMutablePointer<Int32>
+    /// Retained here because SQLite's progress handler points at it.
+    private var workCounter: WorkCounter?
+
+    /// Opens a file; `user` is the name under which the connection is listed.
+    package convenience init(
+        path: String,
+        mode: Mode,
+        busyMilliseconds: Int32,
+        user: String = #fileID,
+        checksumVFS: ChecksumVFS? = nil
+    ) throws(DatabaseError) {
+        if mode == .write, path != ":memory:" { Self.createPrivately(path) }
+        try self.init(
+            path,
+            of: path,
+            SQLITE_OPEN_READWRITE | (mode == .write ? SQLITE_OPEN_CREATE : 0),
+            busyMilliseconds: busyMilliseconds,
+            user: user,
+            checksumVFS: checksumVFS
+        )
+        if mode == .read { try execute("PRAGMA query_only = ON") }
+    }
+
+    /// Opens a file that nobody changes: no locks are taken, and nothing is put beside it.
+    package convenience init(immutable path: String) throws(DatabaseError) {
+        let escaped = path.utf8.map { Self.isPlain($0) ? "\(UnicodeScalar($0))" : Self.escaped($0) }
+        try self.init(
+            "file:\(escaped.joined())?immutable=1",
+            of: path,
+            SQLITE_OPEN_READONLY | SQLITE_OPEN_URI,
+            busyMilliseconds: 0,
+            user: "a look at the whole file"
+        )
+    }
+
+    private init(
+        _ name: String,
+        of path: String,
+        _ mode: Int32,
+        busyMilliseconds: Int32,
+        user: String,
+        checksumVFS: ChecksumVFS? = nil
+    ) throws(DatabaseError) {
+        SQLiteLibrary.configure()
+        DatabaseUsers.add(user, of: path)
+        var handle: OpaquePointer?
+        let flags = mode | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE
+        let code = sqlite3_open_v2(name, &handle, flags, checksumVFS?.name)
+        guard code == SQLITE_OK, let handle else {
+            defer {
+                sqlite3_close(handle)
+                DatabaseUsers.remove(user, of: path)
+            }
+            throw DatabaseError(sqlite: code, on: handle, doing: "open \(name)")
+        }
+        self.handle = handle
+        self.path = path
+        self.user = user
+        self.checksumVFS = checksumVFS
+        walPagesSeen = .allocate(capacity: 1)
+        walPagesSeen.initialize(to: 0)
+        sqlite3_busy_timeout(handle, busyMilliseconds)
+    }
+
+    /// Creates a missing database file, because SQLite would make it readable by every user.
+    ///
+    /// SQLite gives the `-wal` and `-shm` files the same mode. It also reports a path that can't be created.
+    private static func createPrivately(_ path: String) {
+        let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o640)
+        if descriptor >= 0 { close(descriptor) }
+    }
+
+    /// Whether a byte of a path stands for itself in a URI.
+    private static func isPlain(_ byte: UInt8) -> Bool {
+        switch byte {
+        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
+            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "/"), UInt8(ascii: "."),
+            UInt8(ascii: "-"), UInt8(ascii: "_"):
+            true
+        default: false
+        }
+    }
+
+    private static func escaped(_ byte: UInt8) -> String {
+        let digits = String(byte, radix: 16, uppercase: true)
+        return digits.utf8.count == 1 ? "%0\(digits)" : "%\(digits)"
+    }
+
+    deinit {
+        let code = sqlite3_close(handle)
+        precondition(code == SQLITE_OK, "statements and copies hold their connection: all are gone")
+        walPagesSeen.deallocate()
+        DatabaseUsers.remove(user, of: path)
+    }
+
+    /// Runs one or more statements that give no rows.
+    package func execute(_ sql: String) throws(DatabaseError) {
+        let code = sqlite3_exec(handle, sql, nil, nil, nil)
+        guard code == SQLITE_OK else { throw DatabaseError(sqlite: code, on: handle, doing: sql) }
+    }
+
+    /// Prepares a statement that will be kept.
+    package func prepare(_ sql: String) throws(DatabaseError) -> Statement {
+        try Statement(sql, on: self)
+    }
+
+    /// The only column of the only row of a query.
+    package func integer(_ sql: String) throws(DatabaseError) -> Int64 {
+        let statement = try prepare(sql)
+        guard try statement.step() else {
+            throw DatabaseError(.corrupt, "no row from \(sql)")
+        }
+        return statement.integer(0)
+    }
+
+    /// Pages in the write-ahead log after this connection's last transaction, once `countWalPages`
+    /// was called.
+    package var walPages: Int { Int(walPagesSeen.pointee) }
+
+    /// Keeps this connection from copying the write-ahead log by itself, after a transaction or at its end.
+    ///
+    /// For a file that several connections have open: ``Checkpoint`` tells why. One that has a file for
+    /// itself alone may copy its log when it likes.
+    package func leaveLogAlone() {
+        sqlite3_wal_autocheckpoint(handle, 0)
+        estoque_sqlite3_set_checkpoint_on_close(handle, 0)
+    }
+
+    /// Syncs the write-ahead log, which this connection must have read from.
+    ///
+    /// It uses the connection's own descriptor. A new one would not report a failure that another sync has already seen.
+    package func syncLog() throws(DatabaseError) {
+        var log: UnsafeMutablePointer<sqlite3_file>?
+        sqlite3_file_control(handle, "main", SQLITE_FCNTL_JOURNAL_POINTER, &log)
+        guard log?.pointee.pMethods?.pointee.xSync(log, SQLITE_SYNC_NORMAL) == SQLITE_OK else {
+            throw FileOperations.failure("fsync", path + "-wal")
+        }
+    }
+
+    /// Removes the write-ahead log with the last connection to the file, if this is it.
+    ///
+    /// - Precondition: everything has been copied from it.
+    package func removeLogOnClose() { estoque_sqlite3_set_checkpoint_on_close(handle, 1) }
+
+    /// Runs a passive checkpoint, and returns whether the whole write-ahead log is now in the database file.
+    package func checkpoint() throws(DatabaseError) -> Bool {
+        var (frames, copied): (Int32, Int32) = (0, 0)
+        let code = sqlite3_wal_checkpoint_v2(
+            handle,
+            nil,
+            SQLITE_CHECKPOINT_PASSIVE,
+            &frames,
+            &copied
+        )
+        guard code == SQLITE_OK else {
+            throw DatabaseError(sqlite: code, on: handle, doing: "checkpoint")
+        }
+        return frames == copied
+    }
+
+    /// Sets how long a statement waits for a lock that another connection holds.
+    package func setBusyTimeout(milliseconds: Int32) { sqlite3_busy_timeout(handle, milliseconds) }
+
+    /// Counts on the hook that SQLite's automatic checkpoints would hang on.
+    package func countWalPages() {
+        sqlite3_wal_hook(
+            handle,
+            { context, _, _, pages in
+                context?.assumingMemoryBound(to: Int32.self).pointee = pages
+                return SQLITE_OK
+            },
+            walPagesSeen
+        )
+    }
+
+    /// Counts the work of all later statements in `counter`.
+    package func countWork(in counter: WorkCounter) {
+        workCounter = counter
+        sqlite3_progress_handler(
+            handle,
+            WorkCounter.instructionsPerStep,
+            { counter in
+                if let counter {
+                    Unmanaged<WorkCounter>.fromOpaque(counter).takeUnretainedValue().increment()
+                }
+                return 0
+            },
+            Unmanaged.passUnretained(counter).toOpaque()
+        )
+    }
+
+    /// Between a BEGIN and its end, which after some errors comes by itself.
+    package var isInTransaction: Bool { sqlite3_get_autocommit(handle) == 0 }
+}
+
+extension Connection {
+    /// Runs `body` within a transaction: all of it is kept, or nothing.
+    package func transaction<R>(
+        _ begin: String = "BEGIN IMMEDIATE",
+        _ body: () throws(DatabaseError) -> R
+    ) throws(DatabaseError) -> R {
+        try execute(begin)
+        let result: R
+        do throws(DatabaseError) {
+            result = try body()
+            try execute("COMMIT")
+        } catch {
+            // After some errors SQLite has rolled back already; there is nothing to say about that.
+            if isInTransaction { try? execute("ROLLBACK") }
+            throw error
+        }
+        return result
+    }
+}
+
+extension Connection {
+    /// Reads as of one position: within the transaction under way, or else within one of its own.
+    package func snapshot<R>(_ body: () throws(DatabaseError) -> R) throws(DatabaseError) -> R {
+        if isInTransaction { return try body() }
+        return try transaction("BEGIN", body)
+    }
+}
+
+extension DatabaseError {
+    /// The error behind a result code of SQLite.
+    init(sqlite code: Int32, on handle: OpaquePointer?, doing what: String) {
+        // What the system said last in this thread: SQLite doesn't keep it for a COMMIT that fails.
+        let number = errno
+        let said = Code(errno: number)
+        var text = handle.map { String(cString: sqlite3_errmsg($0)) } ?? "out of memory"
+        if number != 0, [SQLITE_IOERR, SQLITE_CANTOPEN].contains(code & 0xFF) {
+            text += "; the system last said: \(String(cString: strerror(number)))"
+        }
+        let kind: Code =
+            switch code & 0xFF {
+            case SQLITE_FULL: .full
+            // SQLite knows of a write that finds the disk full; not of quotas, nor of new files.
+            case SQLITE_IOERR where said == .full:
+                Self.syncCodes.contains(code) ? .fullAtSync : .full
+            case SQLITE_CANTOPEN: said
+            // The index of the write-ahead log is a file too, and finds no room to grow.
+            case SQLITE_IOERR where code == Self.indexSizeCode: .full
+            case SQLITE_BUSY, SQLITE_LOCKED: .busy
+            case SQLITE_IOERR, SQLITE_READONLY: .io
+            case SQLITE_CORRUPT: .corrupt
+            case SQLITE_NOTADB: .unrecognizedFile
+            default: .sqlite
+            }
+        // One line, for logs and for the note of a halt.
+        let doing = what.split(whereSeparator: \.isNewline).joined(separator: " ")
+        self.init(kind, sqliteCode: code, "\(text) (\(doing))")
+    }
+
+    /// Whether the file is not what was written, so that a sound copy would help.
+    package var isDamage: Bool { code == .corrupt || sqliteCode == SQLITE_NOTADB }
+
+    /// SQLITE_IOERR_SHMSIZE, a macro that Swift does not import.
+    private static let indexSizeCode = SQLITE_IOERR | 19 << 8
+    /// SQLITE_IOERR_FSYNC and SQLITE_IOERR_DIR_FSYNC: what had been written may be gone, so trying again is
+    /// no cure.
+    static let syncCodes = [SQLITE_IOERR | 4 << 8, SQLITE_IOERR | 5 << 8]
+}
