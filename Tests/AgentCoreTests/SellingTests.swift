@@ -180,14 +180,14 @@ struct SellingTests {
         }
         let first = try sell(2, "first")
         #expect(first.receipt != nil)
-        core.rows.room = 0
+        core.rows.commitsUntilFull = 0
         #expect(try sell(1, "second") == .unavailable(.diskFull("the disk")))
         #expect(try sell(2, "first") == first, "what was told is told again")
         let stock = try core.stock(Shop.tea)
         #expect(stock?.onHand == 98)
         let status = try core.status()
         #expect(status.trouble == .diskFull("the disk"))
-        core.rows.room = nil
+        core.rows.commitsUntilFull = nil
         clock.steady = Milliseconds(
             clock.steady.rawValue + shop.core.settings.fullDiskRetryInterval.rawValue
         )

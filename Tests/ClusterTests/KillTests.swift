@@ -8,8 +8,8 @@ extension ClusterTests {
     @Suite struct KillTests {
         /// `CLUSTER_TESTS_KILLS` asks for more, by hand.
         private static var kills: Int {
-            let asked = ProcessInfo.processInfo.environment["CLUSTER_TESTS_KILLS"]
-            return asked.flatMap { Int($0) } ?? 3
+            let setting = ProcessInfo.processInfo.environment["CLUSTER_TESTS_KILLS"]
+            return setting.flatMap { Int($0) } ?? 3
         }
 
         @Test

@@ -11,8 +11,8 @@ extension ClusterTests {
     @Suite struct PrefixTests {
         /// `CLUSTER_TESTS_KILLS` asks for more, by hand.
         private static var kills: Int {
-            let asked = ProcessInfo.processInfo.environment["CLUSTER_TESTS_KILLS"]
-            return asked.flatMap { Int($0) } ?? 6
+            let setting = ProcessInfo.processInfo.environment["CLUSTER_TESTS_KILLS"]
+            return setting.flatMap { Int($0) } ?? 6
         }
 
         @Test func `rule 20: after each SIGKILL the database is what the log's beginning makes`()

@@ -153,10 +153,10 @@ struct CodecTests {
         let bytes = Self.configuration.encoded
         #expect(try Configuration(payload: bytes) == Self.configuration)
         // The first list is n1, n2: with the names exchanged it is not sorted.
-        var exchanged = bytes
-        exchanged.swapAt(5, 8)
+        var swapped = bytes
+        swapped.swapAt(5, 8)
         #expect(throws: CodecError.badConfiguration(at: 1)) {
-            try Configuration(payload: exchanged)
+            try Configuration(payload: swapped)
         }
         // A learner that votes as well.
         let twice = Configuration(voters: ["n1"], learners: ["n1"])

@@ -90,11 +90,11 @@ struct ReprovisioningTests {
     func mountPoint() async throws {
         let disk = try SmallDisk(bytes: 4 << 20)
         try PosixFileSystem().createDirectory(disk.path + "/lost+found")
-        #expect(try await reprovision(disk.path).aside == nil)
+        #expect(try await reprovision(disk.path).oldDirectory == nil)
         for number in 1...2 {
             let old = try instance(in: disk.path)
             let report = try await reprovision(disk.path)
-            #expect(report.aside == "\(disk.path)/old-\(number)")
+            #expect(report.oldDirectory == "\(disk.path)/old-\(number)")
             #expect(try instance(in: "\(disk.path)/old-\(number)") == old)
             #expect(try instance(in: disk.path) == report.agent.instance)
         }
@@ -144,7 +144,7 @@ struct ReprovisioningTests {
             #expect(throws: DatabaseError.self) { try AgentDirectory(path).takeExisting() }
             if !byAgent {
                 let report = try await reprovision(path)
-                #expect(report.agent.epoch == epoch && report.aside == path + "/old-1")
+                #expect(report.agent.epoch == epoch && report.oldDirectory == path + "/old-1")
             }
             #expect(try instance(in: path) == new)
             #expect(try names(in: path) == ["agent.sqlite", "agent.sqlite-facts", "lock", "old-1"])

@@ -19,7 +19,7 @@ struct CrashingRows: AgentRows {
     var lifetime: Int?
     var end = End.before
     /// How many commits there is still room for; nil: for all.
-    var room: Int?
+    var commitsUntilFull: Int?
 
     init(_ rows: InMemoryAgentRows) { self.rows = rows }
 
@@ -52,9 +52,9 @@ struct CrashingRows: AgentRows {
     func fullDisk(behind death: Death) -> String? { death == .noSpace ? "the disk" : nil }
 
     mutating func commit(_ writes: AgentWrites) throws(Death) {
-        if let left = room {
+        if let left = commitsUntilFull {
             guard left > 0 else { throw .noSpace }
-            room = left - 1
+            commitsUntilFull = left - 1
         }
         if let left = lifetime {
             guard left > 0 else {

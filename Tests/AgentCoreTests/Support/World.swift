@@ -96,7 +96,8 @@ struct World {
             device.core.arm(lifetime: Int.random(in: 0...3, using: &random), random.once(in: 2))
         }
         if plan.hasFullDisks, random.once(in: 40) {
-            device.core.rows.room = random.once(in: 4) ? Int.random(in: 0...4, using: &random) : nil
+            device.core.rows.commitsUntilFull =
+                random.once(in: 4) ? Int.random(in: 0...4, using: &random) : nil
         }
         if isHealing { device.core.disarm() }
         var inputs: [AgentInput] = [.tick]
@@ -371,6 +372,6 @@ extension AgentCore where Rows == CrashingRows {
 
     mutating func disarm() {
         rows.lifetime = nil
-        rows.room = nil
+        rows.commitsUntilFull = nil
     }
 }

@@ -49,8 +49,8 @@ struct Audit {
     private func resendAll() async throws {
         let (unknown, answered) = requests()
         print("\(unknown.count + answered.count) requests, \(unknown.count) without an answer")
-        try await ask(unknown)
-        try await ask(answered)
+        try await resend(unknown)
+        try await resend(answered)
     }
 
     /// Every request that may have reached the log, once: without an answer, and with one.
@@ -71,7 +71,7 @@ struct Audit {
     }
 
     /// Asks until each is answered, in batches that go to the nodes in turn.
-    private func ask(_ requests: [Request]) async throws {
+    private func resend(_ requests: [Request]) async throws {
         var open = requests
         var turn = 0
         try await eventually("all requests are answered", within: .seconds(60)) {
@@ -79,7 +79,7 @@ struct Audit {
             for start in stride(from: 0, to: open.count, by: 256) {
                 turn += 1
                 let chunk = Array(open[start..<min(start + 256, open.count)])
-                left += try await ask(chunk, at: nodes[turn % nodes.count])
+                left += try await resend(chunk, at: nodes[turn % nodes.count])
             }
             open = left
             return open.isEmpty
@@ -87,7 +87,7 @@ struct Audit {
     }
 
     /// Asks one node; returns what it did not answer.
-    private func ask(_ chunk: [Request], at node: Cluster.Node) async throws -> [Request] {
+    private func resend(_ chunk: [Request], at node: Cluster.Node) async throws -> [Request] {
         let client = try cluster.client(of: node)
         let calls = chunk.map { journal.invoke(Self.auditor, .command($0)) }
         var outcomes = chunk.map { _ in CallOutcome.unknown }

@@ -211,11 +211,11 @@ final class Cluster: Sendable {
 
     /// The digest of everything, at a new position or at one that another node has told.
     func digest(_ node: Node, at position: UInt64? = nil) async throws -> ProtoGetDigestResponse {
-        var question = ProtoGetDigestRequest()
-        if let position { question.position = position }
+        var request = ProtoGetDigestRequest()
+        if let position { request.position = position }
         return try await client(of: node).ask(
             ServicePath.getDigest,
-            question,
+            request,
             of: node.rpc,
             timeout: .seconds(20)
         )

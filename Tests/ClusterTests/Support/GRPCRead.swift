@@ -9,7 +9,7 @@ enum GRPCRead {
     static let patience = Duration.seconds(2)
 
     /// What a node answers; nil when it does not, or not at the level asked for.
-    static func ask(
+    static func read(
         _ node: Cluster.Node,
         of cluster: Cluster,
         _ subject: ReadSubject,
@@ -17,7 +17,7 @@ enum GRPCRead {
     ) async -> ReadReport? {
         guard let client = try? cluster.client(of: node) else { return nil }
         do throws(EstoqueError) {
-            return try await ask(client, subject, ReadConsistency(promise))
+            return try await read(client, subject, ReadConsistency(promise))
         } catch {
             // An answer, too; but errors carry no position.
             guard error.code == .notFound, let value = subject.nothing else { return nil }
@@ -25,7 +25,7 @@ enum GRPCRead {
         }
     }
 
-    private static func ask(
+    private static func read(
         _ client: EstoqueClient,
         _ subject: ReadSubject,
         _ consistency: ReadConsistency

@@ -21,7 +21,7 @@ struct HTTPAnswer: Sendable {
 
     /// Asks a server of this machine with GET; nil when there is no answer, or half of one.
     static func get(_ target: String, port: Int) async -> HTTPAnswer? {
-        await ask("GET \(target) HTTP/1.1", [], "", port: port, patience: patience)
+        await perform("GET \(target) HTTP/1.1", [], "", port: port, patience: patience)
     }
 
     /// The same with POST and a JSON body; whoever is asked may have others to ask first.
@@ -33,10 +33,10 @@ struct HTTPAnswer: Sendable {
     ) async -> HTTPAnswer? {
         let fields =
             headers + ["Content-Type: application/json", "Content-Length: \(body.utf8.count)"]
-        return await ask("POST \(target) HTTP/1.1", fields, body, port: port, patience: 15)
+        return await perform("POST \(target) HTTP/1.1", fields, body, port: port, patience: 15)
     }
 
-    private static func ask(
+    private static func perform(
         _ line: String,
         _ headers: [String],
         _ body: String,
@@ -47,12 +47,12 @@ struct HTTPAnswer: Sendable {
         let request = lines.joined(separator: "\r\n") + "\r\n\r\n" + body
         return await withCheckedContinuation { continuation in
             queue.async {
-                continuation.resume(returning: exchange(request, port: port, patience))
+                continuation.resume(returning: roundTrip(request, port: port, patience))
             }
         }
     }
 
-    private static func exchange(
+    private static func roundTrip(
         _ request: String,
         port: Int,
         _ patience: Int

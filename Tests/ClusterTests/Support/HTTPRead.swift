@@ -8,7 +8,7 @@ enum HTTPRead {
     static func isServed(_ subject: ReadSubject) -> Bool { path(subject) != nil }
 
     /// What a node answers; nil when it does not, or not at the level asked for.
-    static func ask(
+    static func read(
         _ node: Cluster.Node,
         _ subject: ReadSubject,
         _ promise: ReadPromise

@@ -97,8 +97,8 @@ struct Reader {
         let call = journal.invoke(number, .read(subject, promise))
         let report =
             speaksHTTP
-            ? await HTTPRead.ask(node, subject, promise)
-            : await GRPCRead.ask(node, of: cluster, subject, promise)
+            ? await HTTPRead.read(node, subject, promise)
+            : await GRPCRead.read(node, of: cluster, subject, promise)
         journal.complete(call, report.map { .read($0) } ?? .notApplied)
         return report
     }

@@ -28,7 +28,7 @@ struct TestNode {
     private var fallback: (applied: [Entry], configuration: LoggedConfiguration)?
     private let bootstrapConfiguration: LoggedConfiguration
     /// So far a crash leaves what is applied: no further than the log (rule 29).
-    private var stored: LogIndex = 0
+    private var persisted: LogIndex = 0
     private(set) var halt: FatalViolation?
     private var deferred: [DeferredEnvelope] = []
     private var outbox: [Envelope] = []
@@ -82,7 +82,7 @@ struct TestNode {
             }
             queue = act(on: effects)
             guard fallback == nil, let last = applied.last?.index else { continue }
-            stored = max(stored, min(last, core.durableIndex))
+            persisted = max(persisted, min(last, core.durableIndex))
         }
     }
 
@@ -140,8 +140,8 @@ struct TestNode {
         held = []
         if let fallback { (applied, configuration) = fallback }
         fallback = nil
-        applied.removeAll { $0.index > max(stored, disk.snapshot.index) }
-        guard configuration.index > max(stored, disk.snapshot.index) else { return }
+        applied.removeAll { $0.index > max(persisted, disk.snapshot.index) }
+        guard configuration.index > max(persisted, disk.snapshot.index) else { return }
         configuration = bootstrapConfiguration
         activateConfigurations(in: applied)
     }

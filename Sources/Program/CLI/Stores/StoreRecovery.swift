@@ -68,10 +68,10 @@ struct StoreReprovision: AsyncParsableCommand {
                 "location": .string(agent.location.text),
                 "epoch": .integer(Int64(agent.epoch)),
                 "instance": .string(agent.instance.text),
-                "kept": .text(report.aside),
+                "kept": .text(report.oldDirectory),
             ],
             tables: [table],
-            notes: report.aside.map { ["The old database is kept in \($0)"] } ?? []
+            notes: report.oldDirectory.map { ["The old database is kept in \($0)"] } ?? []
         ).print(as: options.connection.output)
     }
 }
@@ -104,18 +104,18 @@ struct StoreSalvage: AsyncParsableCommand {
         table.add(
             "\(options.location)",
             "\(report.epoch)",
-            "\(report.told)",
+            "\(report.submittedCount)",
             "\(report.last)"
         )
         Report(
             json: [
                 "location": .string(options.location.text),
                 "epoch": .integer(Int64(report.epoch)),
-                "told": .number(report.told),
+                "told": .number(report.submittedCount),
                 "lastSequence": .number(report.last),
             ],
             tables: [table],
-            notes: report.told == 0 ? ["Everything in it had been told."] : []
+            notes: report.submittedCount == 0 ? ["Everything in it had been told."] : []
         ).print(as: options.connection.output)
     }
 }

@@ -23,8 +23,8 @@ extension RaftCore {
     /// CheckQuorum: a leader that a quorum has not answered for an election timeout may have been
     /// replaced, and must not keep its clients waiting (rule 4).
     private var isQuorumSilent: Bool {
-        guard let heard = quorum(own: now, of: { $0.lastSeenAt }) else { return false }
-        return max(heard, silenceCountsFrom).distance(to: now) >= settings.electionTicks
+        guard let lastSeen = quorum(own: now, of: { $0.lastSeenAt }) else { return false }
+        return max(lastSeen, silenceCountsFrom).distance(to: now) >= settings.electionTicks
     }
 
     /// What a majority of each set of voters has reached, with this node's own value (rule 6).
@@ -91,7 +91,7 @@ extension RaftCore {
                 mustRecount = true
                 if catchUp?.node == sender { catchUp?.lastProgressAt = now }
             }
-            heard(applied, at: slot)
+            noteApplied(applied, at: slot)
         case .rejected(let previous, let hint):
             guard previous > peers[slot].match else {
                 // It once acknowledged what it now says that it lacks. A late repeat, or a disk that
@@ -116,13 +116,13 @@ extension RaftCore {
             peers[slot].answeredSequence = reply.sequence
             mustRecount = true
         }
-        heard(reply.applied, at: slot)
+        noteApplied(reply.applied, at: slot)
         // It lives and lacks something: perhaps an append was lost, so ask where it stands.
         if peers[slot].match < log.lastIndex { peers[slot].needsAppend = true }
     }
 
     /// A peer has said how far its state machine is, which may be what a promotion or a transfer waits for.
-    private mutating func heard(_ applied: LogIndex, at slot: Int) {
+    private mutating func noteApplied(_ applied: LogIndex, at slot: Int) {
         if applied > peers[slot].applied, catchUp?.node == peers[slot].id {
             catchUp?.lastProgressAt = now
         }

@@ -10,7 +10,7 @@ extension RaftCore {
         if role == .leader {
             if let slot = slot(of: peer) { peers[slot].lastSeenAt = now }
         } else if peer == leader, electionElapsedTicks >= settings.heartbeatTicks {
-            try heard(from: peer, &effects)
+            try noteLeaderContact(from: peer, &effects)
             reply(.appendReply(.stillReceiving), to: peer, &effects)
         }
     }

@@ -44,12 +44,12 @@ extension RaftCore {
         let sender = envelope.from
         switch envelope.message {
         case .append(let append):
-            try heard(from: sender, &effects)
+            try noteLeaderContact(from: sender, &effects)
             try receive(append, from: sender, &effects)
         case .appendReply(let reply):
             receive(reply, from: sender, &effects)
         case .heartbeat(let heartbeat):
-            try heard(from: sender, &effects)
+            try noteLeaderContact(from: sender, &effects)
             receive(heartbeat, from: sender, &effects)
         case .heartbeatReply(let reply):
             receive(reply, from: sender, &effects)
@@ -60,7 +60,7 @@ extension RaftCore {
         case .timeoutNow(let order):
             receive(order, from: sender, &effects)
         case .snapshot(let offer):
-            try heard(from: sender, &effects)
+            try noteLeaderContact(from: sender, &effects)
             receive(offer, from: sender, &effects)
         case .snapshotReply(let reply):
             receive(reply, from: sender, &effects)

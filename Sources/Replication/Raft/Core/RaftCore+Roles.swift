@@ -43,7 +43,10 @@ extension RaftCore {
     }
 
     /// A message from the leader of this term arrived.
-    mutating func heard(from sender: NodeID, _ effects: inout Effects) throws(FatalViolation) {
+    mutating func noteLeaderContact(
+        from sender: NodeID,
+        _ effects: inout Effects
+    ) throws(FatalViolation) {
         if role == .leader { throw .twoLeaders(term: term, id, sender) }
         if role != .follower { becomeFollower(&effects) }
         change(leader: sender, &effects)

@@ -308,8 +308,8 @@ extension LogLimits {
 
     /// What a group may grow to: never more than fits into a fresh segment.
     fileprivate var groupPayloadMax: Int {
-        let room = segmentBytes - SegmentHeader.byteCount - Frame.headerBytes - reservedBytes
-        return min(groupBytesMax, room - Frame.alignment)
+        let available = segmentBytes - SegmentHeader.byteCount - Frame.headerBytes - reservedBytes
+        return min(groupBytesMax, available - Frame.alignment)
     }
 }
 

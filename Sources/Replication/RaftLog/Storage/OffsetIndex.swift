@@ -117,7 +117,7 @@ extension OffsetIndex {
         payloadBytesMax: Int
     ) -> [ReadSpan] {
         var result: [ReadSpan] = []
-        var room = payloadBytesMax
+        var available = payloadBytesMax
         var index = first
         var position = Swift.max(0, segments.firstPosition { $0.firstIndex > first } - 1)
         while position < segments.count, index <= last {
@@ -131,9 +131,9 @@ extension OffsetIndex {
             var isFull = false
             while end < wanted {
                 let payloadBytes = segment.locations[end].payloadBytes
-                isFull = payloadBytes > room && index > first
+                isFull = payloadBytes > available && index > first
                 if isFull { break }
-                room -= payloadBytes
+                available -= payloadBytes
                 end += 1
                 index = index.next
                 let isFar =

@@ -5,7 +5,7 @@ import NIOCore
 /// It grows with the bytes that came, never with the length that a header announces, so a liar
 /// costs no memory. A read that begins and ends on a frame's edge is never copied.
 struct FrameAccumulator {
-    private var rest = ByteBuffer()
+    private var pending = ByteBuffer()
     private var isLent = false
     private let retainedBytesMax: Int
 
@@ -14,14 +14,14 @@ struct FrameAccumulator {
     }
 
     /// How many bytes wait for the rest of their frame.
-    var byteCount: Int { rest.readableBytes }
+    var byteCount: Int { pending.readableBytes }
 
     /// Everything that is to be read now: what was kept, and `bytes` after it.
     mutating func join(_ bytes: ByteBuffer) -> ByteBuffer {
-        guard rest.readableBytes > 0 else { return bytes }
+        guard pending.readableBytes > 0 else { return bytes }
         // Moved out, so that appending finds its storage unshared.
         var joined = ByteBuffer()
-        swap(&joined, &rest)
+        swap(&joined, &pending)
         joined.writeImmutableBuffer(bytes)
         isLent = true
         return joined
@@ -33,11 +33,11 @@ struct FrameAccumulator {
             isLent = false
             unread.discardReadBytes()
             let isWorthKeeping = unread.readableBytes > 0 || unread.capacity <= retainedBytesMax
-            rest = isWorthKeeping ? unread : ByteBuffer()
+            pending = isWorthKeeping ? unread : ByteBuffer()
         } else if unread.readableBytes > 0 {
             // Copied, because the storage of a fresh read belongs to the socket's pool.
-            rest.clear()
-            rest.writeImmutableBuffer(unread)
+            pending.clear()
+            pending.writeImmutableBuffer(unread)
         }
     }
 }

@@ -68,9 +68,9 @@ extension FeedRow {
             fact = trace.mark
         }
         for movement in row.movements {
-            guard let place = name(movement.key), place.location == location else { continue }
+            guard let named = name(movement.key), named.location == location else { continue }
             levels.append(
-                LevelView(sku: place.sku, location: location, level: movement.after)
+                LevelView(sku: named.sku, location: location, level: movement.after)
             )
         }
         isCount = row.kind == .count && !levels.isEmpty

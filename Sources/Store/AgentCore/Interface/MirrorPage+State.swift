@@ -46,7 +46,7 @@ private struct LocationTables: LedgerVisitor {
     var reservations: [Reservation] = []
     var transfers: [Transfer] = []
     private var names: [ItemKey: SKU] = [:]
-    private var place: LocationKey?
+    private var locationKey: LocationKey?
 
     init(location: LocationID) { self.location = location }
 
@@ -55,10 +55,10 @@ private struct LocationTables: LedgerVisitor {
         names[key] = item.sku
     }
     mutating func visit(_ found: Location, key: LocationKey) {
-        if found.id == location { place = key }
+        if found.id == location { locationKey = key }
     }
     mutating func visit(_ level: StockLevel, key: LevelKey) {
-        guard key.location == place, let sku = names[key.item] else { return }
+        guard key.location == locationKey, let sku = names[key.item] else { return }
         levels.append(LevelView(sku: sku, location: location, level: level))
     }
     mutating func visit(_ offer: Offer, key: LevelKey) {
@@ -75,7 +75,8 @@ private struct LocationTables: LedgerVisitor {
         transfers.append(transfer)
     }
     mutating func visit(_ record: StoreRecord, key: StoreRecordKey) {
-        guard key.kind == .allotment, key.location == place, case .allotment(let found) = record,
+        guard key.kind == .allotment, key.location == locationKey,
+            case .allotment(let found) = record,
             let sku = names[LevelKey(rawValue: key.place).item]
         else { return }
         allotments.append(AllotmentView(sku: sku, allotment: found))

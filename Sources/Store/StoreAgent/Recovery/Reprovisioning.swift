@@ -15,7 +15,7 @@ package struct Reprovisioning: Sendable {
         /// The store as the ledger has it now.
         package var agent: StoreAgent
         /// The directory in which the old database is now; nil: there was none.
-        package var aside: String?
+        package var oldDirectory: String?
     }
 
     private let directory: AgentDirectory
@@ -50,13 +50,13 @@ package struct Reprovisioning: Sendable {
             let instance = try held.open(location).head().instance
             return Report(
                 agent: try await takeOver(instance),
-                aside: try translated(swap.lastOldDirectory)
+                oldDirectory: try translated(swap.lastOldDirectory)
             )
         }
         let agent = try await takeOver(try prepareDatabase(for: swap))
         do throws(FileSystemError) {
             try swap.begin()
-            return Report(agent: agent, aside: try swap.finish())
+            return Report(agent: agent, oldDirectory: try swap.finish())
         } catch {
             throw DatabaseError(
                 .io,

@@ -10,7 +10,7 @@ package struct Salvage: Sendable {
         /// The old epoch.
         package var epoch: UInt32
         /// Facts that were told now, or had been before.
-        package var told: UInt64
+        package var submittedCount: UInt64
         /// The last one of the old chain.
         package var last: UInt64
     }
@@ -34,7 +34,7 @@ package struct Salvage: Sendable {
         defer { held.release() }
         let rows = try held.open(location, checksIntegrity: false)
         let head = try rows.head()
-        var report = Report(epoch: head.epoch, told: 0, last: head.sequence)
+        var report = Report(epoch: head.epoch, submittedCount: 0, last: head.sequence)
         var sequence = head.acknowledged
         var previous = head.acknowledgedHash
         while sequence < head.sequence {
@@ -45,7 +45,7 @@ package struct Salvage: Sendable {
                 throw DatabaseError(.corrupt, "the chain breaks behind fact \(sequence)")
             }
             _ = try await client.submitFacts(submission(facts, first))
-            report.told += UInt64(facts.count)
+            report.submittedCount += UInt64(facts.count)
             sequence = last.sequence
             previous = last.hash
         }

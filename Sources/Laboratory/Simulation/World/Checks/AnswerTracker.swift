@@ -24,10 +24,10 @@ struct AnswerTracker: Sendable {
     /// At the end, all of them are in the ledger as they were given.
     func check(_ state: SimulatedLedgerState) throws(Violation) {
         for id in ids {
-            let kept = state.rememberedAnswer(id)?.answer
-            guard kept == answers[id] else {
+            let remembered = state.rememberedAnswer(id)?.answer
+            guard remembered == answers[id] else {
                 let given = answers[id].map { "\($0)" } ?? "-"
-                let found = kept.map { "\($0)" } ?? "nothing"
+                let found = remembered.map { "\($0)" } ?? "nothing"
                 throw Violation(.answers, "\(id) was answered \(given); the ledger has \(found)")
             }
         }

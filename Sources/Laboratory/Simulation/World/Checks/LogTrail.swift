@@ -30,10 +30,10 @@ struct LogTrail: Sendable, Equatable {
     }
 
     mutating func truncate(from index: LogIndex) {
-        let kept = Int(index.rawValue) - 1
-        guard kept < hashes.count else { return }
-        hashes.removeSubrange(kept...)
-        terms.removeSubrange(kept...)
+        let retainedCount = Int(index.rawValue) - 1
+        guard retainedCount < hashes.count else { return }
+        hashes.removeSubrange(retainedCount...)
+        terms.removeSubrange(retainedCount...)
     }
 
     /// Takes over another log's beginning up to an index, and ends there.
