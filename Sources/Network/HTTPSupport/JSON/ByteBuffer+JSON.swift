@@ -1,8 +1,10 @@
-package import NIOCore
+public import NIOCore
 
+/// Writers of JSON values, inlinable because the bodies on the hot read path are written in other modules.
 extension ByteBuffer {
     /// A JSON string with its quotes (RFC 8259, 7): quotes, backslashes and controls are escaped,
     /// the rest is UTF-8 as it is.
+    @inlinable
     package mutating func writeJSONString(_ text: String) {
         writeInteger(UInt8(ascii: "\""))
         if text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C }) {
@@ -13,7 +15,8 @@ extension ByteBuffer {
         writeInteger(UInt8(ascii: "\""))
     }
 
-    private mutating func writeJSONEscaped(_ byte: UInt8) {
+    @usableFromInline
+    mutating func writeJSONEscaped(_ byte: UInt8) {
         switch byte {
         case UInt8(ascii: "\""): writeStaticString("\\\"")
         case UInt8(ascii: "\\"): writeStaticString("\\\\")
@@ -28,12 +31,14 @@ extension ByteBuffer {
     }
 
     /// A signed integer in decimal.
+    @inlinable
     package mutating func writeDecimal(_ value: Int64) {
         if value < 0 { writeInteger(UInt8(ascii: "-")) }
         writeDecimal(value.magnitude)
     }
 
     /// An unsigned integer in decimal.
+    @inlinable
     package mutating func writeDecimal(_ value: UInt64) {
         var count = 1
         var rest = value / 10
@@ -41,7 +46,8 @@ extension ByteBuffer {
         writeDigits(count, of: value, radix: 10)
     }
 
-    private mutating func writeDigits(_ count: Int, of value: UInt64, radix: UInt64) {
+    @inlinable
+    mutating func writeDigits(_ count: Int, of value: UInt64, radix: UInt64) {
         writeWithUnsafeMutableBytes(minimumWritableBytes: count) { bytes in
             var rest = value
             for place in (0..<count).reversed() {
@@ -54,6 +60,7 @@ extension ByteBuffer {
     }
 
     /// `true` or `false`.
+    @inlinable
     package mutating func writeJSONBool(_ value: Bool) {
         if value { writeStaticString("true") } else { writeStaticString("false") }
     }
@@ -62,12 +69,14 @@ extension ByteBuffer {
     mutating func writeHex(_ value: UInt64) { writeDigits(16, of: value, radix: 16) }
 
     /// A name with what stands before it, and a string or null.
+    @inlinable
     package mutating func writeText(_ name: StaticString, _ text: String?) {
         writeStaticString(name)
         if let text { writeJSONString(text) } else { writeStaticString("null") }
     }
 
     /// A further member that is a number.
+    @inlinable
     package mutating func writeNumber(_ name: StaticString, _ value: Int64) {
         writeStaticString(",\"")
         writeStaticString(name)
@@ -75,6 +84,7 @@ extension ByteBuffer {
         writeDecimal(value)
     }
 
+    @inlinable
     package mutating func writeList<Element>(
         _ name: StaticString,
         _ elements: [Element],
