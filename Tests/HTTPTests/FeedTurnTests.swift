@@ -17,18 +17,18 @@ import Testing
     /// The connection of all watchers.
     private final class Recorder: FeedClient {
         let canTakeMore = true
-        let probe: LoopRest
+        let queue: RunQueue
         var sent: [Sent] = []
         private var hasLooked = false
 
-        init(on loop: any EventLoop) { probe = LoopRest(on: loop) }
+        init(on loop: any EventLoop) { queue = RunQueue.of(loop) }
 
         func send(_ bytes: ByteBuffer) {
             for block in String(buffer: bytes).split(separator: "\n\n") {
                 guard let event = StreamEvent(String(block)), event.event != "bookmark" else {
                     continue
                 }
-                if sent.isEmpty { probe.take { [self] in hasLooked = true } }
+                if sent.isEmpty { queue.afterNextPoll { [self] in hasLooked = true } }
                 sent.append((event, hasLooked))
             }
         }
@@ -49,13 +49,10 @@ import Testing
         let node = FakeNode()
         let levels = (100..<200).map { level("s\($0)", onHand: 9) }
         for sku in Self.skus { node.put(sku.text, levels: levels) }
-        let limits = changed {
-            $0.feed.recordsMax = 600
-            $0.feed.slice = .nanoseconds(0)
-            $0.feed.watchersPerTurn = 1
-        }.feed
+        let limits = changed { $0.feed.recordsMax = 600 }.feed
         let loop = MultiThreadedEventLoopGroup.singleton.next()
-        let feed = Feed(node: node, limits: limits, logger: Logger(label: "test"))
+        // Without a budget, the loop polls its sockets after every step.
+        let feed = Feed(node: node, limits: limits, logger: Logger(label: "test"), budget: .zero)
         feed.start(on: loop)
         defer { feed.stop(on: loop) }
         let bound = try await loop.submit { NIOLoopBound(Recorder(on: loop), eventLoop: loop) }
@@ -81,7 +78,6 @@ import Testing
         return try await loop.submit {
             let hub = feed.hub(on: loop)
             for watcher in hub.slices.joined() { hub.remove(watcher) }
-            bound.value.probe.close()
             return bound.value.sent
         }.get()
     }

@@ -19,6 +19,7 @@ package final class Feed: Sendable {
     let rest: FeedIdleState
     private let books: (any LedgerBooks)?
     private let logger: Logger
+    private let budget: TimeAmount
     private let parts = Mutex(Parts())
 
     private struct Parts {
@@ -28,7 +29,9 @@ package final class Feed: Sendable {
         var hasStopped = false
     }
 
-    package init(node: any LedgerNode, limits: FeedLimits, logger: Logger) {
+    /// Creates a feed whose source and hubs each get `budget` in the run queue of their event loop.
+    package init(node: any LedgerNode, limits: FeedLimits, logger: Logger, budget: TimeAmount = RunQueue.budget) {
+        self.budget = budget
         self.node = node
         self.limits = limits
         self.logger = logger
@@ -52,6 +55,7 @@ package final class Feed: Sendable {
         eventLoop.execute { [self] in
             let source = FeedSource(
                 eventLoop: eventLoop,
+                group: SchedulingGroup(on: eventLoop, budget: budget),
                 node: node,
                 books: books,
                 limits: limits,
@@ -82,12 +86,11 @@ package final class Feed: Sendable {
 
     /// Follows no more; the hubs stay for the connections that they have.
     package func stop(on eventLoop: any EventLoop) {
-        let (source, hubs) = parts.withLock { parts in
+        let source = parts.withLock { parts in
             parts.hasStopped = true
             defer { parts.source = nil }
-            return (parts.source, parts.hubs.values)
+            return parts.source
         }
-        for handle in hubs { handle.eventLoop.execute { handle.hub.value.loopRest.close() } }
         guard let source else { return }
         eventLoop.execute { source.bound.value.stop() }
     }
@@ -99,6 +102,7 @@ package final class Feed: Sendable {
         if let handle = parts.withLock({ $0.hubs[id] }) { return handle.hub.value }
         let hub = FeedHub(
             eventLoop: eventLoop,
+            group: SchedulingGroup(on: eventLoop, budget: budget),
             node: node,
             limits: limits,
             ring: ring,

@@ -18,8 +18,6 @@ package struct FeedLimits: Sendable {
     package var rowsPerRead = 1_000
     /// The pause between two batches, so that a watcher takes several changes in one write.
     package var pace = TimeAmount.milliseconds(10)
-    /// How long the feed converts rows before its loop turns to its connections.
-    package var slice = TimeAmount.milliseconds(1)
     /// How soon the feed asks again for what it could not read.
     package var retry = TimeAmount.milliseconds(250)
     /// How often the feed looks how complete it is, when nothing changes.
@@ -55,8 +53,6 @@ package struct FeedLimits: Sendable {
     package var pollEventsMax = 1_000
     /// What a stream tells its client to wait before it comes back, at least; up to twice of it.
     package var reconnect = TimeAmount.seconds(1)
-    /// Watchers that are served before the loop turns to other connections.
-    package var watchersPerTurn = 128
 
     package init() {}
 }

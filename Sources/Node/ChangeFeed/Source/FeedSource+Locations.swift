@@ -69,7 +69,7 @@ extension FeedSource {
         scan.run(books) { [eventLoop] result in
             eventLoop.execute {
                 let source = bound.value
-                guard !source.isOver else { return }
+                guard !source.isStopped else { return }
                 switch result {
                 case .found(let skus): source.tell(of: skus, at: location, position)
                 case .tooMany: source.tellOfWatched(at: location, position)
@@ -93,7 +93,7 @@ extension FeedSource {
         watched(limits.itemsPerLocationMax) { [eventLoop] skus in
             eventLoop.execute {
                 let source = bound.value
-                guard !source.isOver else { return }
+                guard !source.isStopped else { return }
                 guard let skus else {
                     source.jump(to: source.node.status.applied, "a large location changed")
                     return

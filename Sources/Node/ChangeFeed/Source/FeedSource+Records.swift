@@ -16,11 +16,8 @@ extension FeedSource {
         case waits
     }
 
-    /// Fetches what is wanted, then converts.
-    func goOn() {
-        guard !isOver else { return }
-        if case .again = fetchWanted() { work() }
-    }
+    /// Converts the remaining rows of the batch in the run queue, until they are done or one has to wait for a fetch.
+    func goOn() { group.add { [self] in convertNextRow() } }
 
     func fetch(_ skus: [SKU]) -> Conversion {
         wanted = skus
@@ -37,18 +34,19 @@ extension FeedSource {
         return Array(unknown)
     }
 
-    /// Converts rows as long as everything they need is at hand, a slice of time at once.
-    private func work() {
-        let end = NIODeadline.now() + limits.slice
-        while let change = rows.first {
-            switch convert(change.entry) {
-            case .done: leave(change.entry)
-            case .again: break
-            case .waits: return
-            }
-            if !rows.isEmpty, .now() >= end { return loopRest.take { [self] in goOn() } }
+    /// Runs one step of ``goOn()``, and returns true if no further step can run now.
+    private func convertNextRow() -> Bool {
+        guard !isStopped, case .again = fetchWanted() else { return true }
+        guard let change = rows.first else {
+            batchIsDone()
+            return true
         }
-        batchIsDone()
+        switch convert(change.entry) {
+        case .done: leave(change.entry)
+        case .again: break
+        case .waits: return true
+        }
+        return false
     }
 
     /// An item's row has a record for each of its locations, so a batch may have more than the ring keeps: it is told in parts.

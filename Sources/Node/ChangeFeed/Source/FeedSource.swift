@@ -26,7 +26,7 @@ final class FeedSource {
     let limits: FeedLimits
     let ring: FeedRing
     let logger: Logger
-    let loopRest: LoopRest
+    let group: SchedulingGroup
     private let rest: FeedIdleState
     private let notify: @Sendable () -> Void
     /// Asks which items are named by those who follow now; there is no answer when they are too many.
@@ -35,7 +35,7 @@ final class FeedSource {
         @Sendable (_ max: Int, _ completion: @escaping @Sendable (Set<SKU>?) -> Void) -> Void
 
     private var cursor: ChangeCursor
-    private var isStopped = false
+    private(set) var isStopped = false
     /// A certificate that the ring has yet to live up to.
     private var candidate: Freshness?
 
@@ -58,6 +58,7 @@ final class FeedSource {
 
     init(
         eventLoop: any EventLoop,
+        group: SchedulingGroup,
         node: any LedgerNode,
         books: any LedgerBooks,
         limits: FeedLimits,
@@ -77,7 +78,7 @@ final class FeedSource {
         self.logger = logger
         self.watched = watched
         self.notify = notify
-        loopRest = LoopRest(on: eventLoop)
+        self.group = group
         items = FeedItems(countMax: limits.itemsKept, bytesMax: limits.itemBytesKept)
         cursor = .position(start)
     }
@@ -93,10 +94,7 @@ final class FeedSource {
         jump(to: Position(applied - limits.refillPositions), "nobody followed for long")
     }
 
-    func stop() {
-        isStopped = true
-        loopRest.close()
-    }
+    func stop() { isStopped = true }
 
     // MARK: - Asking
 
@@ -232,6 +230,4 @@ final class FeedSource {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
         eventLoop.scheduleTask(in: limits.retry) { bound.value.goOn() }
     }
-
-    var isOver: Bool { isStopped }
 }

@@ -18,7 +18,7 @@ package final class FeedHub {
     let ring: FeedRing
     let metrics: FeedMetrics
     let wakeSource: () -> Void
-    let loopRest: LoopRest
+    private let group: SchedulingGroup
 
     var index = WatcherIndex()
     /// All watchers, in tenths: each tenth is looked at once a bookmark's interval.
@@ -30,10 +30,7 @@ package final class FeedHub {
     /// Watchers that wait for this node to get to their cursor.
     var ahead: [Watcher] = []
     /// Those with something to send.
-    private var touched: [Watcher] = []
-    private var isFlushing = false
-    /// Those who are behind and have taken their last part.
-    private var catchingUp = CircularBuffer<Watcher>()
+    private var touched = CircularBuffer<Watcher>()
     /// The number of the next record, and how far that is.
     private(set) var next: UInt64
     private(set) var position: Position
@@ -44,6 +41,7 @@ package final class FeedHub {
 
     init(
         eventLoop: any EventLoop,
+        group: SchedulingGroup,
         node: any LedgerNode,
         limits: FeedLimits,
         ring: FeedRing,
@@ -56,7 +54,7 @@ package final class FeedHub {
         self.ring = ring
         self.metrics = metrics
         self.wakeSource = wakeSource
-        loopRest = LoopRest(on: eventLoop)
+        self.group = group
         let standing = ring.standing
         next = standing.next
         position = standing.position
@@ -65,7 +63,8 @@ package final class FeedHub {
 
     /// Takes what is new in the ring to those whom it concerns.
     func run() {
-        guard !isFlushing else { return }
+        // While watchers are being flushed, new records stay in the ring, where they can be conflated.
+        guard touched.isEmpty else { return }
         let news = ring.news(from: next)
         let hasMissedRecords = next < news.first
         next = news.standing.next
@@ -75,7 +74,7 @@ package final class FeedHub {
         for gap in news.gaps { resetWatchers(concernedBy: gap) }
         for item in news.items { deliver(item) }
         considerAhead()
-        flushTouched()
+        if !touched.isEmpty { group.add { [self] in flushNextTouched() } }
         report()
     }
 
@@ -108,40 +107,32 @@ package final class FeedHub {
         }
     }
 
-    func touch(_ watcher: Watcher) {
+    private func touch(_ watcher: Watcher) {
         guard !watcher.isTouched else { return }
         watcher.isTouched = true
         touched.append(watcher)
     }
 
-    /// Some watchers a turn, so that other connections of this loop get theirs in between.
-    private func flushTouched() {
-        let part = touched.prefix(limits.watchersPerTurn)
-        for watcher in part {
-            watcher.isTouched = false
-            flush(watcher)
-        }
-        touched.removeFirst(part.count)
-        isFlushing = !touched.isEmpty
-        goOnAfterRest()
+    /// Flushes one watcher as a step in the run queue, and returns true if it was the last.
+    private func flushNextTouched() -> Bool {
+        let watcher = touched.removeFirst()
+        watcher.isTouched = false
+        flush(watcher)
+        guard touched.isEmpty else { return false }
+        // Delivers the records that have arrived in the meantime.
+        run()
+        return true
     }
 
+    /// Queues the next read from the ring for a watcher that is behind.
     func catchUp(_ watcher: Watcher) {
-        catchingUp.append(watcher)
-        goOnAfterRest()
-    }
-
-    private func goOnAfterRest() {
-        guard isFlushing || !catchingUp.isEmpty else { return }
-        loopRest.take { [self] in
-            flushTouched()
-            if let watcher = catchingUp.popFirst(), watcher.state == .behind,
-                watcher.pending.isEmpty
-            {
+        // The run queue may start a job at once, but the caller is still in the middle of flushing this watcher.
+        eventLoop.assumeIsolated().execute { [self] in
+            group.run { [self] in
+                guard watcher.state == .behind, watcher.pending.isEmpty else { return }
                 resume(watcher)
+                report()
             }
-            // What came meanwhile.
-            run()
         }
     }
 
