@@ -288,9 +288,9 @@ let testing: [Target] = [
     tests(
         "HTTPTests",
         imports: [
-            "AgentCore", "CZlib", "Doubles", "Ledger", "LedgerAPI", "LedgerDatabase", "NetSupport",
-            "Node", "NodeHTTP", "Raft", "TestSupport", .logging, .nioCore, .nioHTTP1, .nioPosix,
-            .serviceLifecycle,
+            "AgentCore", "CZlib", "ChangeFeed", "Doubles", "HTTPCommon", "HTTPSupport", "Ledger",
+            "LedgerAPI", "LedgerDatabase", "NetSupport", "Node", "NodeHTTP", "Raft", "TestSupport",
+            "TillHTTP", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
         ]
     ),
     tests("HistoriesTests", imports: ["Histories", "Ledger", "TestSupport"]),

@@ -6,8 +6,8 @@ extension Feed {
     package var samples: [NodeMetrics.Sample] {
         typealias Sample = NodeMetrics.Sample
         let counts = metrics.snapshot
-        let standing = ring.standing
-        let isResting = rest.isResting
+        let progress = ring.progress
+        let isSuspended = idleState.isSuspended
         var samples = [
             Sample(
                 "estoque_feed_watchers",
@@ -26,14 +26,14 @@ extension Feed {
                 .gauge,
                 // While nobody follows there is nothing that it would have to tell.
                 Double(
-                    max(standing.position, isResting ? node.status.applied : Position(0)).rawValue
+                    max(progress.position, isSuspended ? node.status.applied : Position(0)).rawValue
                 ),
                 help: "Position up to which the feed has told everything."
             ),
             Sample(
                 "estoque_feed_floor_position",
                 .gauge,
-                Double(standing.floor.rawValue),
+                Double(progress.floor.rawValue),
                 help: "Oldest cursor that the feed can go on from."
             ),
         ]

@@ -16,8 +16,8 @@ package final class Feed: Sendable {
     package let limits: FeedLimits
     let ring: FeedRing
     let metrics: FeedMetrics
-    let rest: FeedIdleState
-    private let books: (any LedgerBooks)?
+    let idleState: FeedIdleState
+    private let queries: (any LedgerBooks)?
     private let logger: Logger
     private let budget: TimeAmount
     private let parts = Mutex(Parts())
@@ -30,16 +30,21 @@ package final class Feed: Sendable {
     }
 
     /// Creates a feed whose source and hubs each get `budget` in the run queue of their event loop.
-    package init(node: any LedgerNode, limits: FeedLimits, logger: Logger, budget: TimeAmount = RunQueue.budget) {
+    package init(
+        node: any LedgerNode,
+        limits: FeedLimits,
+        logger: Logger,
+        budget: TimeAmount = RunQueue.budget
+    ) {
         self.budget = budget
         self.node = node
         self.limits = limits
         self.logger = logger
-        books = node as? any LedgerBooks
+        queries = node as? any LedgerBooks
         ring = FeedRing(recordsMax: limits.recordsMax)
         let metrics = FeedMetrics()
         self.metrics = metrics
-        rest = FeedIdleState(watchers: { metrics.watchers })
+        idleState = FeedIdleState(watchers: { metrics.watchers })
     }
 
     /// Whether there is anything to follow.
@@ -47,7 +52,7 @@ package final class Feed: Sendable {
 
     /// Begins to follow the node's changes on a loop.
     package func start(on eventLoop: any EventLoop) {
-        guard let books else { return }
+        guard let queries else { return }
         let applied = node.status.applied.rawValue
         let first = Position(applied - min(applied, limits.refillPositions))
         ring.clear(at: first)
@@ -57,30 +62,30 @@ package final class Feed: Sendable {
                 eventLoop: eventLoop,
                 group: SchedulingGroup(on: eventLoop, budget: budget),
                 node: node,
-                books: books,
+                queries: queries,
                 limits: limits,
                 ring: ring,
                 start: first,
-                rest: rest,
+                idleState: idleState,
                 logger: logger,
                 watched: { [weak self] max, completion in
-                    self?.askForWatched(max: max, completion)
+                    self?.collectWatchedSKUs(max: max, completion)
                 },
                 notify: { [weak self] in self?.wakeHubs() }
             )
-            let goesOn = parts.withLock { parts in
+            let isRunning = parts.withLock { parts in
                 guard !parts.hasStopped else { return false }
                 parts.source = (eventLoop, NIOLoopBound(source, eventLoop: eventLoop))
                 return true
             }
             // Somebody may have come already.
-            if goesOn, metrics.watchers > 0, rest.ends() { source.wake() }
+            if isRunning, metrics.watchers > 0, idleState.resume() { source.wake() }
         }
     }
 
     /// Somebody follows the changes: if nobody did, the source is woken.
     func wakeSource() {
-        guard let source = parts.withLock({ $0.source }), rest.ends() else { return }
+        guard let source = parts.withLock({ $0.source }), idleState.resume() else { return }
         source.eventLoop.execute { source.bound.value.wake() }
     }
 
@@ -115,7 +120,7 @@ package final class Feed: Sendable {
     }
 
     /// Asks one hub after the other which items its watchers name; nil when there are more than `max`.
-    private func askForWatched(
+    private func collectWatchedSKUs(
         max: Int,
         _ completion: @escaping @Sendable (Set<SKU>?) -> Void
     ) {

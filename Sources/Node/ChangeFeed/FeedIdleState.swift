@@ -7,9 +7,9 @@ import Synchronization
 /// and the source counts once more after it has said that it rests, so that neither misses the other.
 final class FeedIdleState: Sendable {
     private struct State {
-        var isResting = true
+        var isSuspended = true
         /// Since when nobody follows.
-        var lonelySince: NIODeadline?
+        var unwatchedSince: NIODeadline?
     }
 
     private let state = Mutex(State())
@@ -17,30 +17,30 @@ final class FeedIdleState: Sendable {
 
     init(watchers: @escaping @Sendable () -> Int) { self.watchers = watchers }
 
-    var isResting: Bool { state.withLock { $0.isResting } }
+    var isSuspended: Bool { state.withLock { $0.isSuspended } }
 
     /// Whether the source is to rest from now on: nobody has followed for so long.
-    func begins(after patience: TimeAmount) -> Bool {
+    func suspend(after delay: TimeAmount) -> Bool {
         let now = NIODeadline.now()
         return state.withLock { state in
             guard watchers() == 0 else {
-                state.lonelySince = nil
+                state.unwatchedSince = nil
                 return false
             }
-            let since = state.lonelySince ?? now
-            state.lonelySince = since
-            guard since + patience <= now else { return false }
-            state.isResting = true
-            state.lonelySince = nil
+            let since = state.unwatchedSince ?? now
+            state.unwatchedSince = since
+            guard since + delay <= now else { return false }
+            state.isSuspended = true
+            state.unwatchedSince = nil
             return true
         }
     }
 
     /// Somebody has come; true when the source rested, and is to be woken by the caller.
-    func ends() -> Bool {
+    func resume() -> Bool {
         state.withLock { state in
-            defer { state.isResting = false }
-            return state.isResting
+            defer { state.isSuspended = false }
+            return state.isSuspended
         }
     }
 }

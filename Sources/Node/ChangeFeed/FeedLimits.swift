@@ -11,7 +11,7 @@ package struct FeedLimits: Sendable {
     /// When the feed begins, so many positions before are read back from the journal.
     package var refillPositions: UInt64 = 65_536
     /// So long after the last watcher has gone, the feed rests until another comes.
-    package var restAfter = TimeAmount.seconds(60)
+    package var idleAfter = TimeAmount.seconds(60)
     /// Further behind the node than this, the feed begins anew and its watchers are reset.
     package var lagMax: UInt64 = 131_072
     /// Rows of the journal read at once.
@@ -23,9 +23,9 @@ package struct FeedLimits: Sendable {
     /// How often the feed looks how complete it is, when nothing changes.
     package var idle = TimeAmount.milliseconds(100)
     /// Items whose levels the feed keeps, so that each change shows the state at its own position.
-    package var itemsKept = 16_384
+    package var cachedItemsMax = 16_384
     /// About what those may take in memory: an item grows with the locations that have it.
-    package var itemBytesKept = 64 << 20
+    package var cachedItemBytesMax = 64 << 20
     /// Items at a location that has changed; with more, whoever watches it or everything is reset, and the
     /// others are told of the items that they name, as long as they all name no more.
     package var itemsPerLocationMax = 20_000
@@ -43,7 +43,7 @@ package struct FeedLimits: Sendable {
     /// A watcher that takes nothing for so long is reset.
     package var stallMax = TimeAmount.seconds(10)
     /// A stream ends about then, and its client comes back, perhaps to another node.
-    package var streamAgeMax = TimeAmount.minutes(15)
+    package var streamLifetimeMax = TimeAmount.minutes(15)
     /// A cursor ahead of this node waits so long for it.
     package var aheadMax = TimeAmount.seconds(30)
     /// The longest `wait` of a poll, and that of a poll that names none.

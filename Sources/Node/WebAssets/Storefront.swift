@@ -5,7 +5,7 @@ import NIOCore
 /// A shop's own name, logo, colours and texts, as files that are served in place of the program's.
 package struct Storefront: Sendable {
     /// What is wrong with the settings.
-    package struct Flaw: Error, CustomStringConvertible {
+    package struct InvalidFile: Error, CustomStringConvertible {
         package let description: String
     }
 
@@ -23,12 +23,12 @@ package struct Storefront: Sendable {
     package init() {}
 
     /// Reads settings in JSON; `read` gives a file that they name.
-    package init(_ json: [UInt8], read: (String) -> [UInt8]?) throws(Flaw) {
+    package init(_ json: [UInt8], read: (String) -> [UInt8]?) throws(InvalidFile) {
         let value: BodyValue
         do {
             value = try JSONReader.object(in: json)
         } catch {
-            throw Flaw(description: "must be one JSON object, but \(error)")
+            throw InvalidFile(description: "must be one JSON object, but \(error)")
         }
         do throws(HTTPProblem) {
             let settings = try BodyMembers(
@@ -58,7 +58,7 @@ package struct Storefront: Sendable {
             let page = Self.text(of: "store.html").replacing("icon.svg", with: logo)
             serve("store.html", ByteBuffer(string: page.replacing("Estoque", with: escaped)))
         } catch {
-            throw Flaw(description: error.detail ?? "can't be read")
+            throw InvalidFile(description: error.detail ?? "can't be read")
         }
     }
 

@@ -6,20 +6,20 @@ import Synchronization
 
 /// The status of an agent as server-sent events: at once, whenever it has changed, and now and then.
 struct StatusEvents: Sendable {
-    let desk: any TillService
+    let agent: any TillService
     let limits: TillLimits
     let caller: TillCaller
     /// Held as long as somebody follows.
-    let place: FollowerPlace
+    let slot: FollowerSlot
 
     /// Sends events until the task is cancelled, the agent has ended, or the caller has lost its access.
     func run(send: HTTPResponse.Send) async throws {
-        let policy = desk.settings.policy
+        let policy = agent.settings.policy
         var lastSent: ByteBuffer?
         var quiet = Duration.zero
         while true {
             try await caller.check()
-            let status = try await desk.status()
+            let status = try await agent.status()
             // That time has passed is no change by itself.
             var state = ByteBuffer()
             state.writeTillStatus(status, policy: policy, now: LogTime(microseconds: 0))
@@ -38,7 +38,7 @@ struct StatusEvents: Sendable {
 }
 
 /// A place among those who follow; given back when nobody holds it any more, whatever became of the answer.
-final class FollowerPlace: Sendable {
+final class FollowerSlot: Sendable {
     private let responder: TillResponder
 
     init(_ responder: TillResponder) { self.responder = responder }

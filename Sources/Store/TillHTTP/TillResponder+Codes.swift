@@ -20,11 +20,11 @@ extension TillResponder {
         if units == 1 { edit.barcodes = [code] } else { edit.cases = ["\(code)=\(units)"] }
         let request = Request(
             id: id,
-            actor: Actor(unchecked: desk.location.text),
+            actor: Actor(unchecked: agent.location.text),
             command: edit.command
         )
         try request.check()
-        guard try await !desk.status().isCutOff else {
+        guard try await !agent.status().isCutOff else {
             throw HTTPProblem(
                 .notReady,
                 detail: "the store is cut off: attach the code when it is back"

@@ -11,17 +11,17 @@ import Synchronization
 /// What is looked at.
 extension TillResponder {
     func read(_ route: TillRoute, _ query: ArraySlice<UInt8>) async throws -> Reply {
-        let asked = try ListQuery(query, route, limits)
+        let listQuery = try ListQuery(query, route, limits)
         var body = ByteBuffer()
         switch route {
         case .items:
-            let found = try await desk.items(matching: asked.text, limit: asked.limit)
+            let found = try await agent.items(matching: listQuery.text, limit: listQuery.limit)
             body.writeList("{\"items\":", found) { $0.writeTillStock($1) }
             body.writeStaticString("}\n")
         case .item(let sku):
-            var found = try await desk.stock(sku)
+            var found = try await agent.stock(sku)
             if found == nil {
-                found = try await desk.items(matching: sku.text, limit: 1).first {
+                found = try await agent.items(matching: sku.text, limit: 1).first {
                     $0.item.has(ItemCode(sku.text))
                 }
             }
@@ -31,35 +31,38 @@ extension TillResponder {
             body.writeTillStock(stock, units: stock.item.units(of: ItemCode(sku.text)))
             body.writeStaticString("\n")
         case .sale(let name):
-            guard let receipt = try await desk.receipt(named: name), let id = receipt.sale else {
+            guard let receipt = try await agent.receipt(named: name), let id = receipt.sale else {
                 throw HTTPProblem(.saleNotFound, detail: "this store keeps no sale \(name)")
             }
-            body.writeTillReceipt(receipt, of: try await desk.sale(id))
+            body.writeTillReceipt(receipt, of: try await agent.sale(id))
         case .day(let text):
-            body.writeTakings(try await desk.takings(of: TillBody.day(text, "day")))
+            body.writeTakings(try await agent.takings(of: TillBody.day(text, "day")))
         case .openCount:
-            let lines = try await desk.openCount(after: asked.after, limit: asked.limit)
+            let lines = try await agent.openCount(after: listQuery.after, limit: listQuery.limit)
             var stocks: [SKU: AgentStock] = [:]
-            for line in lines { stocks[line.total.sku] = try await desk.stock(line.total.sku) }
+            for line in lines { stocks[line.total.sku] = try await agent.stock(line.total.sku) }
             body.writeList("{\"lines\":", lines) { $0.writeCounted($1, stocks[$1.total.sku]) }
-            body.writeText(",\"nextAfter\":", asked.next(lines.last?.total.sku.text, lines.count))
+            body.writeText(
+                ",\"nextAfter\":",
+                listQuery.next(lines.last?.total.sku.text, lines.count)
+            )
             body.writeStaticString("}\n")
         case .pickUps:
-            let found = try await desk.pickUps(after: asked.after, limit: asked.limit)
+            let found = try await agent.pickUps(after: listQuery.after, limit: listQuery.limit)
             body.writeList("{\"pickups\":", found) { $0.writeReservation($1, namesRecipient: true) }
-            body.writeText(",\"nextAfter\":", asked.next(found.last?.id.text, found.count))
+            body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
         case .transfers:
-            let found = try await desk.transfers(after: asked.after, limit: asked.limit)
+            let found = try await agent.transfers(after: listQuery.after, limit: listQuery.limit)
             body.writeList("{\"transfers\":", found) { $0.writeTransfer($1) }
-            body.writeText(",\"nextAfter\":", asked.next(found.last?.id.text, found.count))
+            body.writeText(",\"nextAfter\":", listQuery.next(found.last?.id.text, found.count))
             body.writeStaticString("}\n")
         case .status:
             body.writeTillStatus(
-                try await desk.status(),
-                policy: desk.settings.policy,
+                try await agent.status(),
+                policy: agent.settings.policy,
                 now: Self.now(),
-                units: try await desk.openUnits()
+                units: try await agent.openUnits()
             )
             body.writeStaticString("\n")
         case .metrics:
@@ -67,8 +70,8 @@ extension TillResponder {
                 status: 200,
                 contentType: PrometheusText.contentType,
                 body: TillMetrics.text(
-                    try await desk.status(),
-                    units: try await desk.openUnits(),
+                    try await agent.status(),
+                    units: try await agent.openUnits(),
                     now: Self.now(),
                     beside: doorkeeper?.samples ?? []
                 )
@@ -86,8 +89,8 @@ extension TillResponder {
             followers.subtract(1, ordering: .relaxed)
             throw HTTPProblem(.overloaded, detail: "too many follow the status")
         }
-        let place = FollowerPlace(self)
-        let events = StatusEvents(desk: desk, limits: limits, caller: caller, place: place)
+        let slot = FollowerSlot(self)
+        let events = StatusEvents(agent: agent, limits: limits, caller: caller, slot: slot)
         return HTTPResponse(
             status: 200,
             headers: [

@@ -17,7 +17,7 @@ import Foundation
 
 /// Answers the tills of a store, and whoever looks at them.
 final class TillResponder: HTTPResponder {
-    let desk: any TillService
+    let agent: any TillService
     let limits: TillLimits
     /// It listens on this machine alone, and so is known by its names alone.
     private let isLocal: Bool
@@ -30,7 +30,7 @@ final class TillResponder: HTTPResponder {
     let followers = Atomic<Int>(0)
 
     init(
-        desk: any TillService,
+        agent: any TillService,
         limits: TillLimits,
         isLocal: Bool,
         isSecure: Bool,
@@ -38,7 +38,7 @@ final class TillResponder: HTTPResponder {
         forward: @escaping TillServer.Forward
     ) {
         self.forward = forward
-        self.desk = desk
+        self.agent = agent
         self.limits = limits
         self.isLocal = isLocal
         self.doorkeeper = doorkeeper
@@ -102,8 +102,8 @@ final class TillResponder: HTTPResponder {
         }
         let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
         guard case .write(let write) = route else { return try await attachCode(value, id: id) }
-        let asked = try TillBody.request(write, value, id: id, at: desk.location)
-        switch try await answer(asked) {
+        let tillRequest = try TillBody.request(write, value, id: id, at: agent.location)
+        switch try await answer(tillRequest) {
         case .done(let receipt):
             var body = ByteBuffer()
             body.writeTillReceipt(receipt)
@@ -116,7 +116,7 @@ final class TillResponder: HTTPResponder {
     /// An agent that stops meanwhile may have done it: the same request asks again.
     private func answer(_ request: TillRequest) async throws(HTTPProblem) -> TillAnswer {
         do {
-            return try await desk.submit(request)
+            return try await agent.submit(request)
         } catch {
             throw HTTPProblem(
                 .outcomeUnknown,
@@ -129,7 +129,7 @@ final class TillResponder: HTTPResponder {
     private func problem(_ refusal: Refusal) async throws(AgentStopped) -> HTTPProblem {
         var problem = HTTPProblem(refusal)
         guard case .insufficientStock = refusal else { return problem }
-        let since = try await desk.status().cutOffSince
+        let since = try await agent.status().cutOffSince
         problem.members.append(
             HTTPProblem.Member(
                 name: "cutOffSince",

@@ -38,7 +38,7 @@ package struct TillServer: Service {
     /// Prepares a server; nothing listens before `run`.
     ///
     /// - Parameters:
-    ///   - desk: The agent.
+    ///   - agent: The store agent.
     ///   - host: Where it listens: this machine alone, unless somebody says otherwise.
     ///   - port: 0 lets the system choose.
     ///   - limits: What tills may do.
@@ -48,7 +48,7 @@ package struct TillServer: Service {
     ///   - eventLoopGroup: Whose loops serve.
     ///   - onServerRunning: Called once it listens, with the address that it got.
     package init(
-        desk: any TillService,
+        agent: any TillService,
         host: String = "127.0.0.1",
         port: Int = 8090,
         limits: TillLimits = TillLimits(),
@@ -60,7 +60,7 @@ package struct TillServer: Service {
     ) {
         server = .small(
             TillResponder(
-                desk: desk,
+                agent: agent,
                 limits: limits,
                 isLocal: LocalHost.isLocal(host),
                 isSecure: prepareChannel != nil,

@@ -93,7 +93,7 @@ extension FakeNode {
     ]
 
     /// A row of each kind of document, one of a batch, and one of stock.
-    private static func journal(_ books: FakeBooks) -> [HistoryEntry] {
+    private static func journal(_ books: FakeQueries) -> [HistoryEntry] {
         let movement = NamedMovement(
             sku: "tea",
             location: "s1",

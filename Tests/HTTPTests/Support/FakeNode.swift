@@ -50,7 +50,7 @@ final class FakeNode: LedgerNode {
         /// What the other nodes say when they are asked how they are, and who was asked.
         var others: [NodeID: NodeStatus] = [:]
         var statusAsked: [NodeID] = []
-        var books = FakeBooks()
+        var books = FakeQueries()
     }
 
     let eventLoop: any EventLoop = MultiThreadedEventLoopGroup.singleton.next()

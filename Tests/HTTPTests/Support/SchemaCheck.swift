@@ -1,3 +1,5 @@
+import HTTPSupport
+
 @testable import NodeHTTP
 
 /// Holds values against the schemas of the description: the part of JSON Schema that it uses, and

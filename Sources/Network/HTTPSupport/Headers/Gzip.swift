@@ -48,9 +48,9 @@ package enum Gzip {
     package static func isAccepted(_ field: String) -> Bool {
         var others: Bool?
         for part in field.split(separator: ",") {
-            let pieces = part.split(separator: ";", maxSplits: 1)
-            guard let coding = pieces.first?.trimmed.lowercased() else { continue }
-            let isWanted = pieces.count < 2 || Self.weight(pieces[1]) > 0
+            let fields = part.split(separator: ";", maxSplits: 1)
+            guard let coding = fields.first?.trimmed.lowercased() else { continue }
+            let isWanted = fields.count < 2 || Self.weight(fields[1]) > 0
             if coding == "gzip" || coding == "x-gzip" { return isWanted }
             if coding == "*" { others = isWanted }
         }

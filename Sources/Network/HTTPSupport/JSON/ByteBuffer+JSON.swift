@@ -50,9 +50,9 @@ extension ByteBuffer {
     mutating func writeDigits(_ count: Int, of value: UInt64, radix: UInt64) {
         writeWithUnsafeMutableBytes(minimumWritableBytes: count) { bytes in
             var rest = value
-            for place in (0..<count).reversed() {
+            for index in (0..<count).reversed() {
                 let digit = UInt8(truncatingIfNeeded: rest % radix)
-                bytes[place] = digit + (digit < 10 ? UInt8(ascii: "0") : UInt8(ascii: "a") - 10)
+                bytes[index] = digit + (digit < 10 ? UInt8(ascii: "0") : UInt8(ascii: "a") - 10)
                 rest /= radix
             }
             return count

@@ -7,45 +7,46 @@ package final class ConnectionLimitHandler: ChannelDuplexHandler {
     package typealias InboundIn = HTTPServerRequestPart
     package typealias OutboundIn = HTTPServerResponsePart
 
-    private static let askAgainAfter = TimeAmount.milliseconds(100)
+    private static let retryDelay = TimeAmount.milliseconds(100)
     /// `TCP_USER_TIMEOUT` of Linux.
-    private static let deafnessOption = NIOBSDSocket.Option(rawValue: 18)
+    private static let userTimeoutOption = NIOBSDSocket.Option(rawValue: 18)
 
-    private let places: ConnectionLimiter
-    private let occupant: TrackedConnection
+    private let limiter: ConnectionLimiter
+    private let connection: TrackedConnection
     private let share: BufferShare
     private var unanswered = 0
     private var isReceiving = false
-    private var asking: Scheduled<Void>?
+    private var retryTimer: Scheduled<Void>?
 
-    /// The connection ends when its peer has taken no byte of an answer for the time of `deafness`.
+    /// The connection ends when its peer has taken no byte of an answer for the time of `sendTimeout`.
     package init(
         for channel: any Channel,
-        places: ConnectionLimiter,
+        limiter: ConnectionLimiter,
         buffers: BufferBudget,
-        deafness: TimeAmount
+        sendTimeout: TimeAmount
     ) {
-        self.places = places
-        occupant = TrackedConnection(channel)
-        share = BufferShare(of: buffers, for: occupant)
+        self.limiter = limiter
+        connection = TrackedConnection(channel)
+        share = BufferShare(of: buffers, for: connection)
         #if os(Linux)
         // The idle timeout doesn't run during a response. A socket that refuses this has ended.
         try? channel.syncOptions?.setOption(
-            .tcpOption(Self.deafnessOption),
-            value: SocketOptionValue(clamping: deafness.nanoseconds / 1_000_000)
+            .tcpOption(Self.userTimeoutOption),
+            value: SocketOptionValue(clamping: sendTimeout.nanoseconds / 1_000_000)
         )
         #endif
     }
 
-    package func handlerAdded(context: ChannelHandlerContext) { askForPlace() }
+    package func handlerAdded(context: ChannelHandlerContext) { acquireSlot() }
 
-    package func handlerRemoved(context: ChannelHandlerContext) { asking?.cancel() }
+    package func handlerRemoved(context: ChannelHandlerContext) { retryTimer?.cancel() }
 
     /// It is served without one too; but the server accepts nobody else until another has left.
-    private func askForPlace() {
-        guard !places.seatHTTP(occupant) else { return }
-        asking = occupant.channel.eventLoop.assumeIsolated().scheduleTask(in: Self.askAgainAfter) {
-            self.askForPlace()
+    private func acquireSlot() {
+        guard !limiter.acquireHTTPSlot(connection) else { return }
+        retryTimer = connection.channel.eventLoop.assumeIsolated().scheduleTask(in: Self.retryDelay)
+        {
+            self.acquireSlot()
         }
     }
 
@@ -75,6 +76,6 @@ package final class ConnectionLimitHandler: ChannelDuplexHandler {
 
     private func note(unanswered: Int, isReceiving: Bool) {
         (self.unanswered, self.isReceiving) = (unanswered, isReceiving)
-        occupant.isServingRequest = unanswered > 0 || isReceiving
+        connection.isServingRequest = unanswered > 0 || isReceiving
     }
 }

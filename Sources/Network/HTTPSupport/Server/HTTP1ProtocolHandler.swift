@@ -23,8 +23,8 @@ package final class HTTP1ProtocolHandler: ChannelDuplexHandler {
             return context.fireErrorCaught(HTTPParserError.invalidHeaderToken)
         }
         if head.expectsContinue {
-            let word = HTTPResponseHead(version: .http1_1, status: .continue)
-            context.writeAndFlush(wrapOutboundOut(.head(word)), promise: nil)
+            let interimResponse = HTTPResponseHead(version: .http1_1, status: .continue)
+            context.writeAndFlush(wrapOutboundOut(.head(interimResponse)), promise: nil)
         }
         unanswered.append(head)
         context.fireChannelRead(data)

@@ -6,7 +6,7 @@ import Node
 
 extension EncodedEvent {
     /// Encodes a face that the content has.
-    init(_ content: FeedRecord.Content, _ face: FeedRecord.Face, _ position: Position) {
+    init(_ content: FeedRecord.Content, _ scope: FeedRecord.Scope, _ position: Position) {
         kind =
             switch content {
             case .stock: .availability
@@ -19,7 +19,7 @@ extension EncodedEvent {
         buffer.writeString(kind.rawValue)
         buffer.writeStaticString("\ndata: ")
         jsonOffset = buffer.writerIndex
-        buffer.writeObject(content, face)
+        buffer.writeObject(content, scope)
         // Every object ends in its closing brace; two more members follow.
         buffer.moveWriterIndex(to: buffer.writerIndex - 1)
         buffer.writeStaticString(",\"position\":")
@@ -54,10 +54,10 @@ extension EncodedEvent {
 extension ByteBuffer {
     fileprivate mutating func writeObject(
         _ content: FeedRecord.Content,
-        _ face: FeedRecord.Face
+        _ scope: FeedRecord.Scope
     ) {
         switch content {
-        case .stock(let facts): writeStock(facts, face)
+        case .stock(let stock): writeStock(stock, scope)
         case .price(let sku, let price, let version):
             writeText("{\"sku\":", sku.text)
             writeStaticString(",\"price\":")
@@ -69,10 +69,10 @@ extension ByteBuffer {
         }
     }
 
-    private mutating func writeStock(_ facts: StockFacts, _ face: FeedRecord.Face) {
-        let location = face == .placed ? facts.placed?.location : nil
-        guard let availability = face == .whole ? facts.whole : facts.placed?.availability
+    private mutating func writeStock(_ stock: StockChange, _ scope: FeedRecord.Scope) {
+        let location = scope == .atLocation ? stock.atLocation?.location : nil
+        guard let availability = scope == .overall ? stock.overall : stock.atLocation?.availability
         else { preconditionFailure("only a face that the record has is encoded") }
-        writeEntry(facts.sku, availability, facts.version, at: location)
+        writeEntry(stock.sku, availability, stock.version, at: location)
     }
 }

@@ -9,7 +9,7 @@ import Synchronization
 /// happened. A face is encoded when the first watcher wants it, and once: all share the bytes.
 final class FeedRecord: Sendable {
     enum Content: Equatable, Sendable {
-        case stock(StockFacts)
+        case stock(StockChange)
         case price(SKU, Money?, version: UInt64)
         case offer(Offer)
         case item(Item)
@@ -17,16 +17,16 @@ final class FeedRecord: Sendable {
     }
 
     /// How a watcher sees it.
-    enum Face: Equatable, Sendable {
+    enum Scope: Equatable, Sendable {
         /// Of the whole thing.
-        case whole
+        case overall
         /// At the change's location.
-        case placed
+        case atLocation
     }
 
     private struct Encoded {
-        var whole: EncodedEvent?
-        var placed: EncodedEvent?
+        var overall: EncodedEvent?
+        var atLocation: EncodedEvent?
     }
 
     let position: Position
@@ -39,26 +39,28 @@ final class FeedRecord: Sendable {
     }
 
     /// What it is about, by face; nil when it has no such face.
-    func key(_ face: Face) -> FeedKey? {
-        switch (content, face) {
-        case (.stock(let facts), .whole):
-            return facts.whole == nil ? nil : .availability(facts.sku)
-        case (.stock(let facts), .placed):
-            guard let placed = facts.placed else { return nil }
-            return .availabilityAt(facts.sku, placed.location)
-        case (.price(let sku, _, version: _), .whole): return .price(sku)
-        case (.item(let item), .whole): return .item(item.sku)
-        case (.location(let location), .whole): return .location(location.id)
+    func key(_ scope: Scope) -> FeedKey? {
+        switch (content, scope) {
+        case (.stock(let stock), .overall):
+            return stock.overall == nil ? nil : .availability(stock.sku)
+        case (.stock(let stock), .atLocation):
+            guard let atLocation = stock.atLocation else { return nil }
+            return .availabilityAt(stock.sku, atLocation.location)
+        case (.price(let sku, _, version: _), .overall): return .price(sku)
+        case (.item(let item), .overall): return .item(item.sku)
+        case (.location(let location), .overall): return .location(location.id)
         // A location's own matter: whoever watches that location is told.
-        case (.offer(let offer), .placed): return .offer(offer.sku, offer.location)
-        case (.offer, .whole), (.price, .placed), (.item, .placed), (.location, .placed): return nil
+        case (.offer(let offer), .atLocation): return .offer(offer.sku, offer.location)
+        case (.offer, .overall), (.price, .atLocation), (.item, .atLocation),
+            (.location, .atLocation):
+            return nil
         }
     }
 
     /// The item that it is about.
     var sku: SKU? {
         switch content {
-        case .stock(let facts): facts.sku
+        case .stock(let stock): stock.sku
         case .price(let sku, _, version: _): sku
         case .offer(let offer): offer.sku
         case .item(let item): item.sku
@@ -69,7 +71,7 @@ final class FeedRecord: Sendable {
     /// The location that it is about.
     var location: LocationID? {
         switch content {
-        case .stock(let facts): facts.placed?.location
+        case .stock(let stock): stock.atLocation?.location
         case .offer(let offer): offer.location
         case .location(let location): location.id
         case .price, .item: nil
@@ -77,18 +79,18 @@ final class FeedRecord: Sendable {
     }
 
     /// The bytes of a face that it has.
-    func encoded(_ face: Face) -> EncodedEvent {
+    func encoded(_ scope: Scope) -> EncodedEvent {
         encoded.withLock { encoded in
-            switch face {
-            case .whole:
-                if let event = encoded.whole { return event }
-                let event = EncodedEvent(content, face, position)
-                encoded.whole = event
+            switch scope {
+            case .overall:
+                if let event = encoded.overall { return event }
+                let event = EncodedEvent(content, scope, position)
+                encoded.overall = event
                 return event
-            case .placed:
-                if let event = encoded.placed { return event }
-                let event = EncodedEvent(content, face, position)
-                encoded.placed = event
+            case .atLocation:
+                if let event = encoded.atLocation { return event }
+                let event = EncodedEvent(content, scope, position)
+                encoded.atLocation = event
                 return event
             }
         }
@@ -96,8 +98,8 @@ final class FeedRecord: Sendable {
 }
 
 /// An item's availability after a change of it.
-struct StockFacts: Equatable, Sendable {
-    struct Placed: Equatable, Sendable {
+struct StockChange: Equatable, Sendable {
+    struct AtLocation: Equatable, Sendable {
         var location: LocationID
         var availability: Availability
     }
@@ -105,23 +107,23 @@ struct StockFacts: Equatable, Sendable {
     var sku: SKU
     var version: UInt64
     /// Over all locations that sell online.
-    var whole: Availability?
+    var overall: Availability?
     /// At the location that changed.
-    var placed: Placed?
+    var atLocation: AtLocation?
 
-    /// The facts of an item, over all locations when `whole` is set, and at a location when one is named.
+    /// The facts of an item, over all locations when `overall` is set, and at a location when one is named.
     init(
         _ sku: SKU,
         _ view: ItemView?,
-        whole: Bool,
+        overall: Bool,
         at location: LocationID?,
         watermark: SalesWatermark? = nil
     ) {
         self.sku = sku
         version = view?.version ?? 0
-        self.whole = whole ? Availability(view, watermark: watermark) : nil
-        placed = location.map {
-            Placed(location: $0, availability: Availability(view, at: $0, watermark: watermark))
+        self.overall = overall ? Availability(view, watermark: watermark) : nil
+        atLocation = location.map {
+            AtLocation(location: $0, availability: Availability(view, at: $0, watermark: watermark))
         }
     }
 }

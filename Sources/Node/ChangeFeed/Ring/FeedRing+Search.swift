@@ -7,13 +7,13 @@ import Synchronization
 extension FeedRing {
     /// What a filter lets through behind a cursor, in order.
     enum Search: Sendable {
-        case found([FeedEvent], Standing)
+        case found([FeedEvent], Progress)
         /// The first of more, ending with the last one of a position.
         case part([FeedEvent])
         /// Something behind the cursor is gone.
-        case compacted(Standing)
+        case compacted(Progress)
         /// The node has not got there.
-        case ahead(Standing)
+        case ahead(Progress)
     }
 
     /// Finds `countMax` events at most, and the rest of the last one's position.
@@ -24,36 +24,37 @@ extension FeedRing {
         countMax: Int
     ) -> Search {
         content.withLock { content in
-            let standing = Self.standing(for: filter, content)
-            guard cursor >= standing.floor else { return .compacted(standing) }
-            guard cursor <= standing.position else { return .ahead(standing) }
-            let known = (0..<content.slots.count).beginning { offset in
+            let progress = Self.progress(for: filter, content)
+            guard cursor >= progress.floor else { return .compacted(progress) }
+            guard cursor <= progress.position else { return .ahead(progress) }
+            let cached = (0..<content.slots.count).beginning { offset in
                 content.slots[offset: offset].record.position > cursor
             }
-            let all = content.first + UInt64(known)..<standing.next
+            let all = content.first + UInt64(cached)..<progress.next
             // More lie so close together that looking at all records finds the first of them sooner.
             let most = max(countMax, all.count / 16)
             let keys = filter.keys
             let indexed =
                 keys.map { numbers(of: $0, from: all.lowerBound, mode, most, content) }
-                ?? numbers(at: filter.places, from: all.lowerBound, most, content)
+                ?? numbers(at: filter.locations, from: all.lowerBound, most, content)
             let wanted = indexed == nil ? keys.map(Set.init) : nil
 
             func search(_ candidates: some Sequence<UInt64>) -> Search {
                 var found: [FeedEvent] = []
                 for number in candidates {
                     let slot = content[number]
-                    guard let face = filter.face(of: slot.record),
-                        mode == .log || (face == .whole ? slot.wholeIsLast : slot.placedIsLast)
+                    guard let scope = filter.scope(of: slot.record),
+                        mode == .log
+                            || (scope == .overall ? slot.overallIsLast : slot.atLocationIsLast)
                     else { continue }
-                    if let wanted, slot.record.key(face).map(wanted.contains) != true { continue }
+                    if let wanted, slot.record.key(scope).map(wanted.contains) != true { continue }
                     if found.count >= countMax, found.last?.record.position != slot.record.position
                     {
                         return .part(found)
                     }
-                    found.append(FeedEvent(record: slot.record, face: face))
+                    found.append(FeedEvent(record: slot.record, scope: scope))
                 }
-                return .found(found, standing)
+                return .found(found, progress)
             }
             return indexed.map { search($0.sorted()) } ?? search(all)
         }
@@ -75,7 +76,9 @@ extension FeedRing {
                 numbers.append(number)
                 if mode == .latest { break }
                 let slot = content[number]
-                number = slot.record.key(.whole) == key ? slot.beforeWhole : slot.beforePlaced
+                number =
+                    slot.record.key(.overall) == key
+                    ? slot.previousOverall : slot.previousAtLocation
             }
         }
         return numbers
@@ -83,16 +86,16 @@ extension FeedRing {
 
     /// The same for the records of locations; none stands for all.
     private func numbers(
-        at places: [LocationID],
+        at locations: [LocationID],
         from first: UInt64,
         _ countMax: Int,
         _ content: Content
     ) -> [UInt64]? {
-        guard !places.isEmpty else { return nil }
+        guard !locations.isEmpty else { return nil }
         var numbers: [UInt64] = []
-        for place in places {
+        for location in locations {
             var number = first - 1
-            while let next = content.places.next(after: number, of: place) {
+            while let next = content.locationRows.next(after: number, of: location) {
                 guard numbers.count < countMax else { return nil }
                 numbers.append(next)
                 number = next
@@ -105,5 +108,5 @@ extension FeedRing {
 /// A record as a watcher is told of it.
 struct FeedEvent: Sendable {
     var record: FeedRecord
-    var face: FeedRecord.Face
+    var scope: FeedRecord.Scope
 }

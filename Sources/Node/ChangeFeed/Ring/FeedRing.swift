@@ -13,7 +13,7 @@ import Synchronization
 /// positions never fall.
 final class FeedRing: Sendable {
     /// How far the feed is.
-    struct Standing: Sendable {
+    struct Progress: Sendable {
         /// Everything up to here has been told.
         var position: Position
         /// Behind this there is everything; a cursor before it has missed something.
@@ -25,31 +25,31 @@ final class FeedRing: Sendable {
     }
 
     /// A record, and whether a later one makes a face of it needless.
-    struct Item: Sendable {
+    struct Update: Sendable {
         var record: FeedRecord
         var number: UInt64
-        var wholeIsLast: Bool
-        var placedIsLast: Bool
+        var overallIsLast: Bool
+        var atLocationIsLast: Bool
     }
 
     struct Slot {
         var record: FeedRecord
         /// The numbers of the records before with the same keys; 0 without any.
-        var beforeWhole: UInt64
-        var beforePlaced: UInt64
+        var previousOverall: UInt64
+        var previousAtLocation: UInt64
         /// No later record has that key.
-        var wholeIsLast = true
-        var placedIsLast = true
+        var overallIsLast = true
+        var atLocationIsLast = true
     }
 
     struct Content {
         var slots = CircularBuffer<Slot>()
         var first: UInt64 = 1
         var last: [FeedKey: UInt64] = [:]
-        var places = LocationRows()
+        var locationRows = LocationRows()
         /// In order, all behind the floor.
         var gaps: [FeedGap] = []
-        var standing = Standing(position: Position(0), floor: Position(0), next: 1)
+        var progress = Progress(position: Position(0), floor: Position(0), next: 1)
 
         subscript(number: UInt64) -> Slot {
             get { slots[offset: Int(number - first)] }
@@ -66,20 +66,20 @@ final class FeedRing: Sendable {
         self.gapsMax = gapsMax
     }
 
-    var standing: Standing { content.withLock { $0.standing } }
+    var progress: Progress { content.withLock { $0.progress } }
     var count: Int { content.withLock { $0.slots.count } }
 
     /// The same for one filter: its floor is behind the gaps that concern it.
-    func standing(for filter: FeedFilter) -> Standing {
-        content.withLock { Self.standing(for: filter, $0) }
+    func progress(for filter: FeedFilter) -> Progress {
+        content.withLock { Self.progress(for: filter, $0) }
     }
 
-    static func standing(for filter: FeedFilter, _ content: Content) -> Standing {
-        var standing = content.standing
+    static func progress(for filter: FeedFilter, _ content: Content) -> Progress {
+        var progress = content.progress
         if let gap = content.gaps.last(where: { $0.concerns(filter) }) {
-            standing.floor = max(standing.floor, gap.position)
+            progress.floor = max(progress.floor, gap.position)
         }
-        return standing
+        return progress
     }
 
     // MARK: - The source's side
@@ -88,19 +88,19 @@ final class FeedRing: Sendable {
     func append(_ records: [FeedRecord], gaps: [FeedGap] = [], through position: Position) {
         content.withLock { content in
             for var gap in gaps {
-                gap.number = content.standing.next
+                gap.number = content.progress.next
                 content.gaps.append(gap)
             }
             for record in records { append(record, &content) }
             // Who would have to begin anew at one that is forgotten begins anew now.
             while content.gaps.count > gapsMax { dropFirst(through: content.gaps[0], &content) }
-            content.standing.position = max(content.standing.position, position)
+            content.progress.position = max(content.progress.position, position)
         }
     }
 
     /// What is here is as fresh as this.
-    func certify(_ freshness: Freshness?) {
-        content.withLock { $0.standing.freshness = freshness }
+    func confirmFreshness(_ freshness: Freshness?) {
+        content.withLock { $0.progress.freshness = freshness }
     }
 
     /// Begins anew behind a position: nothing is known of what was before.
@@ -108,43 +108,45 @@ final class FeedRing: Sendable {
         content.withLock { content in
             content.slots.removeAll()
             content.last.removeAll()
-            content.places = LocationRows()
+            content.locationRows = LocationRows()
             content.gaps.removeAll()
             // A gap in the numbers tells the hubs that they missed something.
-            content.standing.next += 1
-            content.first = content.standing.next
-            content.standing.floor = position
-            content.standing.position = position
-            content.standing.freshness = nil
+            content.progress.next += 1
+            content.first = content.progress.next
+            content.progress.floor = position
+            content.progress.position = position
+            content.progress.freshness = nil
         }
     }
 
     private func append(_ record: FeedRecord, _ content: inout Content) {
-        let number = content.standing.next
-        content.standing.next += 1
-        var slot = Slot(record: record, beforeWhole: 0, beforePlaced: 0)
-        if let key = record.key(.whole) {
-            slot.beforeWhole = content.last.updateValue(number, forKey: key) ?? 0
-            if slot.beforeWhole > 0 { content[slot.beforeWhole].wholeIsLast = false }
+        let number = content.progress.next
+        content.progress.next += 1
+        var slot = Slot(record: record, previousOverall: 0, previousAtLocation: 0)
+        if let key = record.key(.overall) {
+            slot.previousOverall = content.last.updateValue(number, forKey: key) ?? 0
+            if slot.previousOverall > 0 { content[slot.previousOverall].overallIsLast = false }
         }
-        if let key = record.key(.placed) {
-            slot.beforePlaced = content.last.updateValue(number, forKey: key) ?? 0
-            if slot.beforePlaced > 0 { content[slot.beforePlaced].placedIsLast = false }
+        if let key = record.key(.atLocation) {
+            slot.previousAtLocation = content.last.updateValue(number, forKey: key) ?? 0
+            if slot.previousAtLocation > 0 {
+                content[slot.previousAtLocation].atLocationIsLast = false
+            }
         }
-        if let location = record.location { content.places.add(number, at: location) }
+        if let location = record.location { content.locationRows.add(number, at: location) }
         content.slots.append(slot)
         if content.slots.count > recordsMax { dropFirst(&content) }
     }
 
     private func dropFirst(_ content: inout Content) {
         let record = content.slots.removeFirst().record
-        for case let key? in [record.key(.whole), record.key(.placed)]
+        for case let key? in [record.key(.overall), record.key(.atLocation)]
         where content.last[key] == content.first {
             content.last[key] = nil
         }
-        content.places.drop(through: content.first)
+        content.locationRows.drop(through: content.first)
         content.first += 1
-        content.standing.floor = record.position
+        content.progress.floor = record.position
         while let gap = content.gaps.first, gap.position <= record.position {
             content.gaps.removeFirst()
         }
@@ -155,42 +157,47 @@ final class FeedRing: Sendable {
         while let first = content.slots.first, first.record.position <= gap.position {
             dropFirst(&content)
         }
-        content.standing.floor = max(content.standing.floor, gap.position)
+        content.progress.floor = max(content.progress.floor, gap.position)
         content.gaps.removeAll { $0.position <= gap.position }
     }
 
     // MARK: - The hubs' side
 
     /// What came from a number on.
-    struct News: Sendable {
+    struct Updates: Sendable {
         /// The number of the oldest record that the ring still has.
         var first: UInt64
-        var items: [Item]
+        var items: [Update]
         var gaps: [FeedGap]
-        var standing: Standing
+        var progress: Progress
     }
 
     /// Returns the records from a number on, or from the oldest one if some of them are gone.
-    func news(from wanted: UInt64) -> News {
+    func updates(from wanted: UInt64) -> Updates {
         content.withLock { content in
             let number = max(wanted, content.first)
-            var items: [Item] = []
-            items.reserveCapacity(Int(content.standing.next - number))
-            for number in number..<content.standing.next {
+            var items: [Update] = []
+            items.reserveCapacity(Int(content.progress.next - number))
+            for number in number..<content.progress.next {
                 items.append(item(number, content))
             }
             let gaps = content.gaps.filter { $0.number >= number }
-            return News(first: content.first, items: items, gaps: gaps, standing: content.standing)
+            return Updates(
+                first: content.first,
+                items: items,
+                gaps: gaps,
+                progress: content.progress
+            )
         }
     }
 
-    private func item(_ number: UInt64, _ content: Content) -> Item {
+    private func item(_ number: UInt64, _ content: Content) -> Update {
         let slot = content[number]
-        return Item(
+        return Update(
             record: slot.record,
             number: number,
-            wholeIsLast: slot.wholeIsLast,
-            placedIsLast: slot.placedIsLast
+            overallIsLast: slot.overallIsLast,
+            atLocationIsLast: slot.atLocationIsLast
         )
     }
 }

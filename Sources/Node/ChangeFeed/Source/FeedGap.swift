@@ -8,20 +8,20 @@ struct FeedGap: Sendable {
     /// The location that changed.
     let location: LocationID
     /// The items of which it is told.
-    let told: Set<SKU>
+    let reportedSKUs: Set<SKU>
     let position: Position
     /// The number of the ring's next record when the gap came about.
     var number: UInt64 = 0
 
-    init(location: LocationID, told: Set<SKU>, position: Position) {
+    init(location: LocationID, reportedSKUs: Set<SKU>, position: Position) {
         self.location = location
-        self.told = told
+        self.reportedSKUs = reportedSKUs
         self.position = position
     }
 
     /// Whether something is missing that a filter lets through.
     func concerns(_ filter: FeedFilter) -> Bool {
-        guard filter.places.isEmpty || filter.names(location) else { return false }
-        return filter.skus.isEmpty || !filter.skus.allSatisfy(told.contains)
+        guard filter.locations.isEmpty || filter.names(location) else { return false }
+        return filter.skus.isEmpty || !filter.skus.allSatisfy(reportedSKUs.contains)
     }
 }

@@ -25,21 +25,21 @@ extension FeedSource {
             fetched = nil
             return .done
         }
-        guard let skus = untold else {
+        guard let skus = remainingSKUs else {
             scan(for: location, at: position)
             return .waits
         }
         let part = skus.prefix(Self.itemsPerFetch)
         let outdated = part.filter { sku in (items[sku]?.asOf ?? Position(0)) < position }
         guard outdated.isEmpty else { return fetch(outdated) }
-        for sku in part { append(stockOf: sku, whole: true, at: id, position) }
+        for sku in part { append(stockOf: sku, overall: true, at: id, position) }
         guard part.endIndex < skus.endIndex else {
             fetched = nil
-            untold = nil
+            remainingSKUs = nil
             return .done
         }
-        untold = skus[part.endIndex...]
-        items.forgetIfFull()
+        remainingSKUs = skus[part.endIndex...]
+        items.evictIfFull()
         return .again
     }
 
@@ -50,13 +50,13 @@ extension FeedSource {
             eventLoop.execute {
                 let source = bound.value
                 switch result {
-                case .failure(let failure): source.retryWork("\(failure)")
+                case .failure(let failure): source.retryBatch("\(failure)")
                 case .success(let found):
                     source.fetched = found.value
                     if found.value == nil {
-                        source.retryWork("location \(id) is not there")
+                        source.retryBatch("location \(id) is not there")
                     } else {
-                        source.goOn()
+                        source.continueBatch()
                     }
                 }
             }
@@ -66,44 +66,44 @@ extension FeedSource {
     private func scan(for location: Location, at position: Position) {
         let scan = LevelScan(location: location.id, position: position, limits: limits)
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        scan.run(books) { [eventLoop] result in
+        scan.run(queries) { [eventLoop] result in
             eventLoop.execute {
                 let source = bound.value
                 guard !source.isStopped else { return }
                 switch result {
-                case .found(let skus): source.tell(of: skus, at: location, position)
-                case .tooMany: source.tellOfWatched(at: location, position)
-                case .failed(let failure): source.retryWork("\(failure)")
+                case .found(let skus): source.reportChanges(of: skus, at: location, position)
+                case .tooMany: source.reportWatchedItems(at: location, position)
+                case .failed(let failure): source.retryBatch("\(failure)")
                 }
             }
         }
     }
 
-    private func tell(of skus: [SKU], at location: Location, _ position: Position) {
+    private func reportChanges(of skus: [SKU], at location: Location, _ position: Position) {
         if rows.first?.entry.row.relinkedStore == nil {
             records.append(FeedRecord(.location(location), at: position))
         }
-        untold = skus[...]
-        goOn()
+        remainingSKUs = skus[...]
+        continueBatch()
     }
 
     /// There are too many: it is told of those that somebody names, and all who watch more begin anew.
-    private func tellOfWatched(at location: Location, _ position: Position) {
+    private func reportWatchedItems(at location: Location, _ position: Position) {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
         watched(limits.itemsPerLocationMax) { [eventLoop] skus in
             eventLoop.execute {
                 let source = bound.value
                 guard !source.isStopped else { return }
                 guard let skus else {
-                    source.jump(to: source.node.status.applied, "a large location changed")
+                    source.restart(to: source.node.status.applied, "a large location changed")
                     return
                 }
                 // The other items that the feed has cached still show the location as it was.
                 source.items.removeAll()
                 source.gaps.append(
-                    FeedGap(location: location.id, told: skus, position: position)
+                    FeedGap(location: location.id, reportedSKUs: skus, position: position)
                 )
-                source.tell(of: skus.sorted(), at: location, position)
+                source.reportChanges(of: skus.sorted(), at: location, position)
             }
         }
     }

@@ -12,12 +12,12 @@ extension FeedSource {
         case done
         /// Something that it needs has been fetched, or a part of it is done.
         case again
-        /// Something is being fetched, after which `goOn` goes on.
+        /// Something is being fetched, after which `continueBatch` goes on.
         case waits
     }
 
     /// Converts the remaining rows of the batch in the run queue, until they are done or one has to wait for a fetch.
-    func goOn() { group.add { [self] in convertNextRow() } }
+    func continueBatch() { group.add { [self] in convertNextRow() } }
 
     func fetch(_ skus: [SKU]) -> Conversion {
         wanted = skus
@@ -34,15 +34,15 @@ extension FeedSource {
         return Array(unknown)
     }
 
-    /// Runs one step of ``goOn()``, and returns true if no further step can run now.
+    /// Runs one step of ``continueBatch()``, and returns true if no further step can run now.
     private func convertNextRow() -> Bool {
         guard !isStopped, case .again = fetchWanted() else { return true }
         guard let change = rows.first else {
-            batchIsDone()
+            finishBatch()
             return true
         }
         switch convert(change.entry) {
-        case .done: leave(change.entry)
+        case .done: finishRow(change.entry)
         case .again: break
         case .waits: return true
         }
@@ -50,9 +50,9 @@ extension FeedSource {
     }
 
     /// An item's row has a record for each of its locations, so a batch may have more than the ring keeps: it is told in parts.
-    private func leave(_ entry: HistoryEntry) {
+    private func finishRow(_ entry: HistoryEntry) {
         rows.removeFirst()
-        items.forgetIfFull()
+        items.evictIfFull()
         guard records.count >= Self.recordsPerPart, let next = rows.first?.entry else { return }
         if next.row.position > entry.row.position { publish(through: entry.row.position) }
     }
@@ -87,55 +87,55 @@ extension FeedSource {
             }
         }
         for named in entry.movements {
-            append(stockOf: named.sku, whole: true, at: named.location, position)
+            append(stockOf: named.sku, overall: true, at: named.location, position)
         }
         return .done
     }
 
     func append(
         stockOf sku: SKU,
-        whole: Bool,
+        overall: Bool,
         at location: LocationID?,
         _ position: Position
     ) {
-        let facts = StockFacts(
+        let stock = StockChange(
             sku,
             items[sku]?.view,
-            whole: whole,
+            overall: overall,
             at: location,
             watermark: watermark(at: position)
         )
-        records.append(FeedRecord(.stock(facts), at: position))
+        records.append(FeedRecord(.stock(stock), at: position))
     }
 
     private func convert(edited sku: SKU, at position: Position) -> Conversion {
-        let known = items[sku]
-        guard let known, known.asOf >= position else {
-            priceBefore = known.map { (sku, $0.view?.item.money) }
+        let cached = items[sku]
+        guard let cached, cached.asOf >= position else {
+            priceBefore = cached.map { (sku, $0.view?.item.money) }
             return fetch([sku])
         }
         let before = priceBefore
         priceBefore = nil
-        guard let view = known.view else { return .done }
+        guard let view = cached.view else { return .done }
         let item = view.item
         records.append(FeedRecord(.item(item), at: position))
         // What it was is known, and it is still that: no change. Else it is told, which does no harm.
         if before?.sku != sku || before?.price != item.money {
             records.append(FeedRecord(.price(sku, item.money, version: item.version), at: position))
         }
-        append(stockOf: sku, whole: true, at: view.levels.first?.place.location, position)
+        append(stockOf: sku, overall: true, at: view.levels.first?.place.location, position)
         for level in view.levels.dropFirst() {
-            append(stockOf: sku, whole: false, at: level.place.location, position)
+            append(stockOf: sku, overall: false, at: level.place.location, position)
         }
         return .done
     }
 
     private func convert(_ offer: Offer, at position: Position) -> Conversion {
-        guard let known = items[offer.sku], known.asOf >= position else {
+        guard let cached = items[offer.sku], cached.asOf >= position else {
             return fetch([offer.sku])
         }
         records.append(FeedRecord(.offer(offer), at: position))
-        append(stockOf: offer.sku, whole: true, at: offer.location, position)
+        append(stockOf: offer.sku, overall: true, at: offer.location, position)
         return .done
     }
 
@@ -154,7 +154,7 @@ extension FeedSource {
                 switch result {
                 case .failure(let failure):
                     bound.value.wanted += part
-                    bound.value.retryWork("\(failure)")
+                    bound.value.retryBatch("\(failure)")
                 case .success(let found): bound.value.take(found, part)
                 }
             }
@@ -167,7 +167,7 @@ extension FeedSource {
         var missing: [SKU] = []
         while let sku = wanted.popLast() {
             if let found = node.itemsInView([sku]) {
-                keep(found, [sku])
+                cache(found, [sku])
             } else {
                 missing.append(sku)
                 if missing.count == Self.itemsPerFetch { break }
@@ -177,13 +177,13 @@ extension FeedSource {
     }
 
     private func take(_ found: Stamped<[ItemView?]>, _ skus: [SKU]) {
-        keep(found, skus)
-        goOn()
+        cache(found, skus)
+        continueBatch()
     }
 
-    private func keep(_ found: Stamped<[ItemView?]>, _ skus: [SKU]) {
+    private func cache(_ found: Stamped<[ItemView?]>, _ skus: [SKU]) {
         for (sku, view) in zip(skus, found.value) {
-            items.set(FeedItems.Known(view: view, asOf: found.stamp.position), for: sku)
+            items.set(FeedItemCache.Entry(view: view, asOf: found.stamp.position), for: sku)
         }
     }
 }

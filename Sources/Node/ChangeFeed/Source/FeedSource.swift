@@ -22,12 +22,12 @@ import Node
 final class FeedSource {
     let eventLoop: any EventLoop
     let node: any LedgerNode
-    let books: any LedgerBooks
+    let queries: any LedgerBooks
     let limits: FeedLimits
     let ring: FeedRing
     let logger: Logger
     let group: SchedulingGroup
-    private let rest: FeedIdleState
+    private let idleState: FeedIdleState
     private let notify: @Sendable () -> Void
     /// Asks which items are named by those who follow now; there is no answer when they are too many.
     let watched: Watched
@@ -37,11 +37,11 @@ final class FeedSource {
     private var cursor: ChangeCursor
     private(set) var isStopped = false
     /// A certificate that the ring has yet to live up to.
-    private var candidate: Freshness?
+    private var pendingProof: Freshness?
 
     /// Of the last certificate that the ring has reached.
-    private var certifiedWatermark: SalesWatermark?
-    var items: FeedItems
+    private var confirmedWatermark: SalesWatermark?
+    var items: FeedItemCache
     /// The rows of the batch that are not converted yet, and what the others have become.
     var rows: ArraySlice<SharedChange> = []
     var records: [FeedRecord] = []
@@ -54,32 +54,32 @@ final class FeedSource {
     /// Items that are to be read next.
     var wanted: [SKU] = []
     /// Items at the location of that row of which nothing is told yet, once they are known.
-    var untold: ArraySlice<SKU>?
+    var remainingSKUs: ArraySlice<SKU>?
 
     init(
         eventLoop: any EventLoop,
         group: SchedulingGroup,
         node: any LedgerNode,
-        books: any LedgerBooks,
+        queries: any LedgerBooks,
         limits: FeedLimits,
         ring: FeedRing,
         start: Position,
-        rest: FeedIdleState,
+        idleState: FeedIdleState,
         logger: Logger,
         watched: @escaping Watched,
         notify: @escaping @Sendable () -> Void
     ) {
         self.eventLoop = eventLoop
         self.node = node
-        self.books = books
+        self.queries = queries
         self.limits = limits
         self.ring = ring
-        self.rest = rest
+        self.idleState = idleState
         self.logger = logger
         self.watched = watched
         self.notify = notify
         self.group = group
-        items = FeedItems(countMax: limits.itemsKept, bytesMax: limits.itemBytesKept)
+        items = FeedItemCache(countMax: limits.cachedItemsMax, bytesMax: limits.cachedItemBytesMax)
         cursor = .position(start)
     }
 
@@ -88,21 +88,21 @@ final class FeedSource {
     func wake() {
         guard !isStopped else { return }
         let applied = node.status.applied.rawValue
-        guard applied > ring.standing.position.rawValue + limits.refillPositions else {
-            return ask()
+        guard applied > ring.progress.position.rawValue + limits.refillPositions else {
+            return requestChanges()
         }
-        jump(to: Position(applied - limits.refillPositions), "nobody followed for long")
+        restart(to: Position(applied - limits.refillPositions), "nobody followed for long")
     }
 
     func stop() { isStopped = true }
 
     // MARK: - Asking
 
-    func ask() {
-        guard !isStopped, !rest.begins(after: limits.restAfter) else { return }
-        if candidate == nil { candidate = certificate() }
+    func requestChanges() {
+        guard !isStopped, !idleState.suspend(after: limits.idleAfter) else { return }
+        if pendingProof == nil { pendingProof = stalenessProof() }
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        books.changes(
+        queries.changes(
             after: cursor,
             of: nil,
             limit: limits.rowsPerRead,
@@ -115,15 +115,15 @@ final class FeedSource {
     /// What the node says of its state now: by the way that every read goes.
     ///
     /// It is taken before the changes are asked for, which then contain all that it speaks of.
-    private func certificate() -> Freshness? {
+    private func stalenessProof() -> Freshness? {
         let now = NIODeadline.now()
         return node.itemsInView([]).map { Freshness(stamp: $0.stamp, since: now) }
     }
 
     /// The newest watermark that holds for the state at a position.
     func watermark(at position: Position) -> SalesWatermark? {
-        if let newest = candidate?.stamp.watermark, newest.position <= position { return newest }
-        return certifiedWatermark
+        if let newest = pendingProof?.stamp.watermark, newest.position <= position { return newest }
+        return confirmedWatermark
     }
 
     private func take(_ result: Result<ChangeBatch, BookFailure>) {
@@ -131,9 +131,9 @@ final class FeedSource {
         switch result {
         case .failure(let failure): retry(after: failure)
         case .success(let batch):
-            let told = ring.standing.position
-            if batch.applied.rawValue > told.rawValue + limits.lagMax {
-                jump(to: batch.applied, "too far behind")
+            let published = ring.progress.position
+            if batch.applied.rawValue > published.rawValue + limits.lagMax {
+                restart(to: batch.applied, "too far behind")
                 return
             }
             cursor = .sequence(batch.next)
@@ -144,14 +144,14 @@ final class FeedSource {
                 wait(after: batch.next)
                 return
             }
-            goOn()
+            continueBatch()
         }
     }
 
     /// Asks anew once there is something, or to certify that there is nothing.
     private func wait(after sequence: UInt64) {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        books.changes(
+        queries.changes(
             after: .sequence(sequence),
             of: nil,
             limit: 1,
@@ -159,7 +159,7 @@ final class FeedSource {
         ) { [eventLoop] result in
             eventLoop.execute {
                 switch result {
-                case .success: bound.value.ask()
+                case .success: bound.value.requestChanges()
                 case .failure(let failure): bound.value.retry(after: failure)
                 }
             }
@@ -169,7 +169,7 @@ final class FeedSource {
     private func retry(after failure: BookFailure) {
         // The node has taken a copy of the state that no longer has these rows.
         if case .notKept = failure {
-            return jump(to: node.status.applied, "rows have left the database")
+            return restart(to: node.status.applied, "rows have left the database")
         }
         logger.debug("feed can't read now", metadata: ["feed.error": "\(failure)"])
         // No claim about the age is renewed meanwhile: it grows.
@@ -178,11 +178,11 @@ final class FeedSource {
 
     private func schedule(_ delay: TimeAmount) {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        eventLoop.scheduleTask(in: delay) { bound.value.ask() }
+        eventLoop.scheduleTask(in: delay) { bound.value.requestChanges() }
     }
 
     /// Leaves out what can't be told one by one; the watchers are reset.
-    func jump(to position: Position, _ reason: String) {
+    func restart(to position: Position, _ reason: String) {
         logger.info(
             "feed begins anew",
             metadata: ["feed.position": "\(position.rawValue)", "feed.reason": "\(reason)"]
@@ -194,10 +194,10 @@ final class FeedSource {
         records = []
         gaps = []
         fetched = nil
-        untold = nil
+        remainingSKUs = nil
         wanted = []
         priceBefore = nil
-        candidate = nil
+        pendingProof = nil
         notify()
         schedule(.zero)
     }
@@ -205,7 +205,7 @@ final class FeedSource {
     // MARK: - Publishing
 
     /// All rows of the batch are records.
-    func batchIsDone() {
+    func finishBatch() {
         publish(through: batchEnd)
         schedule(limits.pace)
     }
@@ -215,19 +215,19 @@ final class FeedSource {
         ring.append(records, gaps: gaps, through: end)
         records = []
         gaps = []
-        let position = ring.standing.position
-        if let certificate = candidate, certificate.stamp.position <= position {
-            ring.certify(certificate)
-            certifiedWatermark = certificate.stamp.watermark
-            candidate = nil
+        let position = ring.progress.position
+        if let stalenessProof = pendingProof, stalenessProof.stamp.position <= position {
+            ring.confirmFreshness(stalenessProof)
+            confirmedWatermark = stalenessProof.stamp.watermark
+            pendingProof = nil
         }
         notify()
     }
 
     /// Fetching went wrong in the middle of a batch: goes on where it was, later.
-    func retryWork(_ failure: String) {
+    func retryBatch(_ failure: String) {
         logger.debug("feed can't read now", metadata: ["feed.error": "\(failure)"])
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        eventLoop.scheduleTask(in: limits.retry) { bound.value.goOn() }
+        eventLoop.scheduleTask(in: limits.retry) { bound.value.continueBatch() }
     }
 }

@@ -27,16 +27,16 @@ struct LevelScan: Sendable {
     }
 
     /// The completion is called once, on any thread.
-    func run(_ books: any LedgerBooks, _ completion: @escaping @Sendable (Outcome) -> Void) {
-        read(from: nil, books, completion)
+    func run(_ queries: any LedgerBooks, _ completion: @escaping @Sendable (Outcome) -> Void) {
+        read(from: nil, queries, completion)
     }
 
     private func read(
         from token: String?,
-        _ books: any LedgerBooks,
+        _ queries: any LedgerBooks,
         _ completion: @escaping @Sendable (Outcome) -> Void
     ) {
-        books.list(
+        queries.list(
             .levels(location),
             pageSize: HistoryQuery.pageSizeMax,
             pageToken: token,
@@ -54,7 +54,7 @@ struct LevelScan: Sendable {
                 guard let next = page.value.nextPageToken else {
                     return completion(.found(scan.found))
                 }
-                scan.read(from: next, books, completion)
+                scan.read(from: next, queries, completion)
             }
         }
     }

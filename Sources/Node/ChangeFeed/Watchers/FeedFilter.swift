@@ -17,23 +17,23 @@ enum FeedMode: String, Sendable {
 struct FeedFilter: Equatable, Sendable {
     /// Each once, in the order asked for.
     let skus: [SKU]
-    let places: [LocationID]
-    private let locations: Set<LocationID>
+    let locations: [LocationID]
+    private let locationSet: Set<LocationID>
 
-    init(skus: [SKU], places: [LocationID]) {
+    init(skus: [SKU], locations: [LocationID]) {
         self.skus = skus
-        self.places = places
-        locations = Set(places)
+        self.locations = locations
+        locationSet = Set(locations)
     }
 
     /// The keys it lets through; nil when they can't be listed.
     var keys: [FeedKey]? {
         guard !skus.isEmpty else { return nil }
         var keys = skus.flatMap { [FeedKey.price($0), .item($0)] }
-        if places.isEmpty {
+        if locations.isEmpty {
             keys += skus.map { .availability($0) }
         } else {
-            for location in places {
+            for location in locations {
                 keys.append(.location(location))
                 for sku in skus {
                     keys.append(.availabilityAt(sku, location))
@@ -47,24 +47,25 @@ struct FeedFilter: Equatable, Sendable {
     /// How a record shows to a watcher; nil when it doesn't concern it.
     ///
     /// Whether it is of one of the SKUs is not looked at: ``keys`` or the hub's index say that.
-    func face(of record: FeedRecord) -> FeedRecord.Face? {
+    func scope(of record: FeedRecord) -> FeedRecord.Scope? {
         switch record.content {
-        case .price, .item: return skus.isEmpty && !locations.isEmpty ? nil : .whole
+        case .price, .item: return skus.isEmpty && !locationSet.isEmpty ? nil : .overall
         case .location(let location):
-            if isEverything { return .whole }
-            return locations.contains(location.id) ? .whole : nil
-        case .stock(let facts):
-            if locations.isEmpty { return facts.whole == nil ? nil : .whole }
-            guard let placed = facts.placed, locations.contains(placed.location) else { return nil }
-            return .placed
+            if isEverything { return .overall }
+            return locationSet.contains(location.id) ? .overall : nil
+        case .stock(let stock):
+            if locationSet.isEmpty { return stock.overall == nil ? nil : .overall }
+            guard let atLocation = stock.atLocation, locationSet.contains(atLocation.location)
+            else { return nil }
+            return .atLocation
         case .offer(let offer):
-            return isEverything || locations.contains(offer.location) ? .placed : nil
+            return isEverything || locationSet.contains(offer.location) ? .atLocation : nil
         }
     }
 
     /// Whether a location is one of those that are named.
-    func names(_ location: LocationID) -> Bool { locations.contains(location) }
+    func names(_ location: LocationID) -> Bool { locationSet.contains(location) }
 
     /// Nothing is named.
-    var isEverything: Bool { skus.isEmpty && places.isEmpty }
+    var isEverything: Bool { skus.isEmpty && locations.isEmpty }
 }

@@ -17,9 +17,9 @@ extension FeedHub {
         case .stream:
             counts.streams += 1
             // So that clients which came together leave one by one.
-            let age = limits.streamAgeMax.nanoseconds
-            let jitter = Int64.random(in: -(age / 5)...(age / 5), using: &random)
-            watcher.endsAt = .now() + .nanoseconds(age + jitter)
+            let lifetime = limits.streamLifetimeMax.nanoseconds
+            let jitter = Int64.random(in: -(lifetime / 5)...(lifetime / 5), using: &random)
+            watcher.endsAt = .now() + .nanoseconds(lifetime + jitter)
         case .poll(let wait):
             counts.polls += 1
             watcher.endsAt = .now() + wait
@@ -36,7 +36,7 @@ extension FeedHub {
             takeSnapshot(watcher)
         } else {
             // From now on: what the feed is still reading back is not new.
-            watcher.cursor = max(ring.standing.position, node.status.applied)
+            watcher.cursor = max(ring.progress.position, node.status.applied)
             if watcher.isPoll { watcher.endsAt = .now() }
             resume(watcher)
         }
@@ -75,12 +75,12 @@ extension FeedHub {
     func resume(_ watcher: Watcher) {
         let (filter, mode) = (watcher.request.filter, watcher.request.mode)
         switch ring.search(filter, after: watcher.cursor, mode, countMax: limits.partMax) {
-        case .compacted(let standing):
+        case .compacted(let progress):
             counts.refusedCursors += 1
             guard !watcher.hasBegun else { return reset(watcher, .compacted) }
             let client = watcher.client
             remove(watcher)
-            client?.answer(HTTPProblem.feedCompacted(standing, watcher.request).reply)
+            client?.answer(HTTPProblem.feedCompacted(progress, watcher.request).reply)
             return
         case .ahead:
             if watcher.state != .ahead {
@@ -94,10 +94,10 @@ extension FeedHub {
         case .part(let events):
             watcher.pending += events
             watcher.fallBehind()
-        case .found(let events, let standing):
+        case .found(let events, let progress):
             watcher.pending += events
-            watcher.next = standing.next
-            watcher.told = watcher.cursor
+            watcher.next = progress.next
+            watcher.sentThrough = watcher.cursor
             watcher.state = .live
             index.insert(watcher)
         }
@@ -122,7 +122,7 @@ extension FeedHub {
     }
 
     /// Lets those go on whose cursor this node has got to by now.
-    func considerAhead() {
+    func resumeWatchersAhead() {
         guard !ahead.isEmpty else { return }
         let reached = ahead.filter { $0.cursor <= position }
         guard !reached.isEmpty else { return }

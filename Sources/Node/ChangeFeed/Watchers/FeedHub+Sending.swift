@@ -9,7 +9,7 @@ import Node
 extension FeedHub {
     /// Sends what waits, as far as the connection takes it.
     package func flush(_ watcher: Watcher) {
-        guard watcher.state != .over, let client = watcher.client else { return }
+        guard watcher.state != .closed, let client = watcher.client else { return }
         guard !watcher.isPoll else { return answerPoll(watcher, client) }
         // A write may tell at once that there is room again, and lead back here.
         guard !watcher.isFlushing else { return }
@@ -24,14 +24,14 @@ extension FeedHub {
             }
             client.send(text)
             // Writing may have ended it.
-            guard watcher.state != .over else { return }
+            guard watcher.state != .closed else { return }
         }
         counts.events += UInt64(sent)
         watcher.pending.removeFirst(sent)
         // Who takes something, however slowly, isn't stalled.
         if sent > 0 || watcher.pending.isEmpty { watcher.blockedSince = nil }
         if !watcher.pending.isEmpty {
-            hold(watcher)
+            handleSlowWatcher(watcher)
         } else if watcher.state == .behind {
             catchUp(watcher)
         }
@@ -44,24 +44,24 @@ extension FeedHub {
         let isLast =
             index + 1 == watcher.pending.count
             || watcher.pending[index + 1].record.position > position
-        event.record.encoded(event.face)
+        event.record.encoded(event.scope)
             .writeEvent(
                 prev: watcher.previous,
                 id: isLast ? position : nil,
                 into: &text
             )
         watcher.previous = position
-        if isLast { watcher.told = max(watcher.told, position) }
+        if isLast { watcher.sentThrough = max(watcher.sentThrough, position) }
     }
 
     /// A slow one: of each key the last change will do; what is too much even so stays in the ring.
-    private func hold(_ watcher: Watcher) {
+    private func handleSlowWatcher(_ watcher: Watcher) {
         if watcher.blockedSince == nil { watcher.blockedSince = .now() }
         guard watcher.state == .live, watcher.pending.count > limits.pendingMax / 2 else { return }
         if watcher.request.mode == .latest {
-            let gone = watcher.conflate()
-            counts.conflated += UInt64(gone)
-            counts.conflatedSlow += UInt64(gone)
+            let dropped = watcher.conflate()
+            counts.conflated += UInt64(dropped)
+            counts.conflatedSlow += UInt64(dropped)
         }
         guard watcher.pending.count > limits.pendingMax else { return }
         let last = watcher.pending[limits.partMax - 1].record.position
@@ -81,12 +81,12 @@ extension FeedHub {
         var text = ByteBuffer()
         let isLive = watcher.state == .live
         // A snapshot may be newer than what this loop has seen of the ring.
-        let position = isLive ? max(self.position, watcher.told) : self.position
-        if isLive { watcher.told = position }
+        let position = isLive ? max(self.position, watcher.sentThrough) : self.position
+        if isLive { watcher.sentThrough = position }
         text.writeBookmark(
             position,
             isCursor: isLive,
-            age: freshness?.age(at: now),
+            staleness: freshness?.staleness(at: now),
             node: node.status.id
         )
         watcher.lastBookmark = now
@@ -101,13 +101,13 @@ extension FeedHub {
         let client = watcher.client
         guard !watcher.isPoll else {
             remove(watcher)
-            let standing = ring.standing(for: watcher.request.filter)
-            client?.answer(HTTPProblem.feedCompacted(standing, watcher.request).reply)
+            let progress = ring.progress(for: watcher.request.filter)
+            client?.answer(HTTPProblem.feedCompacted(progress, watcher.request).reply)
             return
         }
         var text = ByteBuffer()
         text.writeReset(reset, position)
-        if watcher.request.hasCursorInAddress { text.writeAnew() }
+        if watcher.request.hasCursorInAddress { text.writeNoCursor() }
         remove(watcher)
         client?.send(text)
         client?.endStream()
@@ -115,13 +115,13 @@ extension FeedHub {
 
     /// Ends a stream in good order, with a cursor to go on from elsewhere.
     package func end(_ watcher: Watcher) {
-        guard watcher.state != .over else { return }
+        guard watcher.state != .closed else { return }
         guard !watcher.isPoll else {
             watcher.endsAt = .now()
             return flush(watcher)
         }
         flush(watcher)
-        guard watcher.state != .over else { return }
+        guard watcher.state != .closed else { return }
         guard watcher.hasBegun else { return giveUp(watcher) }
         if watcher.pending.isEmpty { bookmark(watcher) }
         let client = watcher.client
@@ -173,16 +173,16 @@ extension FeedHub {
 extension FeedHub {
     // MARK: - Rounds
 
-    func beginRounds() {
-        guard rounds == nil else { return }
+    func startCheckTimer() {
+        guard checkTimer == nil else { return }
         let interval = TimeAmount.nanoseconds(
-            limits.bookmarkInterval.nanoseconds / Int64(Self.sliceCount)
+            limits.bookmarkInterval.nanoseconds / Int64(Self.bucketCount)
         )
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
-        rounds = eventLoop.scheduleRepeatedTask(initialDelay: interval, delay: interval) { _ in
+        checkTimer = eventLoop.scheduleRepeatedTask(initialDelay: interval, delay: interval) { _ in
             let hub = bound.value
-            hub.looksAt = (hub.looksAt + 1) % Self.sliceCount
-            hub.look(at: hub.looksAt)
+            hub.checkedBucket = (hub.checkedBucket + 1) % Self.bucketCount
+            hub.check(at: hub.checkedBucket)
         }
     }
 
@@ -195,12 +195,12 @@ extension FeedHub {
     }
 
     /// Looks after a tenth of the watchers: who is due a bookmark, slow, or at its end.
-    private func look(at slice: Int) {
+    private func check(at bucket: Int) {
         run()
         let now = NIODeadline.now()
         // A moment less than the interval, as rounds are not that punctual.
         let interval = TimeAmount.nanoseconds(limits.bookmarkInterval.nanoseconds * 9 / 10)
-        for watcher in slices[slice] {
+        for watcher in buckets[bucket] {
             if watcher.state == .ahead, watcher.waitsUntil <= now, !watcher.isPoll {
                 giveUp(watcher)
             } else if let since = watcher.blockedSince, since + limits.stallMax <= now {

@@ -22,22 +22,22 @@ package final class FeedHub {
 
     var index = WatcherIndex()
     /// All watchers, in tenths: each tenth is looked at once a bookmark's interval.
-    var slices = [[Watcher]](repeating: [], count: FeedHub.sliceCount)
-    var nextSlice = 0
-    var looksAt = 0
-    var rounds: RepeatedTask?
+    var buckets = [[Watcher]](repeating: [], count: FeedHub.bucketCount)
+    var nextBucket = 0
+    var checkedBucket = 0
+    var checkTimer: RepeatedTask?
     var random = SystemRandomNumberGenerator()
     /// Watchers that wait for this node to get to their cursor.
     var ahead: [Watcher] = []
     /// Those with something to send.
-    private var touched = CircularBuffer<Watcher>()
+    private var flushQueue = CircularBuffer<Watcher>()
     /// The number of the next record, and how far that is.
     private(set) var next: UInt64
     private(set) var position: Position
     private(set) var freshness: Freshness?
     var counts = FeedMetrics.Counts()
 
-    static let sliceCount = 10
+    static let bucketCount = 10
 
     init(
         eventLoop: any EventLoop,
@@ -55,33 +55,33 @@ package final class FeedHub {
         self.metrics = metrics
         self.wakeSource = wakeSource
         self.group = group
-        let standing = ring.standing
-        next = standing.next
-        position = standing.position
-        freshness = standing.freshness
+        let progress = ring.progress
+        next = progress.next
+        position = progress.position
+        freshness = progress.freshness
     }
 
     /// Takes what is new in the ring to those whom it concerns.
     func run() {
         // While watchers are being flushed, new records stay in the ring, where they can be conflated.
-        guard touched.isEmpty else { return }
-        let news = ring.news(from: next)
-        let hasMissedRecords = next < news.first
-        next = news.standing.next
-        position = news.standing.position
-        freshness = news.standing.freshness
-        if hasMissedRecords { resetWatchers(joinedBefore: news.first) }
-        for gap in news.gaps { resetWatchers(concernedBy: gap) }
-        for item in news.items { deliver(item) }
-        considerAhead()
-        if !touched.isEmpty { group.add { [self] in flushNextTouched() } }
+        guard flushQueue.isEmpty else { return }
+        let updates = ring.updates(from: next)
+        let hasMissedRecords = next < updates.first
+        next = updates.progress.next
+        position = updates.progress.position
+        freshness = updates.progress.freshness
+        if hasMissedRecords { resetWatchers(joinedBefore: updates.first) }
+        for gap in updates.gaps { resetWatchers(concernedBy: gap) }
+        for item in updates.items { deliver(item) }
+        resumeWatchersAhead()
+        if !flushQueue.isEmpty { group.add { [self] in flushNextQueued() } }
         report()
     }
 
     /// Those who would have to be told of too much begin anew; the others go on.
     private func resetWatchers(concernedBy gap: FeedGap) {
-        for slice in slices {
-            for watcher in slice
+        for bucket in buckets {
+            for watcher in bucket
             where watcher.state == .live && watcher.next <= gap.number
                 && gap.position > watcher.cursor && gap.concerns(watcher.request.filter)
             {
@@ -90,35 +90,35 @@ package final class FeedHub {
         }
     }
 
-    private func deliver(_ item: FeedRing.Item) {
+    private func deliver(_ item: FeedRing.Update) {
         let record = item.record
         index.forEach(concernedBy: record) { watcher in
             // It may have found this in the ring by itself, or in its snapshot.
             guard watcher.next <= item.number, record.position > watcher.cursor,
-                let face = watcher.request.filter.face(of: record)
+                let scope = watcher.request.filter.scope(of: record)
             else { return }
-            let isLast = face == .whole ? item.wholeIsLast : item.placedIsLast
+            let isLast = scope == .overall ? item.overallIsLast : item.atLocationIsLast
             guard isLast || watcher.request.mode == .log else {
                 counts.conflated += 1
                 return
             }
-            watcher.pending.append(FeedEvent(record: record, face: face))
-            touch(watcher)
+            watcher.pending.append(FeedEvent(record: record, scope: scope))
+            queueFlush(watcher)
         }
     }
 
-    private func touch(_ watcher: Watcher) {
-        guard !watcher.isTouched else { return }
-        watcher.isTouched = true
-        touched.append(watcher)
+    private func queueFlush(_ watcher: Watcher) {
+        guard !watcher.isQueued else { return }
+        watcher.isQueued = true
+        flushQueue.append(watcher)
     }
 
     /// Flushes one watcher as a step in the run queue, and returns true if it was the last.
-    private func flushNextTouched() -> Bool {
-        let watcher = touched.removeFirst()
-        watcher.isTouched = false
+    private func flushNextQueued() -> Bool {
+        let watcher = flushQueue.removeFirst()
+        watcher.isQueued = false
         flush(watcher)
-        guard touched.isEmpty else { return false }
+        guard flushQueue.isEmpty else { return false }
         // Delivers the records that have arrived in the meantime.
         run()
         return true
@@ -140,8 +140,8 @@ package final class FeedHub {
     ///
     /// A watcher that joined after the loss has read the ring by itself, and has missed nothing.
     private func resetWatchers(joinedBefore first: UInt64) {
-        for slice in slices {
-            for watcher in slice where watcher.state == .live && watcher.next < first {
+        for bucket in buckets {
+            for watcher in bucket where watcher.state == .live && watcher.next < first {
                 reset(watcher, .compacted)
             }
         }
@@ -155,29 +155,29 @@ package final class FeedHub {
     // MARK: - Coming and going
 
     func insert(_ watcher: Watcher) {
-        watcher.slice = nextSlice
-        nextSlice = (nextSlice + 1) % Self.sliceCount
-        slices[watcher.slice].append(watcher)
-        beginRounds()
+        watcher.bucket = nextBucket
+        nextBucket = (nextBucket + 1) % Self.bucketCount
+        buckets[watcher.bucket].append(watcher)
+        startCheckTimer()
     }
 
     /// Forgets a watcher, whatever it was doing.
     package func remove(_ watcher: Watcher) {
-        guard watcher.state != .over else { return }
+        guard watcher.state != .closed else { return }
         if watcher.state == .live { index.remove(watcher) }
         ahead.removeAll { $0 === watcher }
-        watcher.state = .over
+        watcher.state = .closed
         watcher.client = nil
         watcher.pending = []
-        if let index = slices[watcher.slice].firstIndex(where: { $0 === watcher }) {
-            let last = slices[watcher.slice].count - 1
-            slices[watcher.slice].swapAt(index, last)
-            slices[watcher.slice].removeLast()
+        if let index = buckets[watcher.bucket].firstIndex(where: { $0 === watcher }) {
+            let last = buckets[watcher.bucket].count - 1
+            buckets[watcher.bucket].swapAt(index, last)
+            buckets[watcher.bucket].removeLast()
         }
         metrics.left()
-        if slices.allSatisfy(\.isEmpty) {
-            rounds?.cancel()
-            rounds = nil
+        if buckets.allSatisfy(\.isEmpty) {
+            checkTimer?.cancel()
+            checkTimer = nil
             // No round will.
             report()
         }

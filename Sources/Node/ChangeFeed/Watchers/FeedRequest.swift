@@ -22,7 +22,7 @@ package struct FeedRequest: Sendable {
     var hasCursorInAddress = false
 
     /// The `Last-Event-ID` that says: no cursor, whatever the address has.
-    static let anew = "anew"
+    static let noCursor = "anew"
 
     /// Understands a query, or says what is wrong with it.
     ///
@@ -49,11 +49,11 @@ package struct FeedRequest: Sendable {
             throw .invalid("location", what)
         }
         form = isPoll ? .poll(wait: fields.wait ?? limits.pollWait) : .stream
-        filter = FeedFilter(skus: fields.skus, places: fields.locations)
+        filter = FeedFilter(skus: fields.skus, locations: fields.locations)
         mode = fields.mode ?? .latest
         after = fields.after
         hasCursorInAddress = after != nil
-        if lastEventID == Self.anew {
+        if lastEventID == Self.noCursor {
             after = nil
         } else if let lastEventID, !lastEventID.isEmpty {
             after = try Parameter.position(lastEventID, "Last-Event-ID")
@@ -80,23 +80,23 @@ package struct FeedRequest: Sendable {
             case "location": try Self.add(value, to: &locations, name, &seen, limits)
             case "mode":
                 guard mode == nil else { throw .invalid(name, "is given more than once") }
-                guard let known = FeedMode(rawValue: value) else {
+                guard let cached = FeedMode(rawValue: value) else {
                     throw .invalid(name, "must be latest or log")
                 }
-                mode = known
+                mode = cached
             case "after":
                 guard after == nil else { throw .invalid(name, "is given more than once") }
                 after = try Parameter.position(value, name)
             case "wait" where isPoll:
                 guard wait == nil else { throw .invalid(name, "is given more than once") }
-                let asked = try Parameter.age(value, name)
-                guard asked <= limits.pollWaitMax else {
+                let requested = try Parameter.staleness(value, name)
+                guard requested <= limits.pollWaitMax else {
                     throw .invalid(
                         name,
                         "must be \(limits.pollWaitMax.nanoseconds / 1_000_000_000)s at most"
                     )
                 }
-                wait = asked
+                wait = requested
             default: throw .invalid(name, "is not a parameter of this resource")
             }
         }

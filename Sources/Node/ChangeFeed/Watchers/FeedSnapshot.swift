@@ -21,10 +21,10 @@ struct FeedSnapshot: Sendable {
         _ completion: @escaping Completion
     ) {
         // The age that the stamp tells began no later than this.
-        let asked = NIODeadline.now()
+        let requested = NIODeadline.now()
         let withItems = { @Sendable (found: Stamped<[ItemView?]>) in
-            let snapshot = FeedSnapshot(found, filter, asked: asked)
-            LocationReading(snapshot, node, deadline, completion).add(filter.places[...])
+            let snapshot = FeedSnapshot(found, filter, requested: requested)
+            LocationLoader(snapshot, node, deadline, completion).add(filter.locations[...])
         }
         if let found = node.itemsInView(filter.skus) { return withItems(found) }
         node.items(filter.skus, consistency: .stale, deadline: deadline) { result in
@@ -35,43 +35,43 @@ struct FeedSnapshot: Sendable {
         }
     }
 
-    private init(_ found: Stamped<[ItemView?]>, _ filter: FeedFilter, asked: NIODeadline) {
+    private init(_ found: Stamped<[ItemView?]>, _ filter: FeedFilter, requested: NIODeadline) {
         position = found.stamp.position
-        freshness = Freshness(stamp: found.stamp, since: asked)
+        freshness = Freshness(stamp: found.stamp, since: requested)
         for (sku, view) in zip(filter.skus, found.value) {
-            if filter.places.isEmpty {
+            if filter.locations.isEmpty {
                 add(
                     .stock(
-                        StockFacts(
+                        StockChange(
                             sku,
                             view,
-                            whole: true,
+                            overall: true,
                             at: nil,
                             watermark: found.stamp.watermark
                         )
                     ),
-                    .whole
+                    .overall
                 )
             }
-            for place in filter.places {
+            for locationID in filter.locations {
                 add(
                     .stock(
-                        StockFacts(
+                        StockChange(
                             sku,
                             view,
-                            whole: false,
-                            at: place,
+                            overall: false,
+                            at: locationID,
                             watermark: found.stamp.watermark
                         )
                     ),
-                    .placed
+                    .atLocation
                 )
             }
         }
     }
 
-    fileprivate mutating func add(_ content: FeedRecord.Content, _ face: FeedRecord.Face) {
-        events.append(FeedEvent(record: FeedRecord(content, at: position), face: face))
+    fileprivate mutating func add(_ content: FeedRecord.Content, _ scope: FeedRecord.Scope) {
+        events.append(FeedEvent(record: FeedRecord(content, at: position), scope: scope))
     }
 }
 
@@ -79,7 +79,7 @@ struct FeedSnapshot: Sendable {
 ///
 /// They may be a little newer than the items; changes behind the items' position come again.
 /// The stack doesn't grow with them: a node queues the lookup that the answer to another one asks for.
-private final class LocationReading: Sendable {
+private final class LocationLoader: Sendable {
     private let snapshot: Mutex<FeedSnapshot>
     private let node: any LedgerNode
     private let deadline: NIODeadline
@@ -97,18 +97,18 @@ private final class LocationReading: Sendable {
         self.completion = completion
     }
 
-    func add(_ places: ArraySlice<LocationID>) {
-        guard let place = places.first else {
+    func add(_ locations: ArraySlice<LocationID>) {
+        guard let locationID = locations.first else {
             return completion(.success(snapshot.withLock { $0 }))
         }
-        node.find(.location(place), consistency: .stale, deadline: deadline) { [self] result in
+        node.find(.location(locationID), consistency: .stale, deadline: deadline) { [self] result in
             switch result {
             case .failure(let failure): completion(.failure(failure))
             case .success(let found):
                 if let location = found.value {
-                    snapshot.withLock { $0.add(.location(location), .whole) }
+                    snapshot.withLock { $0.add(.location(location), .overall) }
                 }
-                add(places.dropFirst())
+                add(locations.dropFirst())
             }
         }
     }

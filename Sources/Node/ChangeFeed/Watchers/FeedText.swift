@@ -19,7 +19,7 @@ extension ByteBuffer {
     mutating func writeBookmark(
         _ position: Position,
         isCursor: Bool,
-        age: TimeAmount?,
+        staleness: TimeAmount?,
         node: NodeID
     ) {
         writeStaticString("event: bookmark\n")
@@ -31,7 +31,11 @@ extension ByteBuffer {
         writeStaticString("data: {\"position\":")
         writeDecimal(position.rawValue)
         writeStaticString(",\"stalenessMs\":")
-        if let age { writeDecimal(age.millisecondsRoundedUp) } else { writeStaticString("null") }
+        if let staleness {
+            writeDecimal(staleness.millisecondsRoundedUp)
+        } else {
+            writeStaticString("null")
+        }
         writeText(",\"node\":", node.name)
         writeStaticString("}\n\n")
     }
@@ -48,11 +52,11 @@ extension ByteBuffer {
     }
 
     /// No event, but an id that an `EventSource` keeps and comes back with.
-    mutating func writeAnew() { writeString("id: \(FeedRequest.anew)\n\n") }
+    mutating func writeNoCursor() { writeString("id: \(FeedRequest.noCursor)\n\n") }
 
     /// An element of a poll's `events`.
     mutating func writePolled(_ event: FeedEvent, prev: Position) {
-        let encoded = event.record.encoded(event.face)
+        let encoded = event.record.encoded(event.scope)
         writeStaticString("{\"event\":\"")
         writeString(encoded.kind.rawValue)
         writeStaticString("\",\"data\":")

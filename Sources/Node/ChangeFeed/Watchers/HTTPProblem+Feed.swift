@@ -4,7 +4,7 @@ import LedgerAPI
 
 extension HTTPProblem {
     /// The cursor is older than what is kept; how to begin anew.
-    static func feedCompacted(_ standing: FeedRing.Standing, _ request: FeedRequest) -> HTTPProblem
+    static func feedCompacted(_ progress: FeedRing.Progress, _ request: FeedRequest) -> HTTPProblem
     {
         // Who names SKUs is given their state at the beginning of a stream without a cursor.
         let beginsWithState = !request.filter.skus.isEmpty && request.mode == .latest
@@ -14,11 +14,11 @@ extension HTTPProblem {
             : "begin anew: read /v1/items, then go on after the Estoque-Position of its first page"
         var problem = HTTPProblem(
             .feedCompacted,
-            detail: "the oldest cursor that can be served is \(standing.floor.rawValue); \(how)"
+            detail: "the oldest cursor that can be served is \(progress.floor.rawValue); \(how)"
         )
         problem.members = [
-            Member(name: "oldest", value: .number(standing.floor.rawValue)),
-            Member(name: "position", value: .number(standing.position.rawValue)),
+            Member(name: "oldest", value: .number(progress.floor.rawValue)),
+            Member(name: "position", value: .number(progress.position.rawValue)),
             Member(name: "snapshot", value: .text(beginsWithState ? "/v1/changes" : "/v1/items")),
         ]
         return problem

@@ -28,7 +28,7 @@ package final class Watcher {
         /// It has missed more than may wait for it, and takes that from the ring part by part.
         case behind
         case live
-        case over
+        case closed
     }
 
     let request: FeedRequest
@@ -44,11 +44,11 @@ package final class Watcher {
     /// The position of the event sent last; `prev` of the next.
     var previous: Position
     /// Everything up to here has been sent.
-    var told = Position(0)
+    var sentThrough = Position(0)
     /// The number of the next record that may concern it.
     var next: UInt64 = 0
     var pending: [FeedEvent] = []
-    var isTouched = false
+    var isQueued = false
     var isFlushing = false
     var lastBookmark = NIODeadline.uptimeNanoseconds(0)
     /// Since when it takes nothing.
@@ -57,7 +57,7 @@ package final class Watcher {
     var endsAt = NIODeadline.distantFuture
     var waitsUntil = NIODeadline.distantFuture
     /// Which tenth of the watchers it belongs to, for the hub's rounds.
-    var slice = 0
+    var bucket = 0
 
     package init(_ request: FeedRequest, client: any FeedClient) {
         self.request = request
@@ -77,13 +77,13 @@ package final class Watcher {
     /// Leaves of each key the last event only, in order; how many went.
     func conflate() -> Int {
         var seen = Set<FeedKey>()
-        var kept: [FeedEvent] = []
+        var retained: [FeedEvent] = []
         for event in pending.reversed() {
-            if let key = event.record.key(event.face), !seen.insert(key).inserted { continue }
-            kept.append(event)
+            if let key = event.record.key(event.scope), !seen.insert(key).inserted { continue }
+            retained.append(event)
         }
-        kept.reverse()
-        defer { pending = kept }
-        return pending.count - kept.count
+        retained.reverse()
+        defer { pending = retained }
+        return pending.count - retained.count
     }
 }

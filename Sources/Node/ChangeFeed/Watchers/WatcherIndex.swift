@@ -5,7 +5,7 @@ struct WatcherIndex {
     private var everything: [Watcher] = []
     private var bySKU: [SKU: [Watcher]] = [:]
     /// Those who name locations only, by location.
-    private var byPlace: [LocationID: [Watcher]] = [:]
+    private var byLocationOnly: [LocationID: [Watcher]] = [:]
     /// Those who name both, by location: for the location's own changes.
     private var byLocation: [LocationID: [Watcher]] = [:]
 
@@ -25,11 +25,11 @@ struct WatcherIndex {
         let filter = watcher.request.filter
         if filter.isEverything { change(&everything) }
         for sku in filter.skus { Self.edit(&bySKU, sku, change) }
-        for place in filter.places {
+        for locationID in filter.locations {
             if filter.skus.isEmpty {
-                Self.edit(&byPlace, place, change)
+                Self.edit(&byLocationOnly, locationID, change)
             } else {
-                Self.edit(&byLocation, place, change)
+                Self.edit(&byLocation, locationID, change)
             }
         }
     }
@@ -51,7 +51,7 @@ struct WatcherIndex {
         everything.forEach(body)
         if let sku = record.sku { bySKU[sku]?.forEach(body) }
         guard let location = record.location else { return }
-        byPlace[location]?.forEach(body)
+        byLocationOnly[location]?.forEach(body)
         if case .location = record.content { byLocation[location]?.forEach(body) }
     }
 }

@@ -25,7 +25,7 @@ package struct Freshness: Equatable, Sendable {
     }
 
     /// An upper bound on the age of what is shown, at a later moment; nil when unknown.
-    package func age(at now: NIODeadline) -> TimeAmount? {
+    package func staleness(at now: NIODeadline) -> TimeAmount? {
         guard let staleness = stamp.staleness else { return nil }
         return staleness + max(now - since, .zero)
     }
@@ -39,16 +39,16 @@ package struct Freshness: Equatable, Sendable {
         head.writeStaticString("\r\nestoque-role: ")
         head.writeString(stamp.role.rawValue)
         head.writeStaticString("\r\nestoque-staleness-ms: ")
-        if let age = age(at: now) {
-            head.writeDecimal(age.millisecondsRoundedUp)
+        if let staleness = staleness(at: now) {
+            head.writeDecimal(staleness.millisecondsRoundedUp)
             // An age is true when it is sent; a moment stays true, in whatever cache the answer lies.
             let wall = UInt64(max(Date().timeIntervalSince1970, 0) * 1_000)
             head.writeStaticString("\r\nestoque-as-of-ms: ")
-            head.writeDecimal(wall - min(wall, age.millisecondsRoundedUp))
+            head.writeDecimal(wall - min(wall, staleness.millisecondsRoundedUp))
             // Whole seconds that have passed. Rounding up here would make every answer of a
             // follower a second old at birth, and so too old for a cache to hold.
             head.writeStaticString("\r\nage: ")
-            head.writeDecimal(max(age.nanoseconds, 0) / 1_000_000_000)
+            head.writeDecimal(max(staleness.nanoseconds, 0) / 1_000_000_000)
             head.writeStaticString("\r\n")
         } else {
             head.writeStaticString("unknown\r\n")

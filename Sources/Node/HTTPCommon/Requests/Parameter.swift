@@ -3,7 +3,7 @@ package import NIOCore
 
 /// Parses the value of a query or path parameter, and names the parameter if the value is invalid.
 package enum Parameter {
-    private static let ageMax = TimeAmount.hours(24)
+    private static let stalenessMax = TimeAmount.hours(24)
 
     /// An identifier from a query or a path.
     package static func identifier<ID: ClientIdentifier>(
@@ -16,7 +16,8 @@ package enum Parameter {
         return id
     }
 
-    package static func age(_ text: String, _ name: String) throws(HTTPProblem) -> TimeAmount {
+    package static func staleness(_ text: String, _ name: String) throws(HTTPProblem) -> TimeAmount
+    {
         let digits = text.prefix { ("0"..."9").contains($0) }
         let nanosecondsPerUnit: Int64? =
             switch text[digits.endIndex...] {
@@ -28,7 +29,7 @@ package enum Parameter {
             case (let nanoseconds, false) = count.multipliedReportingOverflow(
                 by: nanosecondsPerUnit
             ),
-            nanoseconds <= ageMax.nanoseconds
+            nanoseconds <= stalenessMax.nanoseconds
         else { throw .invalid(name, "must be 0 to 24 h in ms, or with a unit: 500ms, 2s") }
         return .nanoseconds(nanoseconds)
     }

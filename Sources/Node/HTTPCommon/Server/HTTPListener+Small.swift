@@ -35,7 +35,7 @@ extension HTTPListener {
         onListening: @escaping @Sendable (SocketAddress) async -> Void
     ) -> HTTPListener {
         // The last one that is accepted finds no place, and so makes room for the next.
-        let places = ConnectionLimiter(
+        let limiter = ConnectionLimiter(
             countMax: limits.connectionsMax - 1,
             patience: limits.evictionIdleTime
         )
@@ -49,11 +49,11 @@ extension HTTPListener {
             onListening: onListening
         ) { channel in
             try prepareChannel?(channel)
-            let keeper = ConnectionLimitHandler(
+            let limitHandler = ConnectionLimitHandler(
                 for: channel,
-                places: places,
+                limiter: limiter,
                 buffers: buffers,
-                deafness: limits.idleTimeout
+                sendTimeout: limits.idleTimeout
             )
             try channel.serveHTTP1(
                 limits: NIOHTTPDecoderLimitConfiguration(
@@ -61,7 +61,7 @@ extension HTTPListener {
                     totalBytes: limits.headerBytesMax,
                     fields: limits.headerFieldsMax
                 ),
-                handlers: [keeper, HTTP1ProtocolHandler(), TraceHandler(tracing)],
+                handlers: [limitHandler, HTTP1ProtocolHandler(), TraceHandler(tracing)],
                 responder: ResponderHandler(responder, idleTimeout: limits.idleTimeout)
             )
         }

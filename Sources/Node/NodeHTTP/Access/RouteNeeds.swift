@@ -28,7 +28,7 @@ extension Route {
 extension RequestTarget {
     /// The route's need, unless the query asks for more than the route usually shows.
     var need: AccessNeed {
-        let asksForPast = route == .stock && QueryParameters(query).contains { $0.name == "as_of" }
-        return asksForPast ? .named : route.need
+        let isHistorical = route == .stock && QueryParameters(query).contains { $0.name == "as_of" }
+        return isHistorical ? .named : route.need
     }
 }

@@ -30,16 +30,16 @@ extension ConnectionHandler {
     /// The client, or the node, took too long over this phase.
     private func expire() {
         switch phase {
-        case .idle where standing == .spare: refuse(HTTPProblem(.tooManyConnections))
+        case .idle where admission == .spare: refuse(HTTPProblem(.tooManyConnections))
         case .idle, .lingering, .watching: context?.close(promise: nil)
-        case .collecting, .passedOn: refuse(HTTPProblem(.requestTimeout))
-        case .compressing(let exchange, let reply):
+        case .collecting, .delegated: refuse(HTTPProblem(.requestTimeout))
+        case .compressing(let current, let reply):
             var reply = reply
             reply.isCompressed = false
-            finish(reply, exchange)
+            finish(reply, current)
             drain()
-        case .waiting(let exchange, let request):
-            answer(service.reply(to: .timeout(of: request.consistency)), exchange)
+        case .waiting(let current, let request):
+            answer(service.reply(to: .timeout(of: request.consistency)), current)
             drain()
         }
         flushIfNeeded()

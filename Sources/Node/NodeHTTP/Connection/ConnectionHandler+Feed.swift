@@ -9,30 +9,30 @@ import Node
 /// A connection as a watcher's: a stream of chunks, or the late answer to a poll.
 extension ConnectionHandler: FeedClient {
     /// Takes the request up, or answers why not.
-    func follow(_ exchange: RequestContext, _ target: RequestTarget) {
+    func follow(_ current: RequestContext, _ target: RequestTarget) {
         let request: FeedRequest
         do throws(HTTPProblem) {
-            guard [.GET, .HEAD].contains(exchange.head.method) else {
-                throw .methodNotAllowed(exchange.route)
+            guard [.GET, .HEAD].contains(current.head.method) else {
+                throw .methodNotAllowed(current.route)
             }
             guard feed.hasStarted else { throw HTTPProblem(.notReady) }
             request = try FeedRequest(
-                isPoll: exchange.route == .changesPoll,
+                isPoll: current.route == .changesPoll,
                 query: target.query,
-                lastEventID: exchange.head.headers.first(name: "last-event-id"),
+                lastEventID: current.head.headers.first(name: "last-event-id"),
                 limits: feed.limits
             )
         } catch {
-            return answer(error.reply, exchange)
+            return answer(error.reply, current)
         }
         let watcher = Watcher(request, client: self)
-        phase = .watching(exchange, watcher)
+        phase = .watching(current, watcher)
         // The hub keeps all deadlines of a watcher.
         setDeadline(.distantFuture)
         do throws(HTTPProblem) {
             try feed.hub(on: eventLoop).open(watcher)
         } catch {
-            answer(error.reply, exchange)
+            answer(error.reply, current)
         }
     }
 
@@ -46,7 +46,7 @@ extension ConnectionHandler: FeedClient {
     var canTakeMore: Bool { context?.channel.isWritable ?? false }
 
     func beginStream(_ freshness: Freshness?, socketBytes: Int) {
-        guard case .watching(let exchange, _) = phase else { return }
+        guard case .watching(let current, _) = phase else { return }
         // What the kernel holds for a client that doesn't read is memory too.
         _ = context?.channel.setOption(
             .socketOption(.so_sndbuf),
@@ -66,26 +66,26 @@ extension ConnectionHandler: FeedClient {
         head.writeStaticString(Reply.exposedHeaders)
         head.writeStaticString("\r\n")
         freshness?.writeHeaders(into: &head, at: now)
-        for (name, value) in exchange.origin.trace.headers {
+        for (name, value) in current.origin.trace.headers {
             head.writeString("\(name): \(value)\r\n")
         }
-        if exchange.head.version == .http1_1 {
+        if current.head.version == .http1_1 {
             head.writeStaticString("transfer-encoding: chunked\r\n")
         }
         head.writeStaticString("connection: close\r\n\r\n")
         isStreaming = true
         writeBytes(head)
-        record(exchange, status: 200, at: now)
+        record(current, status: 200, at: now)
     }
 
     func send(_ bytes: ByteBuffer) {
-        guard case .watching(let exchange, let watcher) = phase, isStreaming else { return }
-        guard exchange.head.method == .GET, mayStillFollow(exchange) else {
+        guard case .watching(let current, let watcher) = phase, isStreaming else { return }
+        guard current.head.method == .GET, mayStillFollow(current) else {
             // Not at once: the hub is in the middle of telling it.
             eventLoop.assumeIsolated().execute { self.forget(watcher) }
             return endStream()
         }
-        if exchange.head.version == .http1_1 {
+        if current.head.version == .http1_1 {
             var chunk = ByteBuffer()
             chunk.reserveCapacity(bytes.readableBytes + 12)
             chunk.writeString(String(bytes.readableBytes, radix: 16))
@@ -100,28 +100,28 @@ extension ConnectionHandler: FeedClient {
     }
 
     /// What was taken from somebody is taken from open streams, too; whoever connects again is told so.
-    private func mayStillFollow(_ exchange: RequestContext) -> Bool {
+    private func mayStillFollow(_ current: RequestContext) -> Bool {
         let now = NIODeadline.now()
         guard service.configuration.doorkeeper != nil, now - admittedAt > .seconds(1) else {
             return true
         }
         admittedAt = now
-        var head = exchange.head
-        let route = exchange.route
-        return objection(to: &head, route, needing: route.need, from: exchange.origin) == nil
+        var head = current.head
+        let route = current.route
+        return objection(to: &head, route, needing: route.need, from: current.origin) == nil
     }
 
     func endStream() {
-        guard case .watching(let exchange, _) = phase, isStreaming else { return }
-        if exchange.head.version == .http1_1, exchange.head.method == .GET {
+        guard case .watching(let current, _) = phase, isStreaming else { return }
+        if current.head.version == .http1_1, current.head.method == .GET {
             writeBytes(ByteBuffer(staticString: "0\r\n\r\n"))
         }
         linger()
     }
 
     func answer(_ reply: Reply) {
-        guard case .watching(let exchange, _) = phase, !isStreaming else { return }
-        answer(reply, exchange)
+        guard case .watching(let current, _) = phase, !isStreaming else { return }
+        answer(reply, current)
         drain()
         flushIfNeeded()
     }

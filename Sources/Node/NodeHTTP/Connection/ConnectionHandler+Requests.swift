@@ -14,13 +14,13 @@ extension ConnectionHandler {
         case .part(let part):
             switch (phase, part) {
             case (.idle, .head(let head)): begin(head)
-            case (.collecting(let exchange, let target, let body), .body(let bytes)):
-                collect(bytes, after: body, exchange, target)
-            case (.collecting(let exchange, let target, let body), .end):
+            case (.collecting(let current, let target, let body), .body(let bytes)):
+                collect(bytes, after: body, current, target)
+            case (.collecting(let current, let target, let body), .end):
                 bodyBytes = 0
-                perform(exchange, target, body)
-            case (.passedOn(let exchange, let passedOn), _):
-                passOn(part, exchange, passedOn)
+                perform(current, target, body)
+            case (.delegated(let current, let delegated), _):
+                delegate(part, current, delegated)
             case (.lingering, _), (.watching, _): break
             // The parser gives each head its end before the next head.
             case (.idle, _), (.collecting, .head), (.waiting, _), (.compressing, _):
@@ -38,26 +38,26 @@ extension ConnectionHandler {
         let target = RequestTarget(head.uri)
         let origin = RequestOrigin(head, from: peer, trusting: service.configuration.trustedProxies)
         let objection = objection(to: &head, target.route, needing: target.need, from: origin)
-        let exchange = RequestContext(
-            number: nextExchange,
+        let current = RequestContext(
+            number: nextRequestNumber,
             head: head,
             route: target.route,
             origin: origin,
             startedAt: now
         )
-        nextExchange += 1
+        nextRequestNumber += 1
         metrics.began()
-        occupant.isServingRequest = true
+        connection.isServingRequest = true
         setDeadline(now + limits.clientTimeout)
         // Set first, so that a refusal below ends this exchange.
-        phase = .collecting(exchange, target, body: ByteBuffer())
+        phase = .collecting(current, target, body: ByteBuffer())
         if let problem = problem(with: head, target.route) ?? objection { return refuse(problem) }
         // Some clients wait for it before they send a body.
         if head.expectsContinue {
             writeBytes(ByteBuffer(staticString: "HTTP/1.1 100 Continue\r\n\r\n"))
         }
         if target.route.isRead || target.route.isStatic || target.route.isFeed { return }
-        phase = .passedOn(exchange, PassedOn())
+        phase = .delegated(current, Delegation())
         context?.fireChannelRead(wrapInboundOut(.head(head)))
     }
 
@@ -86,7 +86,7 @@ extension ConnectionHandler {
 
     /// What is wrong with a request already by its head, so that the rest isn't worth reading.
     private func problem(with head: HTTPRequestHead, _ route: Route) -> HTTPProblem? {
-        if standing != .served, !route.isProbe { return HTTPProblem(.tooManyConnections) }
+        if admission != .served, !route.isProbe { return HTTPProblem(.tooManyConnections) }
         guard head.uri.utf8.count <= limits.targetBytesMax else {
             return HTTPProblem(.targetTooLong)
         }
@@ -134,7 +134,7 @@ extension ConnectionHandler {
     private func collect(
         _ bytes: ByteBuffer,
         after body: ByteBuffer,
-        _ exchange: RequestContext,
+        _ current: RequestContext,
         _ target: RequestTarget
     ) {
         var body = body
@@ -145,29 +145,29 @@ extension ConnectionHandler {
         // The phase must not hold a second reference to the buffer that grows.
         phase = .idle
         body.writeImmutableBuffer(bytes)
-        phase = .collecting(exchange, target, body: body)
+        phase = .collecting(current, target, body: body)
     }
 
-    private func passOn(
+    private func delegate(
         _ part: HTTPServerRequestPart,
-        _ exchange: RequestContext,
-        _ passedOn: PassedOn
+        _ current: RequestContext,
+        _ delegated: Delegation
     ) {
-        var passedOn = passedOn
+        var delegated = delegated
         switch part {
         case .head: preconditionFailure("a part of a request out of order")
         case .body(let bytes):
             bodyBytes += bytes.readableBytes
             guard bodyBytes <= limits.bodyBytesMax else {
-                if passedOn.status == 0 { return refuse(.bodyTooLarge(limits.bodyBytesMax)) }
+                if delegated.status == 0 { return refuse(.bodyTooLarge(limits.bodyBytesMax)) }
                 context?.close(promise: nil)
                 return
             }
         case .end:
             bodyBytes = 0
-            passedOn.requestEnded = true
-            phase = .passedOn(exchange, passedOn)
-            if passedOn.responseEnded {
+            delegated.requestEnded = true
+            phase = .delegated(current, delegated)
+            if delegated.responseEnded {
                 becomeIdle(at: .now())
             } else {
                 // It's the server's turn now, and an event stream may take it for hours.
@@ -177,131 +177,131 @@ extension ConnectionHandler {
         context?.fireChannelRead(wrapInboundOut(part))
     }
 
-    private func perform(_ exchange: RequestContext, _ target: RequestTarget, _ body: ByteBuffer) {
-        guard exchange.head.method != .OPTIONS else {
-            return answer(.options(target.route), exchange)
+    private func perform(_ current: RequestContext, _ target: RequestTarget, _ body: ByteBuffer) {
+        guard current.head.method != .OPTIONS else {
+            return answer(.options(target.route), current)
         }
-        if exchange.route.isFeed { return follow(exchange, target) }
-        let uri = exchange.head.uri
+        if current.route.isFeed { return follow(current, target) }
+        let uri = current.head.uri
         let request: ReadRequest
         do throws(HTTPProblem) {
-            try Self.checkMethodAndType(exchange)
-            if let reply = service.keptReply(for: uri) { return answer(reply, exchange) }
-            if let page = StaticPages.reply(to: target.route) { return answer(page, exchange) }
+            try Self.checkMethodAndType(current)
+            if let reply = service.cachedReply(for: uri) { return answer(reply, current) }
+            if let page = StaticPages.reply(to: target.route) { return answer(page, current) }
             request = try ReadRequest(target: target, body: body, limits: limits)
         } catch {
-            return answer(error.reply, exchange)
+            return answer(error.reply, current)
         }
         if var reply = service.immediateReply(to: request) {
-            service.keep(&reply, to: request, for: uri)
-            return answer(reply, exchange)
+            service.cache(&reply, to: request, for: uri)
+            return answer(reply, current)
         }
         let deadline = service.deadline(for: request)
-        phase = .waiting(exchange, request)
+        phase = .waiting(current, request)
         // The node keeps the deadline; this one is for a node that doesn't.
         setDeadline(deadline + limits.readTimeout)
-        let number = exchange.number
+        let number = current.number
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
-        let client = exchange.origin.address?.client ?? ""
+        let client = current.origin.address?.client ?? ""
         let problem = service.load(request, of: client, deadline: deadline) { [eventLoop] result in
             eventLoop.execute { handler.value.loaded(number, result) }
         }
-        if let problem { answer(service.reply(with: problem), exchange) }
+        if let problem { answer(service.reply(with: problem), current) }
     }
 
-    private static func checkMethodAndType(_ exchange: RequestContext) throws(HTTPProblem) {
-        guard exchange.route == .availabilityBatch else {
-            guard exchange.head.method == .GET || exchange.head.method == .HEAD else {
-                throw .methodNotAllowed(exchange.route)
+    private static func checkMethodAndType(_ current: RequestContext) throws(HTTPProblem) {
+        guard current.route == .availabilityBatch else {
+            guard current.head.method == .GET || current.head.method == .HEAD else {
+                throw .methodNotAllowed(current.route)
             }
             return
         }
-        guard exchange.head.method == .POST else { throw .methodNotAllowed(exchange.route) }
-        guard let type = exchange.head.headers.first(name: "content-type") else { return }
+        guard current.head.method == .POST else { throw .methodNotAllowed(current.route) }
+        guard let type = current.head.headers.first(name: "content-type") else { return }
         let media = type.prefix { $0 != ";" }.lowercased().filter { $0 != " " }
         if media != "application/json" { throw HTTPProblem(.unsupportedMediaType) }
     }
 
     private func loaded(_ number: UInt64, _ result: ReadResult) {
-        guard case .waiting(let exchange, let request) = phase, exchange.number == number else {
+        guard case .waiting(let current, let request) = phase, current.number == number else {
             // The client went away, or was told that it took too long.
             return
         }
-        answer(service.reply(to: request, with: result), exchange)
+        answer(service.reply(to: request, with: result), current)
         drain()
         flushIfNeeded()
     }
 
     /// Answers an exchange in the form that the client wants: not at all if it has it, or compressed.
-    func answer(_ reply: Reply, _ exchange: RequestContext) {
+    func answer(_ reply: Reply, _ current: RequestContext) {
         var reply = reply
-        let isWanted = reply.isCompressible && compresses(reply.body, for: exchange)
-        if let tag = reply.tag, let field = exchange.head.joined("if-none-match"),
+        let isWanted = reply.isCompressible && compresses(reply.body, for: current)
+        if let tag = reply.tag, let field = current.head.joined("if-none-match"),
             let match = tag.match(ifNoneMatch: field)
         {
             reply.status = 304
             reply.contentType = nil
             reply.isCompressed = match == .any ? isWanted : match == .compressed
         } else if isWanted {
-            return compress(reply, exchange)
+            return compress(reply, current)
         }
-        finish(reply, exchange)
+        finish(reply, current)
     }
 
-    private func compresses(_ body: ByteBuffer, for exchange: RequestContext) -> Bool {
+    private func compresses(_ body: ByteBuffer, for current: RequestContext) -> Bool {
         guard body.readableBytes >= limits.compressedBytesMin,
-            let field = exchange.head.joined("accept-encoding")
+            let field = current.head.joined("accept-encoding")
         else { return false }
         return Gzip.isAccepted(field)
     }
 
     /// Short bodies at once, long ones on another thread, so that nobody else on this loop waits for it.
-    private func compress(_ reply: Reply, _ exchange: RequestContext) {
+    private func compress(_ reply: Reply, _ current: RequestContext) {
         guard reply.body.readableBytes > limits.compressedInPlaceMax else {
             let body = reply.compression?.compress(reply.body) ?? Gzip.compress(reply.body)
-            return finish(reply.compressed(body), exchange)
+            return finish(reply.compressed(body), current)
         }
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
-        let isTaken = service.compress(reply.body) { [eventLoop, number = exchange.number] body in
+        let isTaken = service.compress(reply.body) { [eventLoop, number = current.number] body in
             eventLoop.execute { handler.value.compressed(number, body) }
         }
-        guard isTaken else { return finish(reply, exchange) }
-        phase = .compressing(exchange, reply)
+        guard isTaken else { return finish(reply, current) }
+        phase = .compressing(current, reply)
         setDeadline(.now() + limits.readTimeout)
     }
 
     private func compressed(_ number: UInt64, _ body: ByteBuffer?) {
-        guard case .compressing(let exchange, let reply) = phase, exchange.number == number else {
+        guard case .compressing(let current, let reply) = phase, current.number == number else {
             return
         }
-        finish(reply.compressed(body), exchange)
+        finish(reply.compressed(body), current)
         drain()
         flushIfNeeded()
     }
 
     /// Writes an answer and ends its exchange.
-    func finish(_ reply: Reply, _ exchange: RequestContext) {
+    func finish(_ reply: Reply, _ current: RequestContext) {
         var reply = reply
         // What is for somebody with a name isn't for those behind the same cache.
         if service.configuration.doorkeeper != nil,
-            exchange.head.headers.contains(name: HTTPCaller.nameField)
+            current.head.headers.contains(name: HTTPCaller.nameField)
         {
             reply.caching = .none
         }
-        reply.fields += exchange.origin.trace.headers
-        let closes = reply.closesConnection || isLast(exchange)
+        reply.fields += current.origin.trace.headers
+        let closes = reply.closesConnection || isLast(current)
         let now = NIODeadline.now()
         writeBytes(
             reply.encode(
                 Reply.Framing(
-                    omitsBody: exchange.head.method == .HEAD,
+                    omitsBody: current.head.method == .HEAD,
                     closes: closes,
                     date: date.now(),
                     now: now
                 )
             )
         )
-        record(exchange, status: reply.status, at: now)
+        record(current, status: reply.status, at: now)
         if closes { linger() } else { becomeIdle(at: now) }
     }
 
@@ -311,18 +311,18 @@ extension ConnectionHandler {
         reply.closesConnection = true
         switch phase {
         case .lingering: return
-        case .collecting(let exchange, _, _), .waiting(let exchange, _),
-            .compressing(let exchange, _):
-            finish(reply, exchange)
+        case .collecting(let current, _, _), .waiting(let current, _),
+            .compressing(let current, _):
+            finish(reply, current)
         case .watching:
             context?.close(promise: nil)
-        case .passedOn(let exchange, let passedOn):
+        case .delegated(let current, let delegated):
             // A part of the responder's reply may have been sent already.
-            guard passedOn.status == 0 else {
+            guard delegated.status == 0 else {
                 context?.close(promise: nil)
                 return
             }
-            finish(reply, exchange)
+            finish(reply, current)
         case .idle:
             writeBytes(
                 reply.encode(
@@ -340,7 +340,7 @@ extension ConnectionHandler {
 
     func becomeIdle(at now: NIODeadline) {
         phase = .idle
-        occupant.isServingRequest = false
+        connection.isServingRequest = false
         setDeadline(now + limits.clientTimeout)
     }
 }

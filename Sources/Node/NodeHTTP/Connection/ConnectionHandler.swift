@@ -19,7 +19,7 @@ import Node
 ///  idle ──▶ collecting ──▶ idle            answered at once
 ///   │            ├───────▶ waiting ──▶ idle    answered by the node later
 ///   │            ╰──────────┴▶ compressing ──▶ idle   a long answer to one who takes it compressed
-///   ├──▶ passedOn ──▶ idle                 answered by the responder
+///   ├──▶ delegated ──▶ idle                 answered by the responder
 ///   │            ╰───────▶ watching ──▶ idle   a poll is answered; a stream lingers at its end
 ///   ╰── any ──▶ lingering                  the last answer is out, the peer is to close
 /// ```
@@ -52,7 +52,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         /// The answer is there; another thread compresses its body.
         case compressing(RequestContext, Reply)
         /// The responder has the request.
-        case passedOn(RequestContext, PassedOn)
+        case delegated(RequestContext, Delegation)
         /// The feed's hub has the request, and writes what it likes.
         case watching(RequestContext, Watcher)
         /// Our side is closed; what still arrives is thrown away.
@@ -60,7 +60,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     /// How far a request is that the responder answers.
-    struct PassedOn {
+    struct Delegation {
         var requestEnded = false
         var responseEnded = false
         var status = 0
@@ -71,8 +71,8 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     let metrics: HTTPMetrics
     let limits: HTTPLimits
     let feed: Feed
-    let occupant: TrackedConnection
-    private let places: ConnectionLimiter
+    let connection: TrackedConnection
+    private let limiter: ConnectionLimiter
     private let share: BufferShare
 
     var phase = Phase.idle
@@ -86,9 +86,9 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         didSet { share.add(backlogBytes - oldValue) }
     }
     /// The number of the next exchange, so that a late answer finds no other's phase.
-    var nextExchange: UInt64 = 0
+    var nextRequestNumber: UInt64 = 0
     var isQuiescing = false
-    var standing = Standing.served
+    var admission = AdmissionClass.served
     /// The other end of the connection.
     ///
     /// If it is a trusted proxy, each request may be another client's.
@@ -115,7 +115,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         metrics: HTTPMetrics,
         limits: HTTPLimits,
         feed: Feed,
-        places: ConnectionLimiter,
+        limiter: ConnectionLimiter,
         buffers: BufferBudget
     ) {
         eventLoop = channel.eventLoop
@@ -123,9 +123,9 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         self.metrics = metrics
         self.limits = limits
         self.feed = feed
-        self.places = places
-        occupant = TrackedConnection(channel)
-        share = BufferShare(of: buffers, for: occupant)
+        self.limiter = limiter
+        connection = TrackedConnection(channel)
+        share = BufferShare(of: buffers, for: connection)
     }
 
     // MARK: The channel's life
@@ -159,11 +159,13 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         isCounted = true
         peer = context?.remoteAddress.flatMap { IPAddress($0) }
         let connections = metrics.connectionOpened()
-        if !places.seatHTTP(occupant) { standing = Standing(beyondPlaces: connections, limits) }
-        switch standing {
+        if !limiter.acquireHTTPSlot(connection) {
+            admission = AdmissionClass(beyondLimit: connections, limits)
+        }
+        switch admission {
         case .served: setDeadline(.now() + limits.firstRequestTimeout)
         case .spare: setDeadline(.now() + limits.lingerTimeout)
-        case .turnedAway:
+        case .rejected:
             metrics.connectionWasRefused()
             refuse(HTTPProblem(.tooManyConnections))
         }
@@ -174,15 +176,15 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         timer = nil
         backlog.removeAll()
         switch phase {
-        case .collecting(let exchange, _, _), .waiting(let exchange, _),
-            .compressing(let exchange, _):
-            record(exchange, status: nil, at: .now())
-        case .passedOn(let exchange, let passedOn):
+        case .collecting(let current, _, _), .waiting(let current, _),
+            .compressing(let current, _):
+            record(current, status: nil, at: .now())
+        case .delegated(let current, let delegated):
             // Answered before the request's body was through: counted then.
-            if !passedOn.responseEnded { record(exchange, status: nil, at: .now()) }
-        case .watching(let exchange, let watcher):
+            if !delegated.responseEnded { record(current, status: nil, at: .now()) }
+        case .watching(let current, let watcher):
             forget(watcher)
-            if !isStreaming { record(exchange, status: nil, at: .now()) }
+            if !isStreaming { record(current, status: nil, at: .now()) }
         case .idle, .lingering: break
         }
         phase = .lingering
@@ -262,7 +264,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         case .waiting, .compressing: false
         // A stream is the connection's last answer: what still comes is read and dropped.
         case .watching: isStreaming
-        case .passedOn(_, let passedOn): !passedOn.requestEnded
+        case .delegated(_, let delegated): !delegated.requestEnded
         }
     }
 
@@ -286,22 +288,22 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         case .waiting, .compressing: break
         case .watching(_, let watcher): feed.hub(on: eventLoop).end(watcher)
         // The next handler closes an idle connection, and a busy one after its response.
-        case .idle, .passedOn, .lingering: context?.fireUserInboundEventTriggered(event)
+        case .idle, .delegated, .lingering: context?.fireUserInboundEventTriggered(event)
         }
     }
 
     // MARK: Outbound
 
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
-        guard case .passedOn(let exchange, var passedOn) = phase else {
+        guard case .delegated(let current, var delegated) = phase else {
             promise?.fail(ChannelError.ioOnClosedChannel)
             return
         }
         var part = unwrapOutboundIn(data)
         if case .head(var head) = part {
-            passedOn.status = Int(head.status.code)
-            if isLast(exchange) { head.headers.replaceOrAdd(name: "connection", value: "close") }
-            for (name, value) in exchange.origin.trace.headers {
+            delegated.status = Int(head.status.code)
+            if isLast(current) { head.headers.replaceOrAdd(name: "connection", value: "close") }
+            for (name, value) in current.origin.trace.headers {
                 head.headers.add(name: name, value: value)
             }
             part = .head(head)
@@ -311,18 +313,18 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
             if case .body(let body) = part {
                 promise.setOrCascade(to: share.promise(ifLong: body.readableBytes))
             }
-            phase = .passedOn(exchange, passedOn)
+            phase = .delegated(current, delegated)
             context.write(wrapOutboundOut(part), promise: promise)
             return
         }
-        passedOn.responseEnded = true
-        phase = .passedOn(exchange, passedOn)
+        delegated.responseEnded = true
+        phase = .delegated(current, delegated)
         context.write(wrapOutboundOut(part), promise: promise)
         needsFlush = true
-        record(exchange, status: passedOn.status, at: .now())
-        if isLast(exchange) {
+        record(current, status: delegated.status, at: .now())
+        if isLast(current) {
             linger()
-        } else if passedOn.requestEnded {
+        } else if delegated.requestEnded {
             becomeIdle(at: .now())
             drain()
         }
@@ -332,28 +334,28 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
     /// Counts and logs an exchange that has ended.
     ///
     /// The status is nil if the connection closed before a reply.
-    func record(_ exchange: RequestContext, status: Int?, at now: NIODeadline) {
+    func record(_ current: RequestContext, status: Int?, at now: NIODeadline) {
         if let status {
-            metrics.finished(exchange, status: status, at: now)
+            metrics.finished(current, status: status, at: now)
         } else {
-            metrics.abandoned(exchange)
+            metrics.abandoned(current)
         }
         guard let log = service.configuration.requestLog, log.isAccessLogOn, let context else {
             return
         }
         log.finished(
-            exchange.head,
+            current.head,
             status: status,
-            since: exchange.startedAt,
-            from: exchange.origin,
+            since: current.startedAt,
+            from: current.origin,
             on: context.channel,
             service.configuration.doorkeeper
         )
     }
 
     /// Whether no further exchange is to follow on this connection.
-    func isLast(_ exchange: RequestContext) -> Bool {
-        isQuiescing || exchange.isLast || standing != .served
+    func isLast(_ current: RequestContext) -> Bool {
+        isQuiescing || current.isLast || admission != .served
     }
 
     /// Writes bytes past the encoder.
@@ -380,13 +382,13 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         context?.flush()
         let isOut = eventLoop.makePromise(of: Void.self)
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
-        isOut.futureResult.whenComplete { _ in handler.value.answerWasTaken() }
+        isOut.futureResult.whenComplete { _ in handler.value.replyWasReceived() }
         context?.close(mode: .output, promise: isOut)
     }
 
-    private func answerWasTaken() {
+    private func replyWasReceived() {
         guard isCounted else { return }
-        let patience = standing == .turnedAway ? limits.refusalTimeout : limits.lingerTimeout
-        setDeadline(min(deadline, .now() + patience))
+        let timeout = admission == .rejected ? limits.refusalTimeout : limits.lingerTimeout
+        setDeadline(min(deadline, .now() + timeout))
     }
 }

@@ -12,7 +12,7 @@ extension OpenAPI {
         .init(name: "ItemLocations", value: itemLocations),
         .init(name: "ItemLocation", value: itemLocation),
         .init(name: "Location", value: location),
-        .init(name: "Heard", value: heard),
+        .init(name: "Heard", value: agentLastSeen),
         .init(name: "LocationList", value: page("locations", of: "Location")),
         .init(name: "ChangeList", value: changeList),
         .init(name: "Change", value: change),
@@ -138,7 +138,7 @@ extension OpenAPI {
 
     private static let location = shown(Location.self, more: ["agent": ref("Heard")])
 
-    private static let heard: JSONValue = closed([
+    private static let agentLastSeen: JSONValue = closed([
         "lastSeen": ref("Time"),
         "silentMs": [
             "type": "integer", "format": "int64", "minimum": 0,

@@ -30,18 +30,18 @@ extension OpenAPI {
 
     private static let buckets = ["onHand", "reserved", "allotted", "unavailable", "incoming"]
 
-    private static let place: JSONValue = [
+    private static let locationFields: JSONValue = [
         "sku": ref("SKU"), "location": ref("Identifier"),
     ]
 
     private static let stock: JSONValue = amounts(
-        place,
+        locationFields,
         buckets + ["safetyStock", "backorderLimit", "available", "availableOnline"],
         [.init(name: "version", value: ref("Version"))]
     )
 
     private static let offer: JSONValue = closed(
-        place.adding(members(Offer.self) + [.init(name: "version", value: ref("Version"))])
+        locationFields.adding(members(Offer.self) + [.init(name: "version", value: ref("Version"))])
     )
 
     private static let reservation: JSONValue = closed(
@@ -53,7 +53,10 @@ extension OpenAPI {
             "state": oneOf(["HELD", "CONFIRMED", "FULFILLED", "RELEASED", "EXPIRED"]),
             "lines": [
                 "type": "array",
-                "items": amounts(place, ["requested", "fulfilled", "released", "returned"]),
+                "items": amounts(
+                    locationFields,
+                    ["requested", "fulfilled", "released", "returned"]
+                ),
             ],
             "expireTime": ref("Time"),
             "maxExpireTime": ref("Time"),
@@ -82,7 +85,7 @@ extension OpenAPI {
 
     private static let sale: JSONValue = closed([
         "sale": ref("Identifier"),
-        "lines": ["type": "array", "items": amounts(place, ["sold", "returned"])],
+        "lines": ["type": "array", "items": amounts(locationFields, ["sold", "returned"])],
         "version": ref("Version"),
     ])
 
@@ -118,7 +121,7 @@ extension OpenAPI {
     )
 
     private static let movement: JSONValue = amounts(
-        place,
+        locationFields,
         buckets,
         [
             .init(

@@ -37,7 +37,7 @@ extension OpenAPI {
                 case .price, .ownPrice: ref("Price")
                 case .number: ["type": "integer", "format": "int32"]
                 case .flag: ["type": "boolean"]
-                case .choice(_, let words): oneOf(words)
+                case .choice(_, let choices): oneOf(choices)
                 }
             let about = JSONValue.Member(name: "description", value: .text(field.about))
             return JSONValue.Member(name: field.jsonName, value: schema.adding([about]))

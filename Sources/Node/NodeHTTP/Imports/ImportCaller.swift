@@ -22,7 +22,7 @@ package struct ImportCaller: Sendable {
 }
 
 extension ImportCaller {
-    private static let asked = "imports"
+    private static let routeLabel = "imports"
 
     /// Who asks, if they may bring in anything at all: what exactly, the ledger decides line by line.
     init(_ request: HTTPRequest, _ doorkeeper: Doorkeeper) throws(HTTPProblem) {
@@ -44,14 +44,19 @@ extension ImportCaller {
             in: request.head.headers["cookie"].map { $0[...] }
         ).flatMap { BearerToken(authorization: $0) }
         guard let token else {
-            doorkeeper.note(.unauthenticated, of: nil, Self.asked, from: origin)
+            doorkeeper.note(.unauthenticated, of: nil, Self.routeLabel, from: origin)
             throw HTTPProblem(.unauthenticated, detail: "who writes here is known by a token")
         }
         do throws(Doorkeeper.Objection) {
             // What came in before is looked up in the books, and lines become commands.
-            _ = try doorkeeper.admit(token: token.digest, to: .books, Self.asked, from: origin)
+            _ = try doorkeeper.admit(token: token.digest, to: .books, Self.routeLabel, from: origin)
             return (
-                try doorkeeper.admit(token: token.digest, to: .commands, Self.asked, from: origin),
+                try doorkeeper.admit(
+                    token: token.digest,
+                    to: .commands,
+                    Self.routeLabel,
+                    from: origin
+                ),
                 token
             )
         } catch {

@@ -7,19 +7,19 @@ import WebAssets
 
 /// Answers staff who bring in files, and takes what shops write.
 final class ImportResponder: HTTPResponder {
-    private let desk: any ImportDesk
+    private let service: any ImportService
     private let writes: WriteResponder
     private let session: SessionResponder
     private let isLocal: Bool
     private let pages = PageResponder()
 
     init(
-        desk: any ImportDesk,
+        service: any ImportService,
         writes: WriteResponder,
         session: SessionResponder,
         isLocal: Bool
     ) {
-        self.desk = desk
+        self.service = service
         self.writes = writes
         self.session = session
         self.isLocal = isLocal
@@ -74,15 +74,15 @@ final class ImportResponder: HTTPResponder {
     ) async throws -> HTTPResponse {
         switch route {
         case .list where request.method == .POST: return try await take(request, query, by: caller)
-        case .list: return json(await desk.list(for: caller))
-        case .state(let id): return json(try await desk.state(of: id, for: caller))
-        case .check(let id): return json(try await desk.check(id, query, by: caller))
-        case .run(let id): return json(try await desk.run(id, by: caller))
+        case .list: return json(await service.list(for: caller))
+        case .state(let id): return json(try await service.state(of: id, for: caller))
+        case .check(let id): return json(try await service.check(id, query, by: caller))
+        case .run(let id): return json(try await service.run(id, by: caller))
         case .refusedRows(let id):
             var reply = Reply(
                 status: 200,
                 contentType: "text/csv; charset=utf-8",
-                body: try await desk.refusedRows(of: id, for: caller)
+                body: try await service.refusedRows(of: id, for: caller)
             )
             reply.fields.append(("content-disposition", "attachment; filename=\"refused.csv\""))
             return reply.response(isShared: false)
@@ -98,7 +98,7 @@ final class ImportResponder: HTTPResponder {
         guard let name = query["name"], let kind = query["kind"] else {
             throw HTTPProblem.invalidQuery("name and kind say what the file is")
         }
-        let upload = try await desk.take(name, kind: kind, by: caller)
+        let upload = try await service.take(name, kind: kind, by: caller)
         do {
             while let chunk = try await request.nextBodyChunk() { try await upload.write(chunk) }
             return json(try await upload.finish(), status: 201)

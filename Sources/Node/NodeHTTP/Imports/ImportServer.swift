@@ -12,7 +12,7 @@ package struct ImportServer: Service {
     ///
     /// With a doorkeeper, who asks must be known to the node.
     package init(
-        desk: any ImportDesk,
+        service: any ImportService,
         node: any LedgerNode,
         doorkeeper: Doorkeeper? = nil,
         trustedProxies: TrustedProxies = TrustedProxies(),
@@ -26,7 +26,7 @@ package struct ImportServer: Service {
     ) {
         server = .small(
             ImportResponder(
-                desk: desk,
+                service: service,
                 writes: WriteResponder(
                     node: node,
                     access: doorkeeper.map(WriteAccess.tokens) ?? .everybody,

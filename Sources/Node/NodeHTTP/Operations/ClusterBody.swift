@@ -54,10 +54,10 @@ struct ClusterBody {
     }
 
     private func writeSeenFromHere(_ member: NodeID, _ body: inout ByteBuffer) {
-        let away = vitals.disconnectedSince[member].map {
+        let disconnected = vitals.disconnectedSince[member].map {
             max(now - $0, .zero).millisecondsRoundedUp
         }
-        body.writePosition(",\"disconnectedMs\":", away)
+        body.writePosition(",\"disconnectedMs\":", disconnected)
         let ahead = node.clocks.wrong.first { $0.node == member }?.microsecondsAhead ?? 0
         body.writeNumber("clockAheadMs", ahead / 1_000)
         body.writeText(",\"url\":", node.urls[member])

@@ -11,7 +11,7 @@ final class ClusterStatusCache: Sendable {
     /// What the others said of themselves when they were last asked.
     struct Report: Sendable {
         /// No later than any of the questions was sent.
-        var askedAt: NIODeadline
+        var requestedAt: NIODeadline
         /// Without those that did not answer in time.
         var answers: [NodeID: NodeStatus] = [:]
         /// Since when those have been asked in vain.
@@ -19,7 +19,7 @@ final class ClusterStatusCache: Sendable {
 
         /// What a member said of itself, with the bound that its age has now; nil when it didn't answer.
         func status(of member: NodeID, at now: NIODeadline) -> NodeStatus? {
-            answers[member]?.aged(since: askedAt, at: now)
+            answers[member]?.aged(since: requestedAt, at: now)
         }
     }
 
@@ -27,7 +27,7 @@ final class ClusterStatusCache: Sendable {
         /// The last one that is complete.
         var report: Report?
         /// The one that is being gathered, and how many answers it lacks.
-        var gathering: Report?
+        var inFlight: Report?
         var missing = 0
         /// Those who wait for it.
         var waiting: [CheckedContinuation<Report, Never>] = []
@@ -39,7 +39,7 @@ final class ClusterStatusCache: Sendable {
     private let state = Mutex(State())
 
     /// So many intervals after the last look, what was silent then is forgotten: nobody has asked since.
-    private static let intervalsKept: Int64 = 20
+    private static let retainedIntervals: Int64 = 20
 
     init(node: any LedgerNode, limits: HTTPLimits) {
         self.node = node
@@ -51,24 +51,24 @@ final class ClusterStatusCache: Sendable {
     func report() async -> Report {
         await withCheckedContinuation { continuation in
             let now = NIODeadline.now()
-            let (known, mustAsk) = state.withLock { state -> (Report?, Bool) in
-                if state.gathering != nil {
+            let (cached, mustRefresh) = state.withLock { state -> (Report?, Bool) in
+                if state.inFlight != nil {
                     state.waiting.append(continuation)
                     return (nil, false)
                 }
-                if let report = state.report, now - report.askedAt < interval {
+                if let report = state.report, now - report.requestedAt < interval {
                     return (report, false)
                 }
                 state.waiting.append(continuation)
-                state.gathering = Report(askedAt: now)
+                state.inFlight = Report(requestedAt: now)
                 return (nil, true)
             }
-            if let known { continuation.resume(returning: known) }
-            if mustAsk { ask(at: now) }
+            if let cached { continuation.resume(returning: cached) }
+            if mustRefresh { refresh(at: now) }
         }
     }
 
-    private func ask(at now: NIODeadline) {
+    private func refresh(at now: NIODeadline) {
         let own = node.status
         var others = own.members.map(\.id).filter { $0 != own.id }
         // One that has just left may lead for a moment more.
@@ -88,13 +88,13 @@ final class ClusterStatusCache: Sendable {
     private func take(_ status: NodeStatus?, of member: NodeID) {
         let isLast = state.withLock { state in
             if let status {
-                state.gathering?.answers[member] = status
-            } else if let askedAt = state.gathering?.askedAt {
+                state.inFlight?.answers[member] = status
+            } else if let requestedAt = state.inFlight?.requestedAt {
                 let before = state.report.flatMap { report in
-                    askedAt - report.askedAt < interval * Self.intervalsKept
+                    requestedAt - report.requestedAt < interval * Self.retainedIntervals
                         ? report.silentSince[member] : nil
                 }
-                state.gathering?.silentSince[member] = before ?? askedAt
+                state.inFlight?.silentSince[member] = before ?? requestedAt
             }
             state.missing -= 1
             return state.missing == 0
@@ -104,10 +104,10 @@ final class ClusterStatusCache: Sendable {
 
     private func finish() {
         let (report, waiting) = state.withLock { state in
-            let report = state.gathering
+            let report = state.inFlight
             defer {
                 state.report = report
-                state.gathering = nil
+                state.inFlight = nil
                 state.waiting = []
             }
             return (report, state.waiting)

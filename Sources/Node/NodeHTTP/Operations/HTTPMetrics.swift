@@ -59,11 +59,11 @@ final class HTTPMetrics: Sendable {
     }
 
     /// Its answer has been written.
-    func finished(_ exchange: RequestContext, status: Int, at now: NIODeadline) {
-        let duration = max((now - exchange.startedAt).nanoseconds, 0)
+    func finished(_ request: RequestContext, status: Int, at now: NIODeadline) {
+        let duration = max((now - request.startedAt).nanoseconds, 0)
         let bucket =
             Self.boundsNanoseconds.firstIndex { duration <= $0 } ?? Self.bounds.count
-        let route = exchange.route.rawValue
+        let route = request.route.rawValue
         let statusClass = min(max(status / 100, 1), Self.classes) - 1
         counts.withLock {
             $0.inFlight -= 1
@@ -74,7 +74,7 @@ final class HTTPMetrics: Sendable {
     }
 
     /// The connection was lost before the answer was out.
-    func abandoned(_ exchange: RequestContext) {
+    func abandoned(_ request: RequestContext) {
         counts.withLock {
             $0.inFlight -= 1
             $0.abandoned += 1

@@ -12,7 +12,7 @@ struct OperationsResponder: HTTPResponder {
     let node: any LedgerNode
     let metrics: HTTPMetrics
     let feed: Feed
-    private let watch: VitalsRecorder
+    private let recorder: VitalsRecorder
     private let cluster: ClusterStatusCache
     private let stores: StoreSummaryCache
     /// Of those beside this server.
@@ -26,7 +26,7 @@ struct OperationsResponder: HTTPResponder {
         node: any LedgerNode,
         metrics: HTTPMetrics,
         feed: Feed,
-        watch: VitalsRecorder,
+        recorder: VitalsRecorder,
         limits: HTTPLimits,
         session: SessionResponder,
         pages: PageResponder,
@@ -39,12 +39,12 @@ struct OperationsResponder: HTTPResponder {
         self.pages = pages
         self.metrics = metrics
         self.feed = feed
-        self.watch = watch
+        self.recorder = recorder
         cluster = ClusterStatusCache(node: node, limits: limits)
         stores = StoreSummaryCache(
             node: node,
             interval: limits.storesInterval,
-            patience: limits.storesPatience
+            timeout: limits.storesTimeout
         )
         self.holds = holds
         writes = WriteResponder(
@@ -93,7 +93,7 @@ struct OperationsResponder: HTTPResponder {
             samples: ofNode.samples,
             requests: Durations(ofNode.histograms),
             routes: metrics.ownDurations,
-            vitals: watch.vitals
+            vitals: recorder.vitals
         )
         return Reply(status: 200, contentType: Self.json, body: body.json)
     }
@@ -121,7 +121,7 @@ struct OperationsResponder: HTTPResponder {
                 : Reply(status: 200, contentType: Self.text, body: .init(staticString: "ok\n"))
         case .clusterHistory:
             var body = ByteBuffer()
-            body.writeJSON(["points": watch.vitals.json()])
+            body.writeJSON(["points": recorder.vitals.json()])
             return Reply(status: 200, contentType: Self.json, body: body)
         case .ready: return health(wantsJSON) { $0.isReady ? nil : HTTPProblem(.notReady) }
         case .caughtUp: return health(wantsJSON, unless: Self.problemWithCatchingUp)

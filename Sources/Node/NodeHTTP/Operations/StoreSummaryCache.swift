@@ -12,48 +12,52 @@ import Synchronization
 final class StoreSummaryCache: Sendable {
     private struct State {
         var summary: StoreSummary?
-        var askedAt: NIODeadline?
+        var requestedAt: NIODeadline?
         /// Those who wait for an answer that is on its way.
         var waiting: [CheckedContinuation<StoreSummary?, Never>] = []
-        var isAsking = false
+        var isRefreshing = false
     }
 
-    private let books: (any LedgerBooks)?
+    private let queries: (any LedgerBooks)?
     private let interval: TimeAmount
-    private let patience: TimeAmount
+    private let timeout: TimeAmount
     private let state = Mutex(State())
 
-    init(node: any LedgerNode, interval: TimeAmount, patience: TimeAmount) {
-        books = node as? any LedgerBooks
+    init(node: any LedgerNode, interval: TimeAmount, timeout: TimeAmount) {
+        queries = node as? any LedgerBooks
         self.interval = interval
-        self.patience = patience
+        self.timeout = timeout
     }
 
     /// What is known of stores; nil when the database could not be read.
     func summary() async -> StoreSummary? {
-        guard let books else { return nil }
+        guard let queries else { return nil }
         return await withCheckedContinuation { continuation in
             let now = NIODeadline.now()
-            let (known, mustAsk) = state.withLock { state -> (StoreSummary??, Bool) in
-                let age = state.askedAt.map { now - $0 }
-                if let age, age < interval, !state.isAsking { return (.some(state.summary), false) }
-                if state.isAsking, let age, age >= patience { return (.some(state.summary), false) }
+            let (cached, mustRefresh) = state.withLock { state -> (StoreSummary??, Bool) in
+                let age = state.requestedAt.map { now - $0 }
+                if let age, age < interval, !state.isRefreshing {
+                    return (.some(state.summary), false)
+                }
+                if state.isRefreshing, let age, age >= timeout {
+                    return (.some(state.summary), false)
+                }
                 state.waiting.append(continuation)
-                guard !state.isAsking else { return (nil, false) }
-                state.isAsking = true
-                state.askedAt = now
+                guard !state.isRefreshing else { return (nil, false) }
+                state.isRefreshing = true
+                state.requestedAt = now
                 return (nil, true)
             }
-            if let known { continuation.resume(returning: known) }
-            if mustAsk { ask(books, now + patience) }
+            if let cached { continuation.resume(returning: cached) }
+            if mustRefresh { refresh(queries, now + timeout) }
         }
     }
 
-    private func ask(_ books: any LedgerBooks, _ deadline: NIODeadline) {
-        books.storeSummary(deadline: deadline) { [self] result in
+    private func refresh(_ queries: any LedgerBooks, _ deadline: NIODeadline) {
+        queries.storeSummary(deadline: deadline) { [self] result in
             release { state in
                 state.summary = try? result.get().value
-                state.isAsking = false
+                state.isRefreshing = false
             }
         }
         // A reader's thread that is busy for long would keep them.

@@ -54,9 +54,11 @@ struct Vitals: Sendable {
         let before = last ?? reading
         points.append((reading.at, Self.measures.map { $0.value(reading, before) }))
         last = reading
-        let away = reading.status.members.filter { !["self", "connected"].contains($0.connection) }
+        let disconnected = reading.status.members.filter {
+            !["self", "connected"].contains($0.connection)
+        }
         disconnectedSince = Dictionary(
-            away.map { ($0.id, disconnectedSince[$0.id] ?? reading.at) },
+            disconnected.map { ($0.id, disconnectedSince[$0.id] ?? reading.at) },
             uniquingKeysWith: min
         )
     }

@@ -4,7 +4,7 @@ import Synchronization
 
 /// Reads a node's vitals also while nobody looks: who is called to a fault comes after it has begun.
 final class VitalsRecorder: Sendable {
-    private let kept = Mutex(Vitals(startedAt: .now()))
+    private let state = Mutex(Vitals(startedAt: .now()))
     private let read: @Sendable () -> Vitals.Reading
 
     init(
@@ -23,13 +23,13 @@ final class VitalsRecorder: Sendable {
         }
     }
 
-    var vitals: Vitals { kept.withLock { $0 } }
+    var vitals: Vitals { state.withLock { $0 } }
 
     /// Until it is cancelled.
     func run() async {
         while !Task.isCancelled {
             let reading = read()
-            kept.withLock { $0.take(reading) }
+            state.withLock { $0.take(reading) }
             try? await Task.sleep(for: .seconds(1))
         }
     }

@@ -16,28 +16,33 @@ extension ReadService {
         _ deadline: NIODeadline,
         _ finish: @escaping Finish
     ) {
-        let level = request.consistency
+        let consistency = request.consistency
         switch request.resource {
         case .reservation(let id):
             let done = Self.document(finish, .reservationNotFound) { $0.writeReservation($1) }
-            node.find(.reservation(id), consistency: level, deadline: deadline, completion: done)
+            node.find(
+                .reservation(id),
+                consistency: consistency,
+                deadline: deadline,
+                completion: done
+            )
         case .transfer(let id):
             let done = Self.document(finish, .transferNotFound) { $0.writeTransfer($1) }
-            node.find(.transfer(id), consistency: level, deadline: deadline, completion: done)
+            node.find(.transfer(id), consistency: consistency, deadline: deadline, completion: done)
         case .sale(let id):
             let done = Self.document(finish, .saleNotFound) { $0.writeSale($1) }
-            node.find(.sale(id), consistency: level, deadline: deadline, completion: done)
+            node.find(.sale(id), consistency: consistency, deadline: deadline, completion: done)
         case .offer(let location, let sku):
             let done = Self.document(finish, .offerNotFound) { $0.writeOffer($1) }
             node.find(
                 .offer(sku, at: location),
-                consistency: level,
+                consistency: consistency,
                 deadline: deadline,
                 completion: done
             )
         case .location(let id):
             let done = Self.document(finish, .locationNotFound) { $0.writeLocation($1) }
-            node.find(.location(id), consistency: level, deadline: deadline, completion: done)
+            node.find(.location(id), consistency: consistency, deadline: deadline, completion: done)
         default: preconditionFailure("not a document")
         }
     }
@@ -46,17 +51,18 @@ extension ReadService {
     ///
     /// The database lags behind the state that a quorum confirms: a linearizable read learns the
     /// position first, and waits until the database has it.
-    func askBooks(_ request: ReadRequest, _ deadline: NIODeadline, _ finish: @escaping Finish) {
-        guard let books else { return finish(.failed(.notReady)) }
+    func queryDatabase(_ request: ReadRequest, _ deadline: NIODeadline, _ finish: @escaping Finish)
+    {
+        guard let queries else { return finish(.failed(.notReady)) }
         switch request.consistency {
-        case .stale, .bounded: ask(books, request, nil, deadline, finish)
-        case .session(let position): ask(books, request, position, deadline, finish)
+        case .stale, .bounded: runQuery(queries, request, nil, deadline, finish)
+        case .session(let position): runQuery(queries, request, position, deadline, finish)
         case .linearizable:
             node.items([], consistency: .linearizable, deadline: deadline) { [self] result in
                 switch result {
                 case .failure(let failure): finish(.failed(failure))
                 case .success(let read):
-                    ask(books, request, read.stamp.position, deadline) { outcome in
+                    runQuery(queries, request, read.stamp.position, deadline) { outcome in
                         // The client named no position: that it wasn't reached is no fault of its own.
                         if case .failed(.sessionAhead) = outcome {
                             return finish(.failed(.overloaded))
@@ -68,8 +74,8 @@ extension ReadService {
         }
     }
 
-    private func ask(
-        _ books: any LedgerBooks,
+    private func runQuery(
+        _ queries: any LedgerBooks,
         _ request: ReadRequest,
         _ position: Position?,
         _ deadline: NIODeadline,
@@ -78,12 +84,12 @@ extension ReadService {
         switch request.resource {
         case .search(let query):
             let done = Self.page(finish) { (body, page: ItemPage) in body.writeItems(page) }
-            books.searchItems(query, minPosition: position, deadline: deadline, completion: done)
+            queries.searchItems(query, minPosition: position, deadline: deadline, completion: done)
         case .locations(let size, let token):
             let done = Self.page(finish) { (body, list: LedgerTablePage) in
                 body.writeLocations(list)
             }
-            books.list(
+            queries.list(
                 .locations,
                 pageSize: size,
                 pageToken: token,
@@ -93,15 +99,15 @@ extension ReadService {
             )
         case .history(let query):
             let done = Self.page(finish) { (body, page: HistoryPage) in body.writeHistory(page) }
-            books.history(query, minPosition: position, deadline: deadline, completion: done)
+            queries.history(query, minPosition: position, deadline: deadline, completion: done)
         case .stockAsOf(let location, let sku, let moment):
             let done = Self.page(finish) { (body, past: LevelsAsOf) in
                 // Nothing was ever there by then: all zeros.
                 body.writeStock(past.levels.first?.level ?? StockLevel(), sku: sku, at: location)
                 body.writeStaticString("\n")
             }
-            books.levels(sku, at: location, asOf: moment, deadline: deadline, completion: done)
-        case .storeTable, .store: askStores(books, request, position, deadline, finish)
+            queries.levels(sku, at: location, asOf: moment, deadline: deadline, completion: done)
+        case .storeTable, .store: queryStores(queries, request, position, deadline, finish)
         default: preconditionFailure("not a question for the books")
         }
     }

@@ -8,8 +8,8 @@ import Node
 
 /// What is known of stores, from a reader's thread.
 extension ReadService {
-    func askStores(
-        _ books: any LedgerBooks,
+    func queryStores(
+        _ queries: any LedgerBooks,
         _ request: ReadRequest,
         _ position: Position?,
         _ deadline: NIODeadline,
@@ -18,7 +18,7 @@ extension ReadService {
         switch request.resource {
         case .storeTable(let table, let size, let token):
             let done = Self.page(finish) { (body, list: StoreList) in body.writeStoreTable(list) }
-            books.list(
+            queries.list(
                 table,
                 pageSize: size,
                 pageToken: token,
@@ -27,7 +27,7 @@ extension ReadService {
                 completion: done
             )
         case .store(let location):
-            books.list(
+            queries.list(
                 .stores(location),
                 pageSize: 1,
                 pageToken: nil,

@@ -11,29 +11,29 @@ import Synchronization
 final class ReadService: Sendable {
     let node: any LedgerNode
     /// The same node's books, if it keeps any.
-    let books: (any LedgerBooks)?
+    let queries: (any LedgerBooks)?
     let configuration: NodeHTTPConfiguration
     private let waiting = Atomic<Int>(0)
     private let compressing = Atomic<Int>(0)
-    private let bookReaders = ClientCounts()
+    private let queriesPerClient = ClientCounts()
     private let pages: ReplyCache
 
     init(node: any LedgerNode, configuration: NodeHTTPConfiguration) {
         self.node = node
-        books = node as? any LedgerBooks
+        queries = node as? any LedgerBooks
         self.configuration = configuration
         pages = ReplyCache(bytesMax: configuration.limits.replyCacheBytesMax)
     }
 
     /// What a `GET` of this target was answered before, with today's stamp, if that is still the answer.
-    func keptReply(for target: String) -> Reply? {
-        let asked = NIODeadline.now()
+    func cachedReply(for target: String) -> Reply? {
+        let startedAt = NIODeadline.now()
         guard let page = pages[target],
             let stamp = node.stamp(ifUnchanged: page.request.skus, since: page.position),
             // The body says up to when the stores' sales are known.
             stamp.watermark?.time == page.reply.freshness?.stamp.watermark?.time
         else { return nil }
-        let freshness = Freshness(stamp: stamp, since: asked)
+        let freshness = Freshness(stamp: stamp, since: startedAt)
         if let refusal = refusal(of: page.request.consistency, freshness) { return refusal }
         var reply = page.reply
         reply.freshness = freshness
@@ -41,12 +41,12 @@ final class ReadService: Sendable {
     }
 
     /// Keeps an immediate reply for the next who asks, unless nobody will ask so again.
-    func keep(_ reply: inout Reply, to request: ReadRequest, for target: String) {
+    func cache(_ reply: inout Reply, to request: ReadRequest, for target: String) {
         if case .session = request.consistency { return }
         guard reply.status == 200, request.isCacheable, let stamp = reply.freshness?.stamp
         else { return }
         reply.compression = CompressionCache()
-        pages.keep(
+        pages.cache(
             ReplyCache.Page(
                 target: target,
                 request: request,
@@ -60,17 +60,17 @@ final class ReadService: Sendable {
     /// doesn't have it, or not as fresh as asked.
     func immediateReply(to request: ReadRequest) -> Reply? {
         if request.consistency == .linearizable || request.skus.isEmpty { return nil }
-        let asked = NIODeadline.now()
+        let startedAt = NIODeadline.now()
         guard let items = node.itemsInView(request.skus) else { return nil }
         if case .session(let position) = request.consistency, items.stamp.position < position {
             return nil
         }
-        if locationInDoubt(request, items.value) != nil { return nil }
-        return reply(to: request, with: ReadResult(outcome: .items(items), at: asked))
+        if unverifiedLocation(request, items.value) != nil { return nil }
+        return reply(to: request, with: ReadResult(outcome: .items(items), at: startedAt))
     }
 
     /// The location asked for, if neither the items nor the node's memory prove that it exists.
-    private func locationInDoubt(_ request: ReadRequest, _ items: [ItemView?]) -> LocationID? {
+    private func unverifiedLocation(_ request: ReadRequest, _ items: [ItemView?]) -> LocationID? {
         guard let location = request.location,
             !items.contains(where: { $0?.isKnown(at: location) ?? false }),
             !node.knowsLocation(location)
@@ -92,17 +92,18 @@ final class ReadService: Sendable {
             waiting.subtract(1, ordering: .relaxed)
             return HTTPProblem(.overloaded)
         }
-        if request.asksBooks, !bookReaders.enter(client, max: limits.bookReadsPerClientMax) {
+        if request.isDatabaseQuery, !queriesPerClient.enter(client, max: limits.queriesPerClientMax)
+        {
             waiting.subtract(1, ordering: .relaxed)
             return HTTPProblem(.tooManyRequests)
         }
         let finish = { @Sendable [self] (outcome: ReadResult.Outcome) in
             waiting.subtract(1, ordering: .relaxed)
-            if request.asksBooks { bookReaders.leave(client) }
+            if request.isDatabaseQuery { queriesPerClient.leave(client) }
             completion(ReadResult(outcome: outcome, at: .now()))
         }
-        if request.asksBooks {
-            askBooks(request, deadline, finish)
+        if request.isDatabaseQuery {
+            queryDatabase(request, deadline, finish)
         } else if request.skus.isEmpty {
             loadDocument(request, deadline, finish)
         } else {
@@ -121,7 +122,7 @@ final class ReadService: Sendable {
             switch result {
             case .failure(let failure): finish(.failed(failure))
             case .success(let items):
-                guard let location = locationInDoubt(request, items.value) else {
+                guard let location = unverifiedLocation(request, items.value) else {
                     return finish(.items(items))
                 }
                 // This waits for nothing; a second round to the quorum would be missing in the items' age.
@@ -179,15 +180,15 @@ final class ReadService: Sendable {
         )
         var problem: HTTPProblem
         switch failure {
-        case .tooStale(let age):
+        case .tooStale(let staleness):
             problem = HTTPProblem(.stale)
             problem.members = [
                 HTTPProblem.Member(
                     name: "stalenessMs",
-                    value: age.map { .number($0.millisecondsRoundedUp) } ?? .unknown
+                    value: staleness.map { .number($0.millisecondsRoundedUp) } ?? .unknown
                 )
             ]
-            stamp.staleness = age
+            stamp.staleness = staleness
         case .sessionAhead(let applied):
             problem = HTTPProblem(.sessionAhead)
             problem.members = [

@@ -29,7 +29,7 @@ final class ReplyCache: Sendable {
     }
 
     /// A full memory begins anew: what is asked for often is back at once.
-    func keep(_ page: Page) {
+    func cache(_ page: Page) {
         content.withLock { content in
             if content.bytes + page.bytes > bytesMax { content = ([:], 0) }
             let before = content.pages.updateValue(page, forKey: page.target)

@@ -15,7 +15,7 @@ struct ReadQuery {
     private(set) var attributes: [String] = []
     /// The values of those parameters that one resource alone knows, by name.
     private(set) var others: [String: String] = [:]
-    private var level: String?
+    private var consistencyName: String?
     private var maxStaleness: TimeAmount?
     private var minPosition: Position?
 
@@ -40,11 +40,11 @@ struct ReadQuery {
                 location = try Parameter.identifier(value, name)
             case "attribute": attributes.append(value)
             case "consistency":
-                try Self.once(level == nil, name)
-                level = value
+                try Self.once(consistencyName == nil, name)
+                consistencyName = value
             case "max_staleness":
                 try Self.once(maxStaleness == nil, name)
-                maxStaleness = try Parameter.age(value, name)
+                maxStaleness = try Parameter.staleness(value, name)
             case "min_position":
                 try Self.once(minPosition == nil, name)
                 minPosition = try Parameter.position(value, name)
@@ -65,21 +65,21 @@ struct ReadQuery {
     }
 
     /// A parameter that is one of some words, if it is given.
-    func word(_ name: String, of words: [String]) throws(HTTPProblem) -> String? {
-        guard let word = others[name], !words.contains(word) else { return others[name] }
-        throw .invalid(name, "must be one of \(words.joined(separator: ", "))")
+    func choice(_ name: String, of choices: [String]) throws(HTTPProblem) -> String? {
+        guard let choice = others[name], !choices.contains(choice) else { return others[name] }
+        throw .invalid(name, "must be one of \(choices.joined(separator: ", "))")
     }
 
     /// The level asked for; `stale` when none is.
     func consistency() throws(HTTPProblem) -> Consistency {
-        let level = level ?? "stale"
-        if maxStaleness != nil, level != "bounded" {
+        let consistencyName = consistencyName ?? "stale"
+        if maxStaleness != nil, consistencyName != "bounded" {
             throw .invalid("max_staleness", "goes with consistency=bounded only")
         }
-        if minPosition != nil, level != "session" {
+        if minPosition != nil, consistencyName != "session" {
             throw .invalid("min_position", "goes with consistency=session only")
         }
-        switch level {
+        switch consistencyName {
         case "stale": return .stale
         case "linearizable": return .linearizable
         case "bounded":

@@ -61,7 +61,7 @@ struct ReadRequest: Equatable, Sendable {
     }
 
     /// Whether it is answered from the database.
-    var asksBooks: Bool {
+    var isDatabaseQuery: Bool {
         switch resource {
         case .search, .history, .stockAsOf, .locations, .storeTable, .store: true
         default: false

@@ -70,7 +70,7 @@ package struct HTTPLimits: Sendable {
     /// Reads that wait for the node at once, over all connections; more are answered 503.
     package var waitingReadsMax = 1_024
     /// Reads of the books that one client's address may have waiting; more are answered 429.
-    package var bookReadsPerClientMax = 32
+    package var queriesPerClientMax = 32
     /// Answers about items that are kept as bytes, to be sent again while nothing on them changes.
     package var replyCacheBytesMax = 32 << 20
     /// Bodies of so many bytes and more are compressed for those who accept it.
@@ -110,7 +110,7 @@ package struct HTTPLimits: Sendable {
     /// The database is asked what is known of stores at most so often, for the metrics.
     package var storesInterval = TimeAmount.seconds(5)
     /// Metrics wait no longer than this for what is known of stores.
-    package var storesPatience = TimeAmount.seconds(1)
+    package var storesTimeout = TimeAmount.seconds(1)
 
     package init() {}
 

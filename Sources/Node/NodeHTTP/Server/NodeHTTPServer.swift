@@ -36,12 +36,12 @@ package struct NodeHTTPServer: Service {
         let metrics = HTTPMetrics()
         let limits = configuration.limits
         let buffers = BufferBudget(bytesMax: limits.bufferBytesMax)
-        let places = ConnectionLimiter(
+        let limiter = ConnectionLimiter(
             countMax: limits.connectionsMax,
             patience: limits.evictionIdleTime
         )
         let samples = { @Sendable in
-            samples() + places.samples(of: "http") + buffers.samples(of: "http")
+            samples() + limiter.samples(of: "http") + buffers.samples(of: "http")
         }
         let feed = Feed(node: node, limits: limits.feed, logger: logger)
         self.feed = feed
@@ -53,7 +53,7 @@ package struct NodeHTTPServer: Service {
             node: node,
             metrics: metrics,
             feed: feed,
-            watch: vitals,
+            recorder: vitals,
             limits: limits,
             session: SessionResponder(
                 doorkeeper: configuration.doorkeeper,
@@ -71,7 +71,7 @@ package struct NodeHTTPServer: Service {
                 metrics: metrics,
                 limits: limits,
                 feed: feed,
-                places: places,
+                limiter: limiter,
                 buffers: buffers
             )
             try channel.serveHTTP1(

@@ -14,7 +14,7 @@ import Threads
 ///
 /// Where there are roles, that process has the token of whoever told it to begin, in its environment alone: the ledger
 /// decides what they may bring in. No token is kept, so after the node's end somebody has to say that it goes on.
-actor ImportShelf: ImportDesk {
+actor ImportShelf: ImportService {
     private let directory: String
     /// Where the ledger is asked.
     private let node: String

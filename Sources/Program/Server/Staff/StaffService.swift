@@ -37,7 +37,7 @@ struct StaffService: Service {
             hasRoles: doorkeeper != nil
         )
         server = ImportServer(
-            desk: shelf,
+            service: shelf,
             node: ledgerNode,
             doorkeeper: doorkeeper,
             trustedProxies: trustedProxies,

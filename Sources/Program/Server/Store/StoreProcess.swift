@@ -86,7 +86,7 @@ package struct StoreProcess {
         let rpcAddress =
             "\(configuration.rpc.host):\(rpc.localAddress.port ?? configuration.rpc.port)"
         let http = TillServer(
-            desk: desk,
+            agent: desk,
             host: configuration.http.host,
             port: configuration.http.port,
             limits: TillLimits(listener: shares.people),

@@ -1,0 +1,38 @@
+import HTTPSupport
+package import Ledger
+import NIOCore
+
+extension ByteBuffer {
+    /// Opens the object of an item or a location, and writes all but its version.
+    package mutating func writeFields<Thing: Entity>(of entity: Thing) {
+        writeStaticString("{")
+        writeJSONString(Thing.identityNames.http)
+        writeText(":", entity.identity.text)
+        for field in Thing.fields where field.isPresent(in: entity) { write(field, of: entity) }
+    }
+
+    /// A further member.
+    package mutating func write<Thing>(_ field: Field<Thing>, of entity: Thing) {
+        writeStaticString(",\"")
+        writeString(field.jsonName)
+        writeStaticString("\":")
+        switch field.shape {
+        case .text(let path): writeJSONString(entity[path])
+        case .codes(let path): writeList("", entity[path]) { $0.writeJSONString($1) }
+        case .attributes(let path):
+            writeStaticString("{")
+            for (index, attribute) in entity[path].enumerated() {
+                writeText(index > 0 ? "," : "", attribute.name)
+                writeText(":", attribute.value)
+            }
+            writeStaticString("}")
+        case .price(let path):
+            let price = entity[path]
+            writePrice(price.currency.isEmpty ? nil : price)
+        case .ownPrice(let path): writePrice(entity[path])
+        case .number(let path): writeDecimal(Int64(entity[path]))
+        case .flag(let path): writeJSONBool(entity[path])
+        case .choice(let path, let choices): writeJSONString(choices[Int(entity[path]) - 1])
+        }
+    }
+}

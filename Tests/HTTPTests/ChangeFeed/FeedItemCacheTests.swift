@@ -1,0 +1,133 @@
+import Ledger
+import Node
+import Testing
+
+@testable import ChangeFeed
+@testable import NodeHTTP
+
+/// What the feed keeps of items, and what it tells when that isn't enough.
+@Suite struct `the items of the feed` {
+    private func shop(_ skus: [String], shops: Int) -> FakeNode {
+        let node = FakeNode()
+        let levels = (0..<shops).map { level("s\(1_000 + $0)", onHand: 9) }
+        for sku in skus { node.put(sku, levels: levels) }
+        return node
+    }
+
+    @Test func `follow an agent's allotment, and are read again if the bucket has other units`() {
+        let agent = StoreAgent(
+            location: "x",
+            epoch: 1,
+            instance: Reference(unchecked: "a"),
+            settings: StoreSettings(),
+            lastSeen: LogTime(microseconds: 1)
+        )
+        var before = StockLevel()
+        (before.onHand, before.allotted) = (9, 5)
+        var grant = Movement(key: LevelKey(rawValue: 1), after: before.returning(-3))
+        grant.allotted = 3
+        for (allotment, movesHold, expected) in [(5, false, 8), (5, true, nil), (4, false, nil)]
+            as [(Quantity, Bool, Quantity?)]
+        {
+            var items = FeedItemCache(countMax: 10, bytesMax: 10_000)
+            let shelf = LocatedLevel(
+                place: Place(place("x"), agent: agent),
+                level: before,
+                allotment: allotment
+            )
+            let view = ItemView(item: Item(blank: "a"), levels: [shelf])
+            items.set(FeedItemCache.Entry(view: view, asOf: Position(10)), for: "a")
+            let isKnown = items.apply(grant, movesHold: movesHold, of: "a", at: "x", Position(11))
+            let after = isKnown ? items["a"]?.view?.levels[0].allotment : nil
+            #expect(after == expected)
+        }
+    }
+
+    @Test func `are told each movement at its own position`() {
+        var items = FeedItemCache(countMax: 10, bytesMax: 10_000)
+        var view = ItemView(
+            item: Item(
+                sku: "a",
+                title: "T",
+                attributes: [],
+                price: 1,
+                currency: "EUR",
+                state: .active,
+                version: 1
+            ),
+            levels: [level("x", onHand: 5)]
+        )
+        items.set(FeedItemCache.Entry(view: view, asOf: Position(10)), for: "a")
+        var after = StockLevel()
+        after.onHand = 8
+        let moved = Movement(key: LevelKey(rawValue: 1), after: after)
+        // What the item was read with is not told again.
+        let wasThere = items.apply(moved, movesHold: false, of: "a", at: "x", Position(10))
+        #expect(wasThere)
+        #expect(items["a"]?.view == view)
+        let isTold = items.apply(moved, movesHold: false, of: "a", at: "x", Position(11))
+        #expect(isTold)
+        view.set(LocatedLevel(place: view.levels[0].place, level: after))
+        #expect(items["a"]?.view == view)
+        // Whatever isn't known is read anew.
+        let knowsPlace = items.apply(moved, movesHold: false, of: "a", at: "y", Position(12))
+        let knowsItem = items.apply(moved, movesHold: false, of: "b", at: "x", Position(12))
+        #expect(!knowsPlace && !knowsItem)
+    }
+
+    @Test func `that nobody needs are forgotten`() {
+        var items = FeedItemCache(countMax: 4, bytesMax: 10_000)
+        let none = FeedItemCache.Entry(view: nil, asOf: Position(1))
+        items.set(none, for: "needed")
+        items.set(none, for: "asked-about")
+        let others = (0..<20).map { SKU(unchecked: "\($0)") }
+        for sku in others {
+            items.set(none, for: sku)
+            #expect(items["needed"] != nil)
+            _ = items.contains("asked-about")
+            items.evictIfFull()
+            #expect((others + ["needed", "asked-about"]).count(where: items.contains) <= 4)
+        }
+        #expect(items.contains("needed"))
+        #expect(!items.contains("asked-about") && !items.contains("0"))
+    }
+
+    /// An item at one shop takes some 400 bytes, and one at 200 shops 16,500.
+    @Test(arguments: [(1, 50...100), (200, 5...12)])
+    func `are bounded by their count and by their bytes`(shops: Int, kept: ClosedRange<Int>) {
+        let view = shop(["a"], shops: shops).with { $0.items["a"] }
+        let skus = (0..<1_000).map { SKU(unchecked: "item-\($0)") }
+        var items = FeedItemCache(countMax: 100, bytesMax: 165_000)
+        for sku in skus {
+            // Reading one anew takes no more room.
+            for _ in 0..<3 { items.set(.init(view: view, asOf: Position(1)), for: sku) }
+            items.evictIfFull()
+        }
+        #expect(kept ~= skus.count(where: items.contains))
+        #expect(skus.suffix(kept.lowerBound).allSatisfy(items.contains))
+    }
+
+    @Test(arguments: [true, false])
+    func `may be fewer than those of one row`(servesView: Bool) async throws {
+        let skus = (0..<150).map { "item-\($0)" }
+        let node = shop(skus, shops: 3)
+        node.with { $0.servesView = servesView }
+        let limits = changed {
+            $0.feed.cachedItemsMax = 2
+            $0.feed.cachedItemBytesMax = 1
+        }
+        try await withServer(node, limits: limits) { server in
+            try await server.connect { connection in
+                _ = try await connection.follow("?after=42")
+                for onHand in Int64(1)...3 {
+                    node.apply(.delivery(skus.map { SKU(unchecked: $0) }, "s1000", onHand: onHand))
+                    let events = try await connection.changes(skus.count)
+                    for (sku, event) in zip(skus, events) {
+                        #expect(event.data.hasPrefix("{\"sku\":\"\(sku)\""))
+                        #expect(event.data.contains("\"available\":\(18 + onHand),"))
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,184 @@
+import Ledger
+import LedgerAPI
+import Logging
+import NIOCore
+import NIOPosix
+import Testing
+
+@testable import Node
+@testable import NodeHTTP
+
+/// The page on which staff bring in files, of a node with roles and of one without.
+@Suite struct ImportPageTests {
+    /// Says who has asked, and takes every file.
+    private struct FakeImportService: ImportService {
+        struct Upload: ImportUpload {
+            let told: String
+
+            func write(_ chunk: ByteBuffer) {}
+            func finish() -> String { told }
+            func abandon() {}
+        }
+
+        private func told(_ caller: ImportCaller?) -> String {
+            guard let caller else { return "anybody" }
+            return "\(caller.name) \(caller.isAdmin) \(caller.token.text)"
+        }
+
+        func take(_ name: String, kind: String, by caller: ImportCaller?) -> any ImportUpload {
+            Upload(told: told(caller))
+        }
+        func list(for caller: ImportCaller?) -> String { told(caller) }
+        func state(of id: String, for caller: ImportCaller?) -> String { told(caller) }
+        func check(_ id: String, _ options: [String: String], by caller: ImportCaller?) -> String {
+            told(caller)
+        }
+        func run(_ id: String, by caller: ImportCaller?) -> String { told(caller) }
+        func refusedRows(of id: String, for caller: ImportCaller?) -> ByteBuffer {
+            ByteBuffer(string: told(caller))
+        }
+    }
+
+    private static let file = "/v1/imports?name=a.csv&kind=stock"
+    /// Everything that tells or does something, and how it is asked for.
+    private static let asked = [
+        ("GET", "/v1/imports"), ("POST", file), ("GET", "/v1/imports/1"),
+        ("POST", "/v1/imports/1/check"), ("POST", "/v1/imports/1/run"),
+        ("GET", "/v1/imports/1/refused.csv"),
+    ]
+
+    private let staff = Staff()
+
+    private func withPage(
+        _ doorkeeper: Doorkeeper?,
+        node: FakeNode = FakeNode(),
+        _ body: (TestServer) async throws -> Void
+    ) async throws {
+        try await running(host: "localhost", body) { logger, onServerRunning in
+            ImportServer(
+                service: FakeImportService(),
+                node: node,
+                doorkeeper: doorkeeper,
+                host: "127.0.0.1",
+                port: 0,
+                eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
+                onServerRunning: onServerRunning
+            )
+        }
+    }
+
+    @Test func `without roles nobody is asked who they are`() async throws {
+        try await withPage(nil) { server in
+            for (method, path) in Self.asked {
+                let answer = try await server.get(path, method: method)
+                #expect(answer.body == "anybody", "\(method) \(path)")
+            }
+        }
+    }
+
+    private func sell(
+        _ server: TestServer,
+        at place: String,
+        by role: AccessRole?,
+        _ more: [String] = []
+    ) async throws -> Int {
+        try await server.get(
+            "/v1/sales",
+            method: "POST",
+            headers: staff.headers(role) + more,
+            body: "{\"location\":\"\(place)\",\"lines\":[{\"sku\":\"a\",\"quantity\":1}]}"
+        ).status
+    }
+
+    @Test func `what shops write is taken, from whoever may`() async throws {
+        for doorkeeper in [nil, staff.doorkeeper] {
+            let node = FakeNode()
+            node.with { $0.submitResult = .answered(HoldTests.answer(.levels([]))) }
+            try await withPage(doorkeeper, node: node) { server in
+                let own = try await sell(server, at: "s1", by: .store)
+                #expect(own == 200)
+                let isOpen = doorkeeper == nil
+                let name: Ledger.Actor = isOpen ? "staff" : "the-store"
+                #expect(node.with { $0.submitted.map(\.actor) } == [name])
+                #expect(try await sell(server, at: "s2", by: .store) == (isOpen ? 200 : 403))
+                #expect(try await sell(server, at: "s1", by: .channel) == (isOpen ? 200 : 403))
+                // Nobody says of themselves who they are.
+                let claim = ["Estoque-Caller: the-admin"]
+                #expect(try await sell(server, at: "s1", by: nil, claim) == (isOpen ? 200 : 401))
+                let page = ["Origin: https://elsewhere.example"]
+                #expect(try await sell(server, at: "s1", by: .admin, page) == 403)
+            }
+        }
+    }
+
+    @Test func `with roles, who may write brings in files, and nobody else`() async throws {
+        try await withPage(staff.doorkeeper) { server in
+            for (method, path) in Self.asked {
+                for (role, token) in staff.tokens {
+                    let answer = try await server.get(
+                        path,
+                        method: method,
+                        headers: ["Authorization: Bearer \(token.text)"]
+                    )
+                    if role == .admin || role == .store {
+                        #expect(answer.body == "the-\(role) \(role == .admin) \(token.text)")
+                    } else {
+                        #expect(answer.status == 403, "\(method) \(path) \(role)")
+                        #expect(answer.body.contains("\"reason\":\"ROLE\""))
+                    }
+                }
+                for headers in [[], ["Authorization: Bearer \(BearerToken().text)"]] {
+                    let answer = try await server.get(path, method: method, headers: headers)
+                    #expect(answer.status == 401, "\(method) \(path)")
+                    #expect(answer.headers["www-authenticate"] == "Bearer")
+                    #expect(answer.body.contains("\"reason\":\"UNAUTHENTICATED\""))
+                }
+            }
+            // There is nothing in the page itself.
+            #expect(try await server.get("/").status == 200)
+            #expect(try await server.get("/assets/signin.js").status == 200)
+        }
+    }
+
+    @Test func `a browser signs in once`() async throws {
+        try await withPage(staff.doorkeeper) { server in
+            let token = try #require(staff.tokens[.store])
+            let json = ["Content-Type: application/json"]
+            let body = "{\"token\":\"\(token.text)\"}"
+            let answer = try await server.get(
+                "/v1/session",
+                method: "POST",
+                headers: json,
+                body: body
+            )
+            #expect(answer.status == 200)
+            let cookie = try #require(answer.headers["set-cookie"]?.split(separator: ";").first)
+            let list = try await server.get("/v1/imports", headers: ["Cookie: a=b; \(cookie)"])
+            #expect(list.body == "the-store false \(token.text)")
+            let elsewhere = try await server.get(
+                "/v1/imports/1/run",
+                method: "POST",
+                headers: ["Cookie: \(cookie)", "Origin: https://elsewhere.example"]
+            )
+            #expect(elsewhere.status == 403)
+            #expect(try await server.get("/v1/session").status == 405)
+        }
+    }
+
+    @Test func `a node without its state knows nobody yet`() async throws {
+        let empty = Doorkeeper(AccessBook(), logger: Logger(label: "test")) {
+            "it has just started"
+        } certificateName: { _ in
+            nil
+        }
+        try await withPage(empty) { server in
+            let answer = try await server.get(
+                "/v1/imports",
+                headers: ["Authorization: Bearer \(BearerToken().text)"]
+            )
+            #expect(answer.status == 503)
+            #expect(answer.body.contains("NOT_READY"))
+            #expect(answer.body.contains("it has just started"))
+        }
+    }
+}

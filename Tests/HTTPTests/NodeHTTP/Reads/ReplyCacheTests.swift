@@ -1,0 +1,98 @@
+import HTTPCommon
+import HTTPSupport
+import Ledger
+import NIOCore
+import Node
+import Testing
+
+@testable import NodeHTTP
+
+@Suite struct `pages that are kept` {
+    private let page = "/v1/availability?" + (0..<20).map { "sku=K\($0)" }.joined(separator: "&")
+
+    private func node() -> FakeNode {
+        let node = FakeNode()
+        node.with { $0.unchangedSince = Position(1) }
+        return node
+    }
+
+    @Test func `are sent again with the stamp of now, until an item changes`() async throws {
+        let node = node()
+        try await withServer(node) { server in
+            let first = try await server.get(page)
+            node.with { $0.stamp.position = Position(50) }
+            let second = try await server.get(page)
+            #expect(second.bytes == first.bytes)
+            #expect(second.headers["etag"] == first.headers["etag"])
+            #expect(second.headers["estoque-position"] == "50")
+            for _ in 0..<2 {
+                let zipped = try await server.get(page, headers: ["Accept-Encoding: gzip"])
+                #expect(zipped.headers["content-encoding"] == "gzip")
+                #expect(zipped.bytes == Gzip.compress(first.bytes))
+            }
+            #expect(node.with { $0.viewReads } == 1)
+
+            let item = Item(blank: SKU(unchecked: "K7"))
+            node.with {
+                $0.items[item.sku] = ItemView(item: item, levels: [])
+                $0.unchangedSince = Position(50)
+            }
+            #expect(try await server.get(page).body.contains("OUT_OF_STOCK"))
+        }
+    }
+
+    @Test func `are made again when the stores' sales are known for longer`() async throws {
+        let node = node()
+        var shelf = level("x", onHand: 3)
+        var agent = StoreAgent(
+            location: shelf.place.location,
+            epoch: 1,
+            instance: Reference(unchecked: "a"),
+            settings: StoreSettings(),
+            lastSeen: LogTime(microseconds: 1)
+        )
+        agent.link.isConnected = true
+        shelf.place = Place(place("x"), agent: agent)
+        node.put("K0", levels: [shelf])
+        try await withServer(node) { server in
+            for second in UInt64(1)...2 {
+                let time = LogTime(microseconds: second * 1_000_000)
+                node.with { $0.stamp.watermark = SalesWatermark(time: time, position: Position(1)) }
+                let body = try await server.get(page).body
+                #expect(body.contains("\"knownThrough\":\"\(time.rfc3339)\""))
+            }
+        }
+    }
+
+    @Test func `keep the promise that was asked for`() async throws {
+        let node = node()
+        try await withServer(node) { server in
+            let bounded = page + "&consistency=bounded&max_staleness=10s"
+            #expect(try await server.get(bounded).status == 200)
+            node.with { $0.stamp.staleness = .seconds(11) }
+            #expect(try await server.get(bounded).status == 503)
+            for _ in 0..<2 { _ = try await server.get(page + "&consistency=linearizable") }
+            #expect(node.asked == [.linearizable, .linearizable])
+        }
+    }
+
+    @Test func `take no more memory than allowed, and are found by their very bytes`() {
+        let pages = ReplyCache(bytesMax: 64 << 10)
+        let request = ReadRequest(
+            resource: .item(SKU(unchecked: "K")),
+            consistency: .stale,
+            isCacheable: true
+        )
+        let reply = Reply(status: 200, contentType: nil, body: ByteBuffer(repeating: 0, count: 999))
+        for number in 0..<1_000 {
+            let target = "/K\(number / 2)"
+            pages.cache(
+                .init(target: target, request: request, position: Position(1), reply: reply)
+            )
+            #expect((1...64 << 10).contains(pages.bytes))
+        }
+        #expect(pages["/K499"] != nil)
+        #expect(pages["/K0"] == nil)
+        #expect(pages["/\u{212A}499"] == nil)
+    }
+}

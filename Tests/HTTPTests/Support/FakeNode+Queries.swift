@@ -1,0 +1,185 @@
+import Ledger
+import LedgerDatabase
+import NIOCore
+import Node
+
+/// What the fake node's books hold, and what they were asked.
+struct FakeQueries: Sendable {
+    var reservation: Reservation?
+    var transfer: Transfer?
+    var sale: Sale?
+    var offer: Offer?
+    /// The pages, by the token that leads to each; any other token is a bad one.
+    var history: [String?: HistoryPage] = [:]
+    var items: [String?: ItemPage] = [:]
+    var locations: [String?: LedgerTablePage] = [:]
+    /// What is known of stores: one page each.
+    var stores: [StoreTable: StoreList] = [:]
+    var storeSummary: Result<StoreSummary, BookFailure> = .success(StoreSummary())
+    /// Keeps answers until `releaseHeld`.
+    var isHeld = false
+    var levels: Result<[LevelView], BookFailure> = .success([])
+    var histories: [HistoryQuery] = []
+    var searches: [ItemSearch] = []
+    var moments: [AsOf] = []
+    var minPositions: [Position?] = []
+    var feed = FakeFeed()
+}
+
+/// The journal that a fake node's feed follows.
+struct FakeFeed: Sendable {
+    struct Waiter: Sendable {
+        var sequence: UInt64
+        var deadline: NIODeadline
+        var wake: @Sendable () -> Void
+    }
+
+    var entries: [HistoryEntry] = []
+    var waiters: [Waiter] = []
+    /// The rows can't be read now.
+    var isBroken = false
+}
+
+extension FakeNode: LedgerBooks {
+    func history(
+        _ query: HistoryQuery,
+        minPosition: Position?,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<HistoryPage>, BookFailure>) -> Void
+    ) {
+        with {
+            $0.books.histories.append(query)
+            $0.books.minPositions.append(minPosition)
+        }
+        finish(with { $0.books.history[query.pageToken] }.map { .success($0) }, completion)
+    }
+
+    func levels(
+        _ sku: SKU,
+        at location: LocationID?,
+        asOf moment: AsOf,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<LevelsAsOf>, BookFailure>) -> Void
+    ) {
+        with { $0.books.moments.append(moment) }
+        let answer = with { $0.books.levels }
+            .map { LevelsAsOf(levels: $0, position: Position(11)) }
+        finish(answer, completion)
+    }
+
+    func searchItems(
+        _ query: ItemSearch,
+        minPosition: Position?,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<ItemPage>, BookFailure>) -> Void
+    ) {
+        with {
+            $0.books.searches.append(query)
+            $0.books.minPositions.append(minPosition)
+        }
+        finish(with { $0.books.items[query.pageToken] }.map { .success($0) }, completion)
+    }
+
+    func list(
+        _ table: LedgerTable,
+        pageSize: Int,
+        pageToken: String?,
+        minPosition: Position?,
+        deadline: NIODeadline,
+        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, BookFailure>) -> Void
+    ) {
+        with { $0.books.minPositions.append(minPosition) }
+        switch table {
+        case .locations:
+            finish(with { $0.books.locations[pageToken] }.map { .success($0) }, completion)
+        default: completion(.failure(.cancelled))
+        }
+    }
+
+    func changes(
+        after cursor: ChangeCursor,
+        of location: LocationID?,
+        limit: Int,
+        patience: TimeAmount,
+        completion: @escaping @Sendable (Result<ChangeBatch, BookFailure>) -> Void
+    ) {
+        let deadline = NIODeadline.now() + patience
+        let waits = with { state in
+            guard case .sequence(let sequence) = cursor, patience > .zero,
+                state.books.feed.entries.count <= Int(sequence)
+            else { return false }
+            let waiter = FakeFeed.Waiter(sequence: sequence, deadline: deadline) { [self] in
+                tell(cursor, completion)
+            }
+            state.books.feed.waiters.append(waiter)
+            return true
+        }
+        guard waits else { return tell(cursor, completion) }
+        eventLoop.scheduleTask(deadline: deadline) { [self] in wakeFollowers(now: deadline) }
+    }
+
+    private func tell(
+        _ cursor: ChangeCursor,
+        _ completion: @escaping @Sendable (Result<ChangeBatch, BookFailure>) -> Void
+    ) {
+        let result = with { state -> Result<ChangeBatch, BookFailure> in
+            guard !state.books.feed.isBroken else { return .failure(.store("broken")) }
+            let entries = state.books.feed.entries
+            let applied = state.stamp.position
+            let sequence =
+                switch cursor {
+                case .sequence(let sequence): sequence
+                case .position(let position):
+                    UInt64(entries.count { $0.row.position <= position })
+                }
+            return .success(
+                ChangeBatch(
+                    changes: entries.dropFirst(Int(sequence)).map(SharedChange.init),
+                    next: UInt64(entries.count),
+                    position: applied,
+                    applied: applied
+                )
+            )
+        }
+        eventLoop.execute { completion(result) }
+    }
+
+    func verify(
+        progress: @escaping @Sendable (VerifyProgress) -> Void,
+        completion: @escaping @Sendable (Result<VerifyReport, BookFailure>) -> Void
+    ) -> VerifyRun? { nil }
+
+    func backup(
+        _ consistency: Consistency,
+        deadline: NIODeadline,
+        tell: @escaping @Sendable (BackupEvent) -> Void
+    ) -> BackupRun { preconditionFailure("no test asks it") }
+
+    /// Wakes those for whom there is something, and those whose time is over.
+    func wakeFollowers(now: NIODeadline) {
+        let woken = with { state in
+            let last = UInt64(state.books.feed.entries.count)
+            let woken = state.books.feed.waiters
+                .filter { $0.sequence < last || $0.deadline <= now }
+            state.books.feed.waiters.removeAll { $0.sequence < last || $0.deadline <= now }
+            return woken.map(\.wake)
+        }
+        for wake in woken { wake() }
+    }
+
+    func finish<Value: Sendable>(
+        _ answer: Result<Value, BookFailure>?,
+        _ completion: @escaping @Sendable (Result<Stamped<Value>, BookFailure>) -> Void
+    ) {
+        let stamp = with { $0.stamp }
+        let bad = BookFailure.malformed(field: "page_token", reason: "is of another question")
+        let outcome: Result<Value, BookFailure> = answer ?? .failure(bad)
+        let result = outcome.map { Stamped(value: $0, stamp: stamp) }
+        // The real ones complete on a thread that the connection knows nothing of.
+        let isHeld = with { state in
+            if state.books.isHeld { state.held.append { completion(result) } }
+            return state.books.isHeld
+        }
+        if !isHeld { eventLoop.execute { completion(result) } }
+    }
+}

@@ -1,0 +1,52 @@
+import Testing
+import WebAssets
+
+@testable import NodeHTTP
+
+/// What a shop sets, and what its window asks for.
+@Suite struct StorefrontTests {
+    @Test(arguments: [
+        (#"{"paymentUrl":"javascript:a"}"#, "paymentUrl must"),
+        (#"{"delivery":"no"}"#, "delivery must"),
+        ("[]", "must be one JSON object"), (#"{"nmae":"a"}"#, "nmae is not known"),
+        (#"{"name":""}"#, "name must"), (#"{"logo":"gone.png"}"#, "logo must"),
+        (#"{"imageHosts":["https://a.example; script-src *"]}"#, "imageHosts must"),
+        (#"{"imageHosts":["a.example"]}"#, "imageHosts must"),
+        (#"{"colours":{"dark":{"ink":"red}"}}}"#, "colours.dark.ink must"),
+        (#"{"texts":{"en":{"foter":"a"}}}"#, "texts.en.foter is not known"),
+    ])
+    func `a wrong setting is named`(json: String, complaint: String) {
+        let flaw = #expect(throws: Storefront.InvalidFile.self) {
+            try Storefront(Array(json.utf8)) { _ in nil }
+        }
+        #expect(flaw?.description.hasPrefix(complaint) == true)
+    }
+
+    @Test(arguments: [
+        (#""order":"W7","recipient":{"name":"a","contact":"b"}"#, "order must"),
+        (#""recipient":{"name":" ","contact":"b"}"#, "recipient.name"),
+        (#""recipient":{"name":"a"}"#, "recipient.contact"),
+        (#""recipient":{"name":"a","contact":"b","address":"\n"}"#, "recipient.address"),
+    ])
+    func `a wrong order is refused`(members: String, complaint: String) async throws {
+        try await withServer(FakeNode()) { server in
+            let response = try await server.get(
+                "/v1/holds/\(HoldTests.reservation):confirm",
+                method: "POST",
+                headers: HoldTests.json,
+                body: HoldTests.body("," + members)
+            )
+            #expect(response.status == 400)
+            #expect(response.body.contains(complaint))
+        }
+    }
+
+    @Test(arguments: ["sort", "match", "facets", "attribute"])
+    func `a wrong refinement of a search is named`(name: String) async throws {
+        try await withServer(FakeNode()) { server in
+            let response = try await server.get("/v1/items?\(name)=red")
+            #expect(response.status == 400)
+            #expect(response.body.contains("\(name) must be"))
+        }
+    }
+}
