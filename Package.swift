@@ -38,6 +38,7 @@ let network: [Target] = [
 /// Raft, and a replica of any state machine.
 let replication: [Target] = [
     module("Raft", in: "Sources/Replication", imports: ["Bytes"]),
+    module("Replica", in: "Sources/Replication", imports: ["Bytes", "Raft"]),
     module(
         "RaftLog",
         in: "Sources/Replication",
@@ -88,36 +89,60 @@ let api: [Target] = [
 /// A node of the cluster, and the services that it offers.
 let node: [Target] = [
     module(
+        "NodeInterface",
+        in: "Sources/Node",
+        imports: [
+            "Ledger", "LedgerDatabase", "LedgerQueries", "LedgerVerify", "Raft", "Replica",
+            "SQLiteSupport", .nioCore,
+        ]
+    ),
+    module("Access", in: "Sources/Node", imports: ["Ledger", "NodeInterface", .logging, .nioCore]),
+    module(
+        "JournalFeed",
+        in: "Sources/Node",
+        imports: [
+            "Ledger", "LedgerDatabase", "LedgerQueries", "NodeInterface", "SQLiteSupport", .deque,
+            .heap, .nioCore,
+        ]
+    ),
+    module(
+        "Carts",
+        in: "Sources/Node",
+        imports: ["Access", "Ledger", "NodeInterface", .logging, .nioCore]
+    ),
+    module(
         "Node",
         in: "Sources/Node",
         imports: [
-            "Bytes", "CChecksum", "Ledger", "LedgerDatabase", "LedgerQueries", "LedgerVerify",
-            "NetSupport", "Raft", "RaftLog", "RaftTransport", "SQLiteSupport", "Threads", .deque,
-            .heap, .logging, .nioCore, .nioPosix,
+            "Access", "Bytes", "CChecksum", "JournalFeed", "Ledger", "LedgerDatabase",
+            "LedgerQueries", "LedgerVerify", "NetSupport", "NodeInterface", "Raft", "RaftLog",
+            "RaftTransport", "Replica", "SQLiteSupport", "Threads", .deque, .logging, .nioCore,
+            .nioPosix,
         ]
     ),
     module(
         "HTTPCommon",
         in: "Sources/Node",
         imports: [
-            "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries", "NetSupport",
-            "Node", "Raft", .nioCore, .nioHTTP1,
+            "Access", "Carts", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "LedgerQueries", "NetSupport", "Node", "NodeInterface", "Raft", .nioCore, .nioHTTP1,
         ]
     ),
     module(
         "ChangeFeed",
         in: "Sources/Node",
         imports: [
-            "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries",
-            "NetSupport", "Node", .logging, .nioCore,
+            "HTTPCommon", "HTTPSupport", "JournalFeed", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "LedgerQueries", "NetSupport", "Node", "NodeInterface", .logging, .nioCore,
         ]
     ),
     module(
         "NodeRPC",
         in: "Sources/Node",
         imports: [
-            "AgentCore", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries",
-            "LedgerVerify", "Node", "Raft", .nioCore, .protobuf, .serviceLifecycle,
+            "Access", "AgentCore", "Carts", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "LedgerQueries", "LedgerVerify", "Node", "NodeInterface", "Raft", "Replica", .nioCore,
+            .protobuf, .serviceLifecycle,
         ]
     ),
     module(
@@ -130,9 +155,9 @@ let node: [Target] = [
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
-            "ChangeFeed", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase",
-            "LedgerQueries", "NetSupport", "Node", "Raft", "WebAssets", .logging, .nioCore,
-            .nioHTTP1, .nioPosix, .serviceLifecycle,
+            "Access", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI",
+            "LedgerDatabase", "LedgerQueries", "NetSupport", "Node", "NodeInterface", "Raft",
+            "Replica", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
         ]
     ),
 ]
@@ -152,8 +177,8 @@ let store: [Target] = [
         "TillHTTP",
         in: "Sources/Store",
         imports: [
-            "AgentCore", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "NetSupport", "Node",
-            "WebAssets", .nioCore, .nioHTTP1, .serviceLifecycle,
+            "Access", "AgentCore", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "NetSupport",
+            "Node", "NodeInterface", "WebAssets", .nioCore, .nioHTTP1, .serviceLifecycle,
         ]
     ),
 ]
@@ -195,20 +220,20 @@ let program: [Target] = [
         in: "Sources/Program",
         imports: [
             "CChecksum", "CLIOutput", "CZlib", "Ledger", "LedgerAPI", "LedgerDatabase",
-            "LedgerVerify", "Node", "ProcessSupport", "Raft", "RaftLog", "RaftTransport",
-            "SQLiteSupport", "Threads", .logging, .serviceLifecycle, .system,
+            "LedgerVerify", "Node", "NodeInterface", "ProcessSupport", "Raft", "RaftLog",
+            "RaftTransport", "SQLiteSupport", "Threads", .logging, .serviceLifecycle, .system,
         ]
     ),
     module(
         "Server",
         in: "Sources/Program",
         imports: [
-            "AgentCore", "Backup", "CLIArguments", "CProgram", "ChangeFeed", "GRPCWire",
-            "HTTPCommon", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase", "Node",
-            "NodeHTTP", "NodeRPC", "ProcessSupport", "Raft", "RaftLog", "RaftTransport",
-            "SQLiteSupport", "SecureWire", "StoreAgent", "Threads", "TillHTTP", "WebAssets",
-            .argumentParser, .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system,
-            .unixSignals,
+            "Access", "AgentCore", "Backup", "CLIArguments", "CProgram", "Carts", "ChangeFeed",
+            "GRPCWire", "HTTPCommon", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
+            "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport", "Raft", "RaftLog",
+            "RaftTransport", "SQLiteSupport", "SecureWire", "StoreAgent", "Threads", "TillHTTP",
+            "WebAssets", .argumentParser, .logging, .nioCore, .nioHTTP1, .nioPosix,
+            .serviceLifecycle, .system, .unixSignals,
         ]
     ),
     module(
@@ -238,7 +263,7 @@ let laboratory: [Target] = [
         in: "Sources/Laboratory",
         imports: [
             "AgentCore", "Bytes", "Doubles", "Histories", "Ledger", "LedgerDatabase", "Node",
-            "Raft", "RaftLog", "SQLiteSupport",
+            "NodeInterface", "Raft", "RaftLog", "Replica", "SQLiteSupport",
         ]
     ),
     executable(

@@ -15,15 +15,15 @@ import Testing
         ),
         (
             .add("n4", at: "[::1]:7001", asLearner: true), Position(0),
-            .change(.add("n4", address: "[::1]:7001", asLearner: true), expecting: Position(0))
+            .change(.add("n4", address: "[::1]:7001", asLearner: true), expecting: LogIndex(0))
         ),
-        (.remove("n2"), Position(7), .change(.remove("n2"), expecting: Position(7))),
+        (.remove("n2"), Position(7), .change(.remove("n2"), expecting: LogIndex(7))),
         (
             .replace("n2", with: "n4", at: "h:1"), nil,
             .change(.replace("n2", with: "n4", address: "h:1"), expecting: nil)
         ),
         (.promote("n4"), nil, .change(.promote("n4"), expecting: nil)),
-        (.demote("n2"), Position(9), .change(.demote("n2"), expecting: Position(9))),
+        (.demote("n2"), Position(9), .change(.demote("n2"), expecting: LogIndex(9))),
     ]
 
     @Test(arguments: changes)
@@ -33,7 +33,7 @@ import Testing
         request: AdminRequest
     ) async throws {
         let node = FakeNode()
-        node.with { $0.result = .accepted(Position(12)) }
+        node.with { $0.result = .accepted(LogIndex(12)) }
         try await serving(node) { client in
             let position = try await client.change(change, expecting: expecting)
             #expect(position == Position(12))
@@ -85,7 +85,7 @@ import Testing
     @Test func `a learner takes a voter's place without an address`() async throws {
         let node = FakeNode()
         node.with { state in
-            state.result = .accepted(Position(12))
+            state.result = .accepted(LogIndex(12))
             state.status.members = [
                 MemberStatus(
                     id: "n4",

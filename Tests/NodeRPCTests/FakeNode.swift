@@ -68,9 +68,10 @@ final class FakeNode: LedgerNode {
 
     func items(
         _ skus: [SKU],
-        consistency: Node.Consistency,
+        consistency: NodeInterface.Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<[ItemView?]>, Node.ReadFailure>) -> Void
+        completion:
+            @escaping @Sendable (Result<Stamped<[ItemView?]>, NodeInterface.ReadFailure>) -> Void
     ) {
         completion(.failure(.notReady))
     }
@@ -79,9 +80,9 @@ final class FakeNode: LedgerNode {
 
     func find<Row>(
         _ lookup: Lookup<Row>,
-        consistency: Node.Consistency,
+        consistency: NodeInterface.Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Row?>, Node.ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<Row?>, NodeInterface.ReadFailure>) -> Void
     ) {
         completion(.failure(.notReady))
     }
@@ -89,7 +90,7 @@ final class FakeNode: LedgerNode {
     func validate(
         _ request: Request,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Answer, Node.ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Answer, NodeInterface.ReadFailure>) -> Void
     ) {
         completion(.failure(.notReady))
     }

@@ -142,7 +142,7 @@ extension LedgerBackedNode: LedgerBooks {
         _ consistency: Consistency,
         deadline: NIODeadline,
         tell: @escaping @Sendable (BackupEvent) -> Void
-    ) -> BackupRun { preconditionFailure("no test asks it") }
+    ) -> any BackupRun { preconditionFailure("no test asks it") }
 }
 
 extension InMemoryLedgerState {

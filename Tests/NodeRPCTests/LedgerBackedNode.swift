@@ -130,7 +130,7 @@ final class LedgerBackedNode: LedgerNode {
     func validate(
         _ request: Request,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Answer, Node.ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Answer, NodeInterface.ReadFailure>) -> Void
     ) {
         completion(
             .success(state.withLock { LedgerRules.validate(request, on: &$0.ledger) })
@@ -139,9 +139,9 @@ final class LedgerBackedNode: LedgerNode {
 
     func find<Row>(
         _ lookup: Lookup<Row>,
-        consistency: Node.Consistency,
+        consistency: NodeInterface.Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<Row?>, Node.ReadFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<Row?>, NodeInterface.ReadFailure>) -> Void
     ) {
         let read: Stamped<Row?> = stamped { ledger in
             var rows = ledger
@@ -171,9 +171,10 @@ final class LedgerBackedNode: LedgerNode {
 
     func items(
         _ skus: [SKU],
-        consistency: Node.Consistency,
+        consistency: NodeInterface.Consistency,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<[ItemView?]>, Node.ReadFailure>) -> Void
+        completion:
+            @escaping @Sendable (Result<Stamped<[ItemView?]>, NodeInterface.ReadFailure>) -> Void
     ) {
         completion(.failure(.notReady))
     }

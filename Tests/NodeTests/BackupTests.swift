@@ -94,7 +94,7 @@ private final class BackupCollector: Sendable {
         var description: BackupDescription?
         var bytes: [UInt8] = []
         var failure: BookFailure?
-        var run: BackupRun?
+        var run: (any BackupRun)?
     }
 
     private let state = Mutex(State())

@@ -87,18 +87,23 @@ import Testing
     func `so is the wait for a search in old rows`(consistency: Consistency) async throws {
         try await withNode { node in
             let gate = await occupy(node.store.books)
-            let result: Result<Stamped<Sale?>, Node.ReadFailure> = await withCheckedContinuation
-            {
-                continuation in
-                node.findRetired(
-                    .sale(SaleID(unchecked: "old")),
-                    by: LogTime(microseconds: 1),
-                    ReadStamp(position: Position(1), staleness: .zero, node: "n1", role: .leader),
-                    consistency,
-                    deadline: .now() + .seconds(30)
-                ) { continuation.resume(returning: $0) }
-                node.eventLoop.scheduleTask(in: Self.pause * 2) { _ = gate.signal() }
-            }
+            let result: Result<Stamped<Sale?>, NodeInterface.ReadFailure> =
+                await withCheckedContinuation {
+                    continuation in
+                    node.findRetired(
+                        .sale(SaleID(unchecked: "old")),
+                        by: LogTime(microseconds: 1),
+                        ReadStamp(
+                            position: Position(1),
+                            staleness: .zero,
+                            node: "n1",
+                            role: .leader
+                        ),
+                        consistency,
+                        deadline: .now() + .seconds(30)
+                    ) { continuation.resume(returning: $0) }
+                    node.eventLoop.scheduleTask(in: Self.pause * 2) { _ = gate.signal() }
+                }
             switch (result, consistency) {
             case (.success(let read), .stale):
                 #expect(read.stamp.staleness ?? .zero > Self.pause)

@@ -76,7 +76,8 @@ import Testing
             let node = try await cluster.node(id)
             try await eventually("it knows its age") { node.status.staleness != nil }
             for other: NodeID in ["n1", "n2", "n3"] where other != id { await cluster.stop(other) }
-            let failure: Node.ReadFailure? = await withCheckedContinuation { continuation in
+            let failure: NodeInterface.ReadFailure? = await withCheckedContinuation {
+                continuation in
                 node.onLoop { loop in
                     let bound = (node.status.staleness ?? .zero) + .milliseconds(300)
                     let level = Consistency.bounded(maxStaleness: bound)

@@ -10,15 +10,15 @@ import Testing
     static let requests: [AdminRequest] = [
         .transferLeadership(to: nil), .transferLeadership(to: "n3"),
         .change(.add("n4", address: "h:1", asLearner: true), expecting: nil),
-        .change(.add("n4", address: "", asLearner: false), expecting: Position(0)),
-        .change(.remove("n2"), expecting: Position(9)), .change(.promote("n4"), expecting: nil),
+        .change(.add("n4", address: "", asLearner: false), expecting: LogIndex(0)),
+        .change(.remove("n2"), expecting: LogIndex(9)), .change(.promote("n4"), expecting: nil),
         .change(.demote("n2"), expecting: nil),
-        .change(.replace("n2", with: "n4", address: "h:1"), expecting: Position(12)),
+        .change(.replace("n2", with: "n4", address: "h:1"), expecting: LogIndex(12)),
         .change(.exactly(voters: ["n1", "n2"], learners: ["n3"]), expecting: nil),
     ]
 
     static let results: [AdminResult] =
-        [.accepted(Position(7)), .transferring(to: "n2"), .noLeader, .unknown]
+        [.accepted(LogIndex(7)), .transferring(to: "n2"), .noLeader, .unknown]
         + AdminRefusal.Reason.allCases.map { .refused(AdminRefusal($0, "why")) }
         + [.refused(AdminRefusal(.configurationMoved, "", configuration: Position(12)))]
 

@@ -181,7 +181,7 @@ import Testing
         }
         #expect(refusal.reason == .unknownNode)
         let moved = cluster.administer(
-            .change(.remove("n1"), expecting: Position(77)),
+            .change(.remove("n1"), expecting: LogIndex(77)),
             at: follower
         )
         guard case .refused(let second) = moved else {
@@ -213,10 +213,10 @@ import Testing
 
     @Test(arguments: [
         AdminRequest.transferLeadership(to: nil), .transferLeadership(to: "n1"),
-        .change(.add("n4", address: "a:1", asLearner: true), expecting: Position(7)),
+        .change(.add("n4", address: "a:1", asLearner: true), expecting: LogIndex(7)),
         .change(.add("n4", address: "", asLearner: false), expecting: nil),
         .change(.remove("n1"), expecting: nil), .change(.promote("n1"), expecting: nil),
-        .change(.demote("n1"), expecting: Position(0)),
+        .change(.demote("n1"), expecting: LogIndex(0)),
         .change(.replace("n1", with: "n2", address: "[::1]:9"), expecting: nil),
         .change(.exactly(voters: ["n1", "n2"], learners: ["n3"]), expecting: nil),
     ])
@@ -232,7 +232,7 @@ import Testing
     }
 
     @Test(arguments: [
-        PeerMessage.adminReply(id: 1, .accepted(Position(3))),
+        PeerMessage.adminReply(id: 1, .accepted(LogIndex(3))),
         .adminReply(id: 1, .transferring(to: "n2")), .adminReply(id: 1, .noLeader),
         .adminReply(id: 1, .unknown),
         .adminReply(id: 1, .refused(AdminRefusal(.retired, "gone"))),

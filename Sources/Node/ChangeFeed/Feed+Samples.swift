@@ -1,5 +1,6 @@
 import Ledger
-package import Node
+import Node
+package import NodeInterface
 
 extension Feed {
     /// What the feed does, in the node's form.

@@ -2,7 +2,8 @@ import Ledger
 package import Logging
 package import NIOCore
 import NetSupport
-package import Node
+import Node
+package import NodeInterface
 import Synchronization
 
 /// The stream of changes of one node: a source, a ring, and a hub for each loop.

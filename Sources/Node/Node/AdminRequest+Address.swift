@@ -1,5 +1,6 @@
 import Raft
 import RaftTransport
+import Replica
 
 extension AdminRequest {
     /// Whether a text is `HOST:PORT` with a port that can be dialled, and no longer than the log takes.

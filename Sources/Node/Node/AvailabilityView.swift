@@ -1,4 +1,5 @@
 import Ledger
+import NodeInterface
 import Synchronization
 
 /// Items with their levels and offers in memory, for readers on any thread; kept current by apply.

@@ -1,5 +1,6 @@
 import Ledger
 import NIOCore
+import NodeInterface
 
 /// The digests of the last boundaries, and who waits for one that may still come.
 struct BoundaryDigests {

@@ -1,5 +1,7 @@
 import DequeModule
+import NodeInterface
 import Raft
+import Replica
 
 /// What a follower still expects of a leader that has left off, and lives.
 ///

@@ -1,4 +1,5 @@
 import Raft
+import Replica
 
 /// What a node may truthfully say about the age of its state, trusting no clock but its own.
 ///

@@ -1,4 +1,5 @@
 import Raft
+import Replica
 
 /// How long the leader takes to answer, by the questions that are asked of it for freshness all the time.
 ///

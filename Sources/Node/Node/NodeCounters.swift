@@ -1,4 +1,5 @@
 import Ledger
+import NodeInterface
 
 /// What a loop counts for `/metrics`.
 struct NodeCounters {

@@ -1,4 +1,5 @@
 package import LedgerDatabase
+package import NodeInterface
 package import Raft
 package import RaftLog
 package import RaftTransport

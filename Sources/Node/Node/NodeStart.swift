@@ -1,10 +1,12 @@
 import Foundation
+import JournalFeed
 import Ledger
 import LedgerDatabase
 package import Logging
 package import NIOCore
 import NIOPosix
 import NetSupport
+import NodeInterface
 import Raft
 import RaftLog
 import RaftTransport

@@ -1,7 +1,9 @@
 import Bytes
 import Ledger
 import NIOCore
+import NodeInterface
 import Raft
+import Replica
 
 /// A status on its way from the leader to a node that was asked for it.
 ///

@@ -1,5 +1,6 @@
 package import Ledger
 package import Raft
+package import Replica
 
 /// What nodes say to each other beside Raft's own messages.
 package enum PeerMessage: Equatable, Sendable {

@@ -1,4 +1,5 @@
 import Raft
+import Replica
 
 /// Reads that wait: for a position to be applied, or for a quorum round to confirm one.
 ///

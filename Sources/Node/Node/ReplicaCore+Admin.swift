@@ -1,5 +1,6 @@
 import Ledger
 import Raft
+import Replica
 
 /// Changes of members and of leadership: decided by the leader, asked of any node.
 struct AdminRequests {
@@ -96,7 +97,7 @@ extension ReplicaCore {
                     MembershipRequest(
                         token: MembershipToken(rawValue: 0),
                         change: change,
-                        expecting: expecting.map { LogIndex($0.rawValue) }
+                        expecting: expecting
                     )
                 )
             )
@@ -113,7 +114,7 @@ extension ReplicaCore {
     private func answer(toRaising level: UInt8) -> AdminResult? {
         let active = raft.status.configuration
         if active.configuration.level >= level, active.index <= raft.status.commitIndex {
-            return .accepted(Position(active.index.rawValue))
+            return .accepted(active.index)
         }
         guard level <= EntryLevel.newest.rawValue else {
             return .refused(.behind(id))

@@ -1,6 +1,8 @@
 import DequeModule
 import Ledger
+import NodeInterface
 import Raft
+import Replica
 
 /// The way of a committed entry into the ledger, and of its answer out.
 extension ReplicaCore {

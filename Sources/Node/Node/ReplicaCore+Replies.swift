@@ -1,6 +1,8 @@
 import DequeModule
 import Ledger
+import NodeInterface
 import Raft
+import Replica
 
 /// The way back of a forwarded request.
 ///

@@ -1,6 +1,8 @@
 import DequeModule
 import Ledger
+import NodeInterface
 import Raft
+import Replica
 
 /// The way of a request: queue, proposal or forwarding, verdict.
 extension ReplicaCore {

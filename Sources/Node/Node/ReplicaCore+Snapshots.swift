@@ -1,6 +1,7 @@
 import DequeModule
 import Ledger
 package import Raft
+import Replica
 
 /// The state on its way between nodes, piece by piece.
 ///

@@ -1,6 +1,7 @@
 import DequeModule
 import Ledger
 import Raft
+import Replica
 
 /// Entries that only move the ledger's time on, and so end holds.
 extension ReplicaCore {

@@ -1,5 +1,6 @@
 import Ledger
 import Raft
+import Replica
 
 /// What is applied goes to the state's disk in transactions, each once the log has it, too (rule 29).
 extension ReplicaCore {

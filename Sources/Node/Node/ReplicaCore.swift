@@ -2,6 +2,7 @@ import Bytes
 import DequeModule
 package import Ledger
 package import Raft
+package import Replica
 
 /// A whole node as a synchronous state machine: consensus, batches of proposals, forwarding, read
 /// rounds, freshness, and the ledger, applied in memory.

@@ -1,5 +1,7 @@
 package import Ledger
+package import NodeInterface
 package import Raft
+package import Replica
 
 /// The driver's name for a request in flight; the core only hands it back.
 package struct SubmitToken: RawRepresentable, Hashable, Sendable {

@@ -1,5 +1,7 @@
 import DequeModule
 import NIOCore
+import NodeInterface
+import Replica
 
 /// What goes to those who have asked.
 extension ReplicaLoop {

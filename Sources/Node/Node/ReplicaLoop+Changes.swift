@@ -1,3 +1,4 @@
+import JournalFeed
 import Ledger
 import LedgerDatabase
 import Raft

@@ -1,6 +1,7 @@
 import Ledger
 import LedgerDatabase
 import NIOCore
+import NodeInterface
 import Raft
 import RaftLog
 import RaftTransport

@@ -1,6 +1,7 @@
 import Ledger
 import LedgerDatabase
 import NIOCore
+import NodeInterface
 import Raft
 
 /// Reads of the applied state on the loop, and the readers' view of it.

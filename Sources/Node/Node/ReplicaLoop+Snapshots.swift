@@ -1,9 +1,12 @@
+import JournalFeed
 import Ledger
 import LedgerDatabase
 import Logging
 import NIOCore
+import NodeInterface
 import Raft
 import RaftLog
+import Replica
 import SQLiteSupport
 import Threads
 

@@ -1,6 +1,7 @@
 import Ledger
 import Logging
 import NIOCore
+import NodeInterface
 import Raft
 import RaftTransport
 

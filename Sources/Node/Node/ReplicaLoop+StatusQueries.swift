@@ -1,5 +1,6 @@
 import Bytes
 import NIOCore
+import NodeInterface
 import Raft
 import RaftTransport
 

@@ -1,11 +1,14 @@
+import JournalFeed
 import Ledger
 import LedgerDatabase
 import Logging
 import NIOCore
 import NetSupport
+import NodeInterface
 import Raft
 import RaftLog
 import RaftTransport
+import Replica
 import SQLiteSupport
 
 /// The log and the database beside the loop: what they report, and when a transaction closes.

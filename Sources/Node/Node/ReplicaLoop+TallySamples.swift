@@ -1,4 +1,5 @@
 import Ledger
+import NodeInterface
 
 /// What applied entries came to, for `/metrics`: the same on every node that applied the same.
 extension ReplicaLoop {

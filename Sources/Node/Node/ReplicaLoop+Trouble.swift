@@ -3,6 +3,7 @@ import LedgerDatabase
 import Logging
 import NIOCore
 import NIOPosix
+import NodeInterface
 import Raft
 
 /// Disks that take nothing: who leads hands over, and everybody is told which disk it is.

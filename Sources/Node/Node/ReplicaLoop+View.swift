@@ -1,6 +1,7 @@
 import Ledger
 import LedgerDatabase
 import NIOCore
+import NodeInterface
 import Raft
 
 /// The readers' view, built from the state and kept current.

@@ -1,12 +1,15 @@
 import DequeModule
+import JournalFeed
 import Ledger
 import LedgerDatabase
 import Logging
 import NIOCore
 import NetSupport
+import NodeInterface
 import Raft
 import RaftLog
 import RaftTransport
+import Replica
 
 /// The thin driver around ``ReplicaCore``: it gives it a loop, sockets, files and the time.
 ///
@@ -87,7 +90,7 @@ final class ReplicaLoop {
     var shelf = SnapshotShelf()
     /// A backup that waits for its copy of the state, and the last one as long as it lasts.
     var backup: PendingBackup?
-    weak var lastBackup: BackupRun?
+    weak var lastBackup: BackupSender?
     /// The log is kept behind this for the archive, as it is for a peer; nil without one.
     var archivedThrough: LogIndex?
     /// When something of an incoming state was last seen here; nil once nothing of one is left.

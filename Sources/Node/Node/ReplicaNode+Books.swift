@@ -1,8 +1,10 @@
+import JournalFeed
 package import Ledger
 package import LedgerDatabase
 package import LedgerQueries
 package import LedgerVerify
 package import NIOCore
+package import NodeInterface
 import SQLiteSupport
 
 /// Questions about the books go to the readers' threads; the loop is asked only to wait for a position.
@@ -212,21 +214,6 @@ extension ReplicaNode: LedgerBooks {
             }
         }
         if !isQueued { failed(.read(.overloaded)) }
-    }
-}
-
-extension BookFailure {
-    init(_ error: LedgerQueryError) {
-        switch error {
-        case .malformed(let field, let reason): self = .malformed(field: field, reason: reason)
-        case .itemNotFound(let sku): self = .itemNotFound(sku)
-        case .locationNotFound(let id): self = .locationNotFound(id)
-        case .ahead(let stored): self = .ahead(applied: stored)
-        case .store(let error) where error.code == .volumeMissing:
-            self = .read(.volumeMissing(error.message))
-        case .store(let error) where error.code == .notKept: self = .notKept(error.message)
-        case .store(let error): self = .store(error.description)
-        }
     }
 }
 

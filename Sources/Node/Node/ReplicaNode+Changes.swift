@@ -1,5 +1,7 @@
+import JournalFeed
 package import Ledger
 package import NIOCore
+package import NodeInterface
 
 extension ReplicaNode {
     /// Rows that one batch may be asked for.

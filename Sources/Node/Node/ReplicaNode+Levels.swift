@@ -1,6 +1,8 @@
 import Ledger
 import NIOCore
+import NodeInterface
 import Raft
+import Replica
 import Synchronization
 
 /// Requests that programs before this one couldn't read.
@@ -21,10 +23,10 @@ extension ReplicaNode {
         }
         administer(.change(.raise(level: level), expecting: nil), deadline: deadline) { result in
             switch result {
-            case .accepted(let position):
+            case .accepted(let index):
                 // Once it is committed, no earlier program is let in.
                 self.onLoop { loop in
-                    let session = Consistency.session(minPosition: position)
+                    let session = Consistency.session(minPosition: Position(index.rawValue))
                     loop.whenReadable(session, deadline: deadline) { failure in
                         guard failure == nil else { return refuse(.noLeader) }
                         self.commit(requests, deadline: deadline, completion)

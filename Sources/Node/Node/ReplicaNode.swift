@@ -1,7 +1,10 @@
+package import Access
 package import Ledger
 import Logging
 package import NIOCore
+package import NodeInterface
 package import Raft
+package import Replica
 import Synchronization
 
 /// A running node, as the edges see it: any thread may call it, the loop does the work.

@@ -1,4 +1,5 @@
 import Raft
+import Replica
 
 /// What a busy leader may hold back for a moment, so that it leaves with what comes later.
 ///

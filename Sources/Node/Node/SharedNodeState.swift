@@ -1,6 +1,10 @@
+import Access
+import JournalFeed
 import Ledger
 import NIOCore
+import NodeInterface
 import Raft
+import Replica
 import Synchronization
 
 /// What the loop publishes and any thread may read without it.

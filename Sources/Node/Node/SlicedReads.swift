@@ -2,6 +2,8 @@ import DequeModule
 import Ledger
 import LedgerDatabase
 import NIOCore
+import NodeInterface
+import Raft
 
 /// Reads of the state that may take long, alone or together: callers' lookups, items which the view lacks, requests
 /// that only ask, and the news that all agents of a chain want at the same moment.

@@ -1,4 +1,5 @@
 import LedgerDatabase
+import Replica
 import SQLiteSupport
 
 /// Whether the database takes what is applied, and what keeps it from that.

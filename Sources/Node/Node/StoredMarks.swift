@@ -1,5 +1,6 @@
 import Ledger
 import NIOCore
+import Replica
 
 /// How fresh the database is, and who waits until it holds a position.
 ///

@@ -1,4 +1,5 @@
 import Ledger
+import Replica
 
 /// Who waits for a verdict: the requests that a caller handed in together share one completion.
 struct Submission {

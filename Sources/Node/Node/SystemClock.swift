@@ -1,3 +1,5 @@
+import Replica
+
 #if canImport(Glibc)
 import Glibc
 #elseif canImport(Musl)

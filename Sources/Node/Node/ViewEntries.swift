@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import NodeInterface
 
 /// What the readers' view keeps, bounded by a count and by bytes.
 ///

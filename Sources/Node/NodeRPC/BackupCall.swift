@@ -5,6 +5,7 @@ import LedgerAPI
 import LedgerDatabase
 import NIOCore
 import Node
+import NodeInterface
 import Raft
 import SwiftProtobuf
 
@@ -46,7 +47,7 @@ extension LedgerServices {
 private final class BackupCall {
     private let services: LedgerServices
     private let call: GRPCServerCall
-    private var run: BackupRun?
+    private var run: (any BackupRun)?
     /// A piece is to be asked for as soon as the client has taken the last.
     private var isDue = false
     private var isOver = false

@@ -5,6 +5,7 @@ import LedgerDatabase
 import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 import SwiftProtobuf
 
 /// The journal and what follows from it, over gRPC.

@@ -3,7 +3,9 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 import Raft
+import Replica
 
 /// What a node knows of itself and of its cluster.
 extension LedgerServices {

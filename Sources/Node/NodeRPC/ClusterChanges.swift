@@ -2,7 +2,9 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import Node
+import NodeInterface
 import Raft
+import Replica
 import SwiftProtobuf
 
 /// An admin's changes of the cluster: checked here, decided by the leader.
@@ -70,7 +72,7 @@ extension LedgerServices {
             var fields = ChangeFields()
             let (change, expected) = read(request, &fields)
             try fields.finish()
-            administer(.change(change, expecting: expected.map { Position($0) }), for: call) {
+            administer(.change(change, expecting: expected.map { LogIndex($0) }), for: call) {
                 (result) -> ProtoChangeMembersResponse? in
                 guard case .accepted(let position) = result else { return nil }
                 return ProtoChangeMembersResponse.with {
@@ -128,7 +130,7 @@ extension LedgerServices {
             Problem(
                 cluster: Reason(rawValue: refusal.reason.rawValue),
                 refusal.detail,
-                configuration: refusal.configuration,
+                configuration: refusal.configuration.map { Position($0.rawValue) },
                 retryDelay: limits.retryDelay
             )
         case .noLeader:

@@ -2,6 +2,7 @@ import GRPCWire
 import Ledger
 import LedgerAPI
 import Node
+import NodeInterface
 
 /// Reads of sales, transfers and offers over gRPC.
 extension LedgerServices {

@@ -1,8 +1,11 @@
+package import Access
+package import Carts
 package import GRPCWire
 package import Ledger
 import LedgerAPI
 package import NIOCore
-package import Node
+import Node
+package import NodeInterface
 
 /// The services of `estoque.v1` over one node: commands, reads and the cluster's state.
 ///

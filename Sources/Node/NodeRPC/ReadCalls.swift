@@ -3,6 +3,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 import SwiftProtobuf
 
 /// Reads over gRPC, at the level that the caller asks for.
@@ -102,8 +103,11 @@ extension LedgerServices {
         }
     }
 
-    private func readItem(_ sku: SKU, _ consistency: Node.Consistency, for call: GRPCServerCall)
-    {
+    private func readItem(
+        _ sku: SKU,
+        _ consistency: NodeInterface.Consistency,
+        for call: GRPCServerCall
+    ) {
         node.items(
             [sku],
             consistency: consistency,
@@ -144,7 +148,7 @@ extension LedgerServices {
     private func readLevel(
         _ sku: SKU,
         at location: LocationID,
-        _ consistency: Node.Consistency,
+        _ consistency: NodeInterface.Consistency,
         for call: GRPCServerCall
     ) {
         node.find(

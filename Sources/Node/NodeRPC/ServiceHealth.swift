@@ -1,7 +1,8 @@
 package import GRPCWire
 import LedgerAPI
 package import NIOCore
-package import Node
+import Node
+package import NodeInterface
 import Synchronization
 
 /// Keeps what `grpc.health.v1.Health` says of each service true.

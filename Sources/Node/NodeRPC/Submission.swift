@@ -2,6 +2,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 extension LedgerServices {
     /// Has requests done, or those that only ask tried; the completion is called once for each.

@@ -5,6 +5,7 @@ import LedgerDatabase
 import LedgerVerify
 import NIOCore
 import Node
+import NodeInterface
 
 extension LedgerServices {
     func registerVerify(_ books: any LedgerBooks, in router: inout GRPCRouter) {

@@ -4,6 +4,7 @@ import LedgerAPI
 import LedgerDatabase
 import NIOCore
 import Node
+import NodeInterface
 import SwiftProtobuf
 
 extension LedgerServices {

@@ -3,6 +3,7 @@ import Foundation
 import Ledger
 package import Logging
 package import Node
+package import NodeInterface
 import ProcessSupport
 import Raft
 import RaftLog

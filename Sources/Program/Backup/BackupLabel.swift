@@ -1,6 +1,7 @@
 import Ledger
 import LedgerAPI
 import Node
+import NodeInterface
 package import ProcessSupport
 package import Raft
 

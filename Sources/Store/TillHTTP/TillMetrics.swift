@@ -3,6 +3,7 @@ import HTTPCommon
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 
 /// An agent's numbers, as Prometheus reads them.
 enum TillMetrics {

@@ -4,7 +4,7 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
+import NodeInterface
 
 extension TillResponder {
     /// Adds a code to an item of the catalogue, where alone it is known whether another has it.

@@ -1,10 +1,12 @@
+package import Access
 package import AgentCore
 package import HTTPCommon
 package import HTTPSupport
 package import Ledger
 package import NIOCore
 import NetSupport
-package import Node
+import Node
+package import NodeInterface
 import ServiceLifecycle
 
 /// A limit on everything that a till may do over HTTP.

@@ -153,7 +153,7 @@ extension FakeNode: LedgerBooks {
         _ consistency: Consistency,
         deadline: NIODeadline,
         tell: @escaping @Sendable (BackupEvent) -> Void
-    ) -> BackupRun { preconditionFailure("no test asks it") }
+    ) -> any BackupRun { preconditionFailure("no test asks it") }
 
     /// Wakes those for whom there is something, and those whose time is over.
     func wakeFollowers(now: NIODeadline) {

@@ -5,7 +5,7 @@ import Node
 extension ReplicaNode {
     func tryToRead(
         _ skus: [SKU]
-    ) async -> Result<Stamped<[ItemView?]>, Node.ReadFailure> {
+    ) async -> Result<Stamped<[ItemView?]>, NodeInterface.ReadFailure> {
         await withCheckedContinuation { continuation in
             items(skus, consistency: .stale, deadline: .now() + .seconds(30)) {
                 continuation.resume(returning: $0)

@@ -1,6 +1,7 @@
 import AgentCore
 import Ledger
 import Node
+import NodeInterface
 
 /// A request that waits for stores to return allotments.
 struct RecallingRequest {

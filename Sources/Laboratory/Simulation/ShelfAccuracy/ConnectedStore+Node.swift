@@ -2,6 +2,7 @@ import AgentCore
 import Doubles
 import Ledger
 import Node
+import NodeInterface
 
 /// What a node does around the rules: lookups, recalls, heartbeats, and marking a silent store as offline.
 extension ConnectedStore {

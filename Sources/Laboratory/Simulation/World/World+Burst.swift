@@ -1,6 +1,7 @@
 import Ledger
 import Node
 import Raft
+import Replica
 
 /// A set of holds that all expire at the same moment.
 struct HoldBurst: Sendable {

@@ -2,6 +2,7 @@ import Ledger
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// An operator who changes members and leadership at bad moments, and replaces what is lost.
 struct Operator: Sendable {
@@ -39,7 +40,7 @@ extension World {
         else { return }
         trace.add(now, nil, .change(change))
         let expecting = faults.chance.once(in: 4) ? checks.committed.configurationIndex : nil
-        ask(.change(change, expecting: expecting.map { Position($0.rawValue) }))
+        ask(.change(change, expecting: expecting))
     }
 
     private func moveLeadership() {

@@ -1,7 +1,9 @@
 import Histories
 import Ledger
 import Node
+import NodeInterface
 import Raft
+import Replica
 
 /// A node's side of clients: what production's loop does with requests and reads.
 extension World {

@@ -2,6 +2,7 @@ import Ledger
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// A state machine's disk: transactions that follow behind apply, checkpoints, and what of the log
 /// they make needless.

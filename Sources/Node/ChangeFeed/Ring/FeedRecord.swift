@@ -1,6 +1,7 @@
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Synchronization
 
 /// One change of one thing at one position of the log: what watchers are told of it.

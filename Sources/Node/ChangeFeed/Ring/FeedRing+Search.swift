@@ -1,3 +1,4 @@
+import JournalFeed
 import Ledger
 import NIOCore
 import Node

@@ -1,4 +1,5 @@
 import HTTPCommon
+import JournalFeed
 import Ledger
 import NIOCore
 import Node

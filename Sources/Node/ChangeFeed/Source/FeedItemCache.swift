@@ -1,5 +1,6 @@
 import Ledger
 import Node
+import NodeInterface
 
 /// The items whose levels the feed knows, each exactly as it was at a position of the log.
 ///

@@ -4,6 +4,7 @@ import LedgerQueries
 import NIOCore
 import NetSupport
 import Node
+import NodeInterface
 
 /// How rows of the journal become records.
 extension FeedSource {

@@ -5,6 +5,7 @@ import Logging
 import NIOCore
 import NetSupport
 import Node
+import NodeInterface
 
 /// Follows the applied log and turns it into records for the ring; one a node.
 ///

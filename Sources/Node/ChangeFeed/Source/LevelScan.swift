@@ -3,6 +3,7 @@ import LedgerDatabase
 import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 
 /// Lists the items that ever had stock at a location.
 ///

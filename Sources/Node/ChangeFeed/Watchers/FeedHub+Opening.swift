@@ -3,6 +3,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 /// How a watcher begins: with a snapshot, or behind its cursor.
 extension FeedHub {

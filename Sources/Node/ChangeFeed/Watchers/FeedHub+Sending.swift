@@ -4,6 +4,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 /// What a watcher is sent, and when it is sent away.
 extension FeedHub {

@@ -3,6 +3,7 @@ import Ledger
 import NIOCore
 import NetSupport
 import Node
+import NodeInterface
 
 /// The watchers of one loop: it reads the ring at its own pace and serves them.
 ///

@@ -2,6 +2,7 @@ import HTTPCommon
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Synchronization
 
 /// The state of everything that a watcher names, as events of one position.

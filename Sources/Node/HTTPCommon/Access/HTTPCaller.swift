@@ -1,9 +1,10 @@
+package import Access
 package import HTTPSupport
 package import Ledger
 import LedgerAPI
 package import NIOCore
 package import NIOHTTP1
-package import Node
+import Node
 
 /// Whoever asks over HTTP is let in, or not, by the head of the request and the connection's certificate.
 package enum HTTPCaller {

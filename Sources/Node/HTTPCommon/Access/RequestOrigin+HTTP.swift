@@ -1,8 +1,9 @@
+package import Access
 package import HTTPSupport
 import Ledger
 package import NIOCore
 package import NIOHTTP1
-package import Node
+import Node
 
 extension RequestOrigin {
     /// The origin of a request that has arrived on a connection from `peer`.

@@ -1,9 +1,10 @@
+package import Access
 package import HTTPSupport
 import Ledger
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
-package import Node
+import Node
 
 /// Signs people in on pages, and out again.
 package struct SessionResponder {

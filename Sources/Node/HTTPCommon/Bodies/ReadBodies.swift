@@ -1,7 +1,8 @@
 import HTTPSupport
 package import Ledger
 import NIOCore
-package import Node
+import Node
+package import NodeInterface
 
 extension ByteBuffer {
     /// `{"items":[…]}`, an entry for each SKU in the order asked for.

@@ -1,6 +1,7 @@
+package import Carts
 package import Ledger
 package import LedgerAPI
-package import Node
+import Node
 
 /// The ledger's words as problems: the reasons, details and texts are those of gRPC.
 extension HTTPProblem {

@@ -1,6 +1,7 @@
 package import Ledger
 import LedgerAPI
 import Node
+import NodeInterface
 
 extension SubmitResult {
     /// The ledger's answer, if the request was done.

@@ -1,7 +1,8 @@
 import HTTPSupport
 import Ledger
 package import NIOCore
-package import Node
+import Node
+package import NodeInterface
 import Raft
 
 #if canImport(FoundationEssentials)

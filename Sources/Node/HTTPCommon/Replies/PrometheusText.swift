@@ -1,5 +1,6 @@
 package import NIOCore
-package import Node
+import Node
+package import NodeInterface
 
 /// Prometheus' text format, version 0.0.4.
 ///

@@ -1,6 +1,7 @@
+package import Access
 import NIOCore
 import NIOHTTP1
-package import Node
+import Node
 
 /// Follows the requests on a connection of a small server.
 ///

@@ -1,5 +1,6 @@
 import DequeModule
 import NIOCore
+import NodeInterface
 
 /// Decides when a submission goes into the log, so that a sale never finds much work of others before it.
 ///

@@ -1,6 +1,7 @@
 import DequeModule
 import Ledger
 import NIOCore
+import NodeInterface
 
 /// Lets long submissions into the log piece by piece, so that other callers' requests get between.
 ///

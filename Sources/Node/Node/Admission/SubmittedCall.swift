@@ -1,5 +1,6 @@
 import Ledger
 import NIOCore
+import NodeInterface
 
 /// The encoded requests of one call, on their way into the log.
 struct SubmittedCall {

@@ -1,11 +1,12 @@
 import Ledger
 import LedgerDatabase
 import NIOCore
+import NodeInterface
 import Raft
 
 /// A backup that waits for its copy of the state.
 struct PendingBackup {
-    var run: BackupRun
+    var run: BackupSender
     /// The copy in the making is this one's; one that was begun before may lack what it has to have.
     var isBegun = false
 }
@@ -13,7 +14,7 @@ struct PendingBackup {
 /// Copies for backups are made, kept and offered to peers like those that a peer has asked for.
 extension ReplicaLoop {
     /// Gives a backup a copy that has what such a read would see; one backup at a time.
-    func backUp(_ run: BackupRun, _ consistency: Consistency, deadline: NIODeadline) {
+    func backUp(_ run: BackupSender, _ consistency: Consistency, deadline: NIODeadline) {
         guard lastBackup == nil else { return run.fail(.read(.overloaded)) }
         lastBackup = run
         whenReadable(consistency, deadline: deadline) { [unowned self] failure in

@@ -1,5 +1,6 @@
 package import LedgerDatabase
 package import NIOCore
+package import NodeInterface
 package import Raft
 
 extension ReplicaNode {
@@ -7,8 +8,8 @@ extension ReplicaNode {
         _ consistency: Consistency,
         deadline: NIODeadline,
         tell: @escaping @Sendable (BackupEvent) -> Void
-    ) -> BackupRun {
-        let run = BackupRun(tell)
+    ) -> any BackupRun {
+        let run = BackupSender(tell)
         onLoop { loop in loop.backUp(run, consistency, deadline: deadline) }
         return run
     }

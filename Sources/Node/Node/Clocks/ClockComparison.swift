@@ -1,4 +1,5 @@
 import Raft
+import Replica
 
 /// By how many microseconds a wall clock is ahead of this node's monotonic clock.
 typealias ClockOffset = Int64

@@ -1,4 +1,5 @@
 import Ledger
+import Replica
 
 /// The time that a leader stamps entries with: it never goes back, and runs on whatever wall clocks do.
 ///

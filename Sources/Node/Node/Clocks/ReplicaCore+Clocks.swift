@@ -1,5 +1,6 @@
 import Ledger
 import Raft
+import Replica
 
 /// What a replica does with clocks.
 extension ReplicaCore {

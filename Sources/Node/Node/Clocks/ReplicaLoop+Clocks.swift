@@ -1,6 +1,8 @@
 import Ledger
 import Logging
+import NodeInterface
 import Raft
+import Replica
 
 /// What the loop says of clocks.
 extension ReplicaLoop {

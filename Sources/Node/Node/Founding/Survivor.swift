@@ -2,6 +2,7 @@ import Foundation
 package import Ledger
 import LedgerDatabase
 package import Logging
+package import NodeInterface
 package import Raft
 import RaftLog
 import RaftTransport

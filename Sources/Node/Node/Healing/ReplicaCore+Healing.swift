@@ -1,6 +1,7 @@
 import DequeModule
 import Ledger
 package import Raft
+import Replica
 
 /// What a node knows of damaged states, its own and others'.
 struct Healing {

@@ -1,5 +1,6 @@
 import LedgerDatabase
 import Logging
+import NodeInterface
 import SQLiteSupport
 
 /// The loop of a node whose database is damaged: it shows nothing until it has a sound one.

@@ -1,5 +1,6 @@
 import Bytes
 import Raft
+import Replica
 
 /// How far a node's disk has come, in measures that never fall unless the disk goes back in time.
 package struct DiskMark: Equatable, Sendable {

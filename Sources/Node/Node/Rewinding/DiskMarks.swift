@@ -1,6 +1,7 @@
 import Bytes
 package import Raft
 import RaftLog
+import Replica
 
 /// The marks of a node's own disk and of its neighbours', as a file keeps them.
 package struct DiskMarks: Equatable, Sendable {

@@ -1,6 +1,7 @@
 import NIOCore
 import Raft
 import RaftTransport
+import Replica
 
 /// What a node knows of its neighbours beside the log.
 struct Neighbours {

@@ -101,7 +101,7 @@ final class NodeSnapshots: Sendable {
     }
 
     /// Lets a backup begin to read a copy.
-    func start(_ backup: BackupRun, _ copy: SnapshotShelf.Copy) {
+    func start(_ backup: BackupSender, _ copy: SnapshotShelf.Copy) {
         let file = DatabaseFile(
             path: copy.path,
             cluster: storeFile.cluster,

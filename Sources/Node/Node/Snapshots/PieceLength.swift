@@ -1,3 +1,5 @@
+import Replica
+
 /// How long the pieces of a state are for one peer, by how soon it asks for the next.
 ///
 /// One piece is under way at a time. On a long line short ones would leave it empty for most of each round trip; on a

@@ -1,4 +1,5 @@
 package import Raft
+package import Replica
 
 /// Which copies of the state this node keeps for others, and which one is being made.
 ///

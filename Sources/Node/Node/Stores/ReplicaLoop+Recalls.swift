@@ -1,6 +1,7 @@
 import Ledger
 import LedgerDatabase
 import NIOCore
+import NodeInterface
 import SQLiteSupport
 
 /// The node's part of a recall on demand; `LedgerRules+Recall.swift` describes the whole exchange.

@@ -2,8 +2,10 @@ import Ledger
 import LedgerDatabase
 import LedgerQueries
 import NIOCore
+import NodeInterface
 import Raft
 import RaftTransport
+import Replica
 
 /// Agents that have nothing to tell.
 extension ReplicaLoop {

@@ -1,5 +1,6 @@
 import Bytes
 import Ledger
+import Replica
 
 /// Contacts on their way to another node: their number, then each as its texts and numbers.
 struct StoreContactsFrame {

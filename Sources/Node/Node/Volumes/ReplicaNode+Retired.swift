@@ -2,6 +2,8 @@ import Ledger
 import LedgerDatabase
 import LedgerQueries
 import NIOCore
+import NodeInterface
+import Raft
 import SQLiteSupport
 
 /// What has retired, for returns and for those who ask for it by its name.

@@ -1,3 +1,4 @@
+import Access
 import ChangeFeed
 import HTTPCommon
 import HTTPSupport

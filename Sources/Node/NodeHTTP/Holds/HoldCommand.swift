@@ -1,3 +1,4 @@
+import Carts
 import HTTPCommon
 import Ledger
 import LedgerAPI

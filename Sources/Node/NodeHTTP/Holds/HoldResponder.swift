@@ -1,3 +1,5 @@
+import Access
+import Carts
 import HTTPCommon
 import HTTPSupport
 import Ledger
@@ -5,6 +7,7 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import Node
+import NodeInterface
 import Synchronization
 
 /// Answers the writes of carts: takes, extends, confirms and gives back holds, through the log.

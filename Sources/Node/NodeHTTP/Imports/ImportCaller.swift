@@ -1,3 +1,4 @@
+import Access
 import HTTPCommon
 import HTTPSupport
 import Ledger

@@ -1,7 +1,9 @@
+package import Access
 package import HTTPCommon
 package import HTTPSupport
 package import NIOCore
-package import Node
+import Node
+package import NodeInterface
 import ServiceLifecycle
 
 /// Serves the page on which staff bring in files, and takes what shops write, until it is told to stop.

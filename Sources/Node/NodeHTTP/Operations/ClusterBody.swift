@@ -3,7 +3,9 @@ import HTTPSupport
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Raft
+import Replica
 
 /// `GET /v1/cluster`: what each node says of itself, and the leader of all, with counters to compute rates of.
 struct ClusterBody {

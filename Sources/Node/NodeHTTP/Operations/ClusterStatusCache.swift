@@ -1,5 +1,6 @@
 import NIOCore
 import Node
+import NodeInterface
 import Raft
 import Synchronization
 

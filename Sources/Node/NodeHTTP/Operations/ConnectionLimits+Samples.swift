@@ -1,5 +1,6 @@
 package import NetSupport
-package import Node
+import Node
+package import NodeInterface
 
 extension BufferBudget {
     /// As the metrics of a server: `http` or `rpc`.

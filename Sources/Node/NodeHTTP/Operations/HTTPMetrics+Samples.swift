@@ -1,4 +1,5 @@
 import Node
+import NodeInterface
 
 extension HTTPMetrics {
     /// Everything but the histogram, in the node's form.

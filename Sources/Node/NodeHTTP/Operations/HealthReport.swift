@@ -3,6 +3,7 @@ import HTTPSupport
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Raft
 
 /// What a probe is told of the node: in lines for people, or as JSON.

@@ -5,6 +5,7 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import Node
+import NodeInterface
 import WebAssets
 
 /// Answers what isn't a read: pages, writes, health, metrics, and every path that doesn't exist.

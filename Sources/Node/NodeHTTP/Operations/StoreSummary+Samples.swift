@@ -2,6 +2,7 @@ import Ledger
 import LedgerDatabase
 import LedgerQueries
 import Node
+import NodeInterface
 
 extension StoreSummary {
     /// What is known of stores, in the node's form: no label grows with their number.

@@ -3,6 +3,7 @@ import LedgerQueries
 import NIOCore
 import NIOPosix
 import Node
+import NodeInterface
 import Synchronization
 
 /// Asks the node's books what is known of stores, once for everybody who looks at that moment.

@@ -3,6 +3,7 @@ import HTTPSupport
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Raft
 
 /// How a node has been in the last hour, a point a second.

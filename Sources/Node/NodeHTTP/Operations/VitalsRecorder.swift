@@ -1,5 +1,6 @@
 import NIOCore
 import Node
+import NodeInterface
 import Synchronization
 
 /// Reads a node's vitals also while nobody looks: who is called to a fault comes after it has begun.

@@ -6,6 +6,7 @@ import LedgerDatabase
 import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 
 /// Locations as JSON, and what an item has at each.
 extension ByteBuffer {

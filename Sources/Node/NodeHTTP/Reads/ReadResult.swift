@@ -3,6 +3,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 /// What the node gave for a read, and when.
 struct ReadResult: Sendable {

@@ -5,6 +5,7 @@ import LedgerDatabase
 import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 
 /// Reads whose answers are whole bodies, written where the node gives what they tell.
 extension ReadService {

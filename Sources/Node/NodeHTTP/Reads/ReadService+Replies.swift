@@ -4,6 +4,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 extension ReadService {
     /// The answer that a read's result makes, as of now.

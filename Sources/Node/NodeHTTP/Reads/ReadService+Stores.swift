@@ -5,6 +5,7 @@ import LedgerDatabase
 import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 
 /// What is known of stores, from a reader's thread.
 extension ReadService {

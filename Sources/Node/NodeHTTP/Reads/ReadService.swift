@@ -5,6 +5,7 @@ import LedgerAPI
 import NIOCore
 import NIOPosix
 import Node
+import NodeInterface
 import Synchronization
 
 /// Turns reads into replies: from the in-memory view at once, or through the node.

@@ -4,6 +4,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 /// The parameters of a read's query string, checked one by one.
 ///

@@ -4,6 +4,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 extension ReadRequest {
     /// Understands a request for one of the reads, or says what is wrong with it.

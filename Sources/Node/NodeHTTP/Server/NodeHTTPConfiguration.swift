@@ -1,9 +1,11 @@
+package import Access
+package import Carts
 package import ChangeFeed
 package import HTTPSupport
 package import Ledger
 package import NIOCore
 import NetSupport
-package import Node
+import Node
 package import WebAssets
 
 /// Where the HTTP server listens, and the limits on what clients may ask.

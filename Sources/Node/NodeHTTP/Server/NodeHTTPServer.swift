@@ -1,3 +1,4 @@
+import Carts
 import ChangeFeed
 import HTTPCommon
 import HTTPSupport
@@ -5,7 +6,8 @@ package import Logging
 package import NIOCore
 import NIOHTTP1
 import NetSupport
-package import Node
+import Node
+package import NodeInterface
 import ServiceLifecycle
 import WebAssets
 

@@ -1,3 +1,4 @@
+import Access
 import HTTPCommon
 import HTTPSupport
 import Ledger
@@ -5,6 +6,7 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import Node
+import NodeInterface
 import Synchronization
 
 /// Answers what shops write at a node: sales, goods that come and go, counts, prices.

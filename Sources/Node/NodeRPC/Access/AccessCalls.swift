@@ -1,7 +1,9 @@
+import Access
 import GRPCWire
 import Ledger
 import LedgerAPI
 import Node
+import NodeInterface
 
 /// Who may do what, over gRPC.
 extension LedgerServices {

@@ -1,7 +1,10 @@
+import Access
+import Carts
 import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 /// Commands that come with a cart's secret. They take the same way as `POST /v1/holds`.
 extension LedgerServices {

@@ -1,3 +1,4 @@
+import Access
 import GRPCWire
 import Ledger
 import LedgerAPI

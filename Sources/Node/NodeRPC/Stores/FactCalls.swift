@@ -3,6 +3,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 
 /// Facts of stores, let in a few at a time.
 extension LedgerServices {

@@ -1,5 +1,6 @@
 import NIOCore
-package import Node
+import Node
+package import NodeInterface
 
 extension LedgerServices {
     /// How stores' facts come in at this node, in the node's form.

@@ -5,6 +5,7 @@ import LedgerDatabase
 import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 
 /// Facts that were put aside, settled with what this node has kept of them.
 ///

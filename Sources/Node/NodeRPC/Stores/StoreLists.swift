@@ -5,6 +5,7 @@ import LedgerDatabase
 import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 import SwiftProtobuf
 
 /// What is known of stores, over gRPC.

@@ -1,7 +1,8 @@
 import AgentCore
 package import Ledger
 package import NIOCore
-package import Node
+import Node
+package import NodeInterface
 
 /// Commands: the store's own are the agent's, the others the cluster's.
 extension TillNode {

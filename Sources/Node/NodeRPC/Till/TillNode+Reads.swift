@@ -1,7 +1,9 @@
 import AgentCore
 package import Ledger
 package import NIOCore
-package import Node
+import Node
+package import NodeInterface
+package import Replica
 
 /// Reads of the agent's copy and its own book.
 extension TillNode {

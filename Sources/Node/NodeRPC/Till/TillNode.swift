@@ -1,7 +1,8 @@
 package import AgentCore
 package import Ledger
 package import NIOCore
-package import Node
+import Node
+package import NodeInterface
 package import Raft
 import ServiceLifecycle
 import Synchronization

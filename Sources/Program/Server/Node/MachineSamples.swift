@@ -1,5 +1,6 @@
 import Glibc
 import Node
+import NodeInterface
 import SystemPackage
 
 /// What a node takes of its machine; what can't be read is left out.

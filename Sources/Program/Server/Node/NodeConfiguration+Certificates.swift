@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import Logging
 import Node
+import NodeInterface
 import Raft
 import RaftTransport
 import SecureWire

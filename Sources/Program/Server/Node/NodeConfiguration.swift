@@ -1,5 +1,7 @@
+import Access
 import ArgumentParser
 import Backup
+import Carts
 import ChangeFeed
 import Foundation
 import GRPCWire
@@ -7,6 +9,7 @@ import LedgerDatabase
 import Logging
 import Node
 import NodeHTTP
+import NodeInterface
 import NodeRPC
 import ProcessSupport
 package import Raft

@@ -1,6 +1,8 @@
+import Access
 import ArgumentParser
 import Backup
 import CProgram
+import Carts
 import Foundation
 import GRPCWire
 import Ledger
@@ -10,6 +12,7 @@ import NIOCore
 import NIOPosix
 import Node
 import NodeHTTP
+import NodeInterface
 import NodeRPC
 import ProcessSupport
 import RaftTransport

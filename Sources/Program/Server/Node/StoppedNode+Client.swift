@@ -1,3 +1,4 @@
+import Access
 import Backup
 import CLIArguments
 import Foundation

@@ -2,6 +2,7 @@ import Foundation
 import Logging
 import NIOCore
 import Node
+import NodeInterface
 import Raft
 import RaftTransport
 import SecureWire

@@ -1,8 +1,10 @@
+import Access
 import HTTPCommon
 import Logging
 import NIOCore
 import Node
 import NodeHTTP
+import NodeInterface
 import RaftTransport
 import SecureWire
 import ServiceLifecycle

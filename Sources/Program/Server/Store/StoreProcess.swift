@@ -1,3 +1,4 @@
+import Access
 import AgentCore
 import Foundation
 import GRPCWire
@@ -10,6 +11,7 @@ import NIOCore
 import NIOPosix
 import Node
 import NodeHTTP
+import NodeInterface
 import NodeRPC
 import ProcessSupport
 import RaftTransport

@@ -1,7 +1,7 @@
 /// Linearizable reads without touching the log (thesis, section 6.4).
 extension RaftCore {
     mutating func read(_ token: ReadToken, _ effects: inout Effects) {
-        let failure: ReadFailure
+        let failure: ReadIndexFailure
         if role != .leader {
             failure = .notLeader(hint: leader)
         } else if reads.count >= limits.readsWaitingMax {

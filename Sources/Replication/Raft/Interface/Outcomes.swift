@@ -47,11 +47,11 @@ public enum ReadResult: Hashable, Sendable {
     /// A state that has applied this index has everything acknowledged before the read began.
     case confirmed(LogIndex)
     /// No index can be given.
-    case failed(ReadFailure)
+    case failed(ReadIndexFailure)
 }
 
 /// Why a read has no index.
-public enum ReadFailure: Hashable, Sendable {
+public enum ReadIndexFailure: Hashable, Sendable {
     /// This node did not lead when asked; perhaps that one does.
     case notLeader(hint: NodeID?)
     /// This node stopped leading before the round was confirmed.

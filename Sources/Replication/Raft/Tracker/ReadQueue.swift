@@ -47,7 +47,7 @@ struct ReadQueue: Sendable {
     }
 
     /// Fails every read that has no answer, aloud.
-    mutating func failAll(_ failure: ReadFailure, into outcomes: inout [ReadOutcome]) {
+    mutating func failAll(_ failure: ReadIndexFailure, into outcomes: inout [ReadOutcome]) {
         for round in rounds {
             for token in round.tokens {
                 outcomes.append(ReadOutcome(token: token, result: .failed(failure)))

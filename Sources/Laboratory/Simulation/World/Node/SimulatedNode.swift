@@ -3,6 +3,7 @@ import Ledger
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// A machine with its disk, its clocks, and the process of a node that runs on it, or doesn't.
 ///

@@ -2,6 +2,7 @@ import Ledger
 import Node
 import Raft
 import RaftLog
+import Replica
 
 /// The last things that happened, kept always and cheaply; put into words only when wanted.
 struct Trace: Sendable {

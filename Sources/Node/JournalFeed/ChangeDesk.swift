@@ -1,6 +1,7 @@
-import Ledger
-import LedgerDatabase
-import NIOCore
+package import Ledger
+package import LedgerDatabase
+package import NIOCore
+package import NodeInterface
 import SQLiteSupport
 import Synchronization
 
@@ -16,7 +17,7 @@ import Synchronization
 ///
 /// The first change after a quiet tick is told at once, and those that follow it with the next tick: a pass for each
 /// write would cost a tenth of the write.
-final class ChangeDesk: Sendable {
+package final class ChangeDesk: Sendable {
     private struct Inbox: Sendable {
         var news = ChangeBook.News()
         /// Of the rows that wait.
@@ -56,7 +57,7 @@ final class ChangeDesk: Sendable {
     private let bytesGathered: Int
 
     /// `bytesKept` bounds what stays although SQLite has it.
-    init(_ readers: ReaderPool, bytesKept: Int, waitersMax: Int) {
+    package init(_ readers: ReaderPool, bytesKept: Int, waitersMax: Int) {
         self.readers = readers
         self.waitersMax = waitersMax
         bytesGathered = bytesKept / 8
@@ -64,14 +65,14 @@ final class ChangeDesk: Sendable {
     }
 
     /// The last row that was published.
-    var last: UInt64 { inbox.withLock { $0.last } }
+    package var last: UInt64 { inbox.withLock { $0.last } }
     /// Up to where the rows tell everything.
-    var applied: Position { inbox.withLock { $0.news.applied } }
+    package var applied: Position { inbox.withLock { $0.news.applied } }
     /// Those who wait for a change, and what all who ever did have cost.
     var tally: (followers: Int, steps: Int) { inbox.withLock { ($0.followers, $0.steps) } }
 
     /// The same for `/metrics`.
-    var samples: [NodeMetrics.Sample] {
+    package var samples: [NodeMetrics.Sample] {
         let (followers, steps) = tally
         return [
             NodeMetrics.Sample(
@@ -92,7 +93,7 @@ final class ChangeDesk: Sendable {
     // MARK: - The loop's side
 
     /// Begins anew, at a state that SQLite has: at start, and after its file was exchanged.
-    func reset(to header: LedgerHeader) {
+    package func reset(to header: LedgerHeader) {
         pass { inbox in
             inbox.news.beginning = header
             inbox.news.turns = []
@@ -105,7 +106,7 @@ final class ChangeDesk: Sendable {
     }
 
     /// Tells what a turn has brought; as long as nobody follows it only gathers.
-    func publish(
+    package func publish(
         _ rows: [AppendedRows],
         _ names: ChangedNames,
         applied: Position,
@@ -123,7 +124,7 @@ final class ChangeDesk: Sendable {
     }
 
     /// Has the changes told that wait, and those answered whose time is over.
-    func tick(now: NIODeadline) {
+    package func tick(now: NIODeadline) {
         pass { inbox in
             inbox.isResting = false
             return inbox.takeTurnOfNews() || inbox.nextDeadline <= now
@@ -131,7 +132,7 @@ final class ChangeDesk: Sendable {
     }
 
     /// Nobody is told any more.
-    func end() {
+    package func end() {
         pass { inbox in
             inbox.hasEnded = true
             return true
@@ -140,7 +141,7 @@ final class ChangeDesk: Sendable {
 
     // MARK: - The followers' side
 
-    func ask(_ question: ChangeQuestion) {
+    package func ask(_ question: ChangeQuestion) {
         var refusal: BookFailure?
         pass { inbox in
             if inbox.hasEnded {

@@ -1,6 +1,7 @@
 package import Ledger
 package import NIOCore
 package import Raft
+package import Replica
 
 /// What a read promises about its age; see docs/http.md.
 package enum Consistency: Equatable, Sendable {
@@ -21,7 +22,7 @@ package enum Consistency: Equatable, Sendable {
     }
 
     /// A read that was young enough when it began may have waited since.
-    func check<Value>(
+    package func check<Value>(
         _ read: Result<Stamped<Value>, ReadFailure>
     ) -> Result<Stamped<Value>, ReadFailure> {
         read.flatMap { failure(atAge: $0.stamp.staleness).map { .failure($0) } ?? read }

@@ -1,34 +1,15 @@
-package import Ledger
+import Ledger
 import LedgerDatabase
+import NodeInterface
 import Raft
 import RaftLog
 import SQLiteSupport
 import Threads
 
-/// What a backup is of.
-package struct BackupDescription: Sendable {
-    /// Everything up to it is in there.
-    package var position: Position
-    /// Of the ledger, as nodes tell it of that position.
-    package var digest: LedgerDigest
-    package var byteCount: UInt64
-    /// CRC-32C of all bytes.
-    package var checksum: UInt32
-}
-
-/// What a node tells whoever takes a backup out of it.
-package enum BackupEvent: Sendable {
-    case begun(BackupDescription)
-    /// The next bytes of the database.
-    case piece([UInt8], isLast: Bool)
-    /// There is no backup, or no more of it; the last event.
-    case failed(BookFailure)
-}
-
 /// A backup on its way out of a node: a copy of the database, read piece by piece on a thread of its own.
 ///
 /// Each piece is read when it is asked for, and no sooner than the rate allows. The copy may lose its name meanwhile.
-package final class BackupRun: Sendable {
+final class BackupSender: BackupRun {
     private struct State {
         var wanted = 0
         var isCancelled = false
@@ -40,10 +21,10 @@ package final class BackupRun: Sendable {
     init(_ tell: @escaping @Sendable (BackupEvent) -> Void) { self.tell = tell }
 
     /// Whoever takes the backup is ready for one more piece.
-    package func next() { state.update { $0.wanted += 1 } }
+    func next() { state.update { $0.wanted += 1 } }
 
     /// Nobody takes it any more.
-    package func cancel() { state.update { $0.isCancelled = true } }
+    func cancel() { state.update { $0.isCancelled = true } }
 
     func fail(_ reason: BookFailure) { tell(.failed(reason)) }
 

@@ -1,16 +1,13 @@
-import Bytes
-
-/// Texts with their length before them, and numbers, little-endian: what nodes say to each other beside
-/// requests.
+/// The fields of the frames that nodes exchange: length-prefixed text and little-endian numbers.
 extension [UInt8] {
-    mutating func appendText(_ text: String) {
+    package mutating func appendText(_ text: String) {
         let utf8 = text.utf8.prefix(Int(UInt16.max))
         append(UInt8(truncatingIfNeeded: utf8.count))
         append(UInt8(truncatingIfNeeded: utf8.count >> 8))
         append(contentsOf: utf8)
     }
 
-    mutating func appendNumber(_ value: UInt64) {
+    package mutating func appendNumber(_ value: UInt64) {
         for shift in stride(from: UInt64(0), to: 64, by: 8) {
             append(UInt8(truncatingIfNeeded: value >> shift))
         }
@@ -18,7 +15,7 @@ extension [UInt8] {
 }
 
 extension ByteReader {
-    mutating func text() -> String? {
+    package mutating func text() -> String? {
         guard let count: UInt16 = integer(), let units = take(Int(count)) else { return nil }
         return String(decoding: units, as: UTF8.self)
     }

@@ -1,6 +1,7 @@
 import Ledger
 import Logging
 import NIOCore
+import NodeInterface
 import Synchronization
 
 /// Lets callers without a name take holds as long as there is room for them, and keeps their account.

@@ -1,18 +1,17 @@
-package import Ledger
 package import Raft
 
 /// What an admin asks of the cluster; any node takes it, and the leader decides.
 package enum AdminRequest: Equatable, Sendable {
     /// A change of members; with `expecting`, only if the active configuration is still that one.
-    case change(MembershipChange, expecting: Position?)
+    case change(MembershipChange, expecting: LogIndex?)
     /// Leadership shall go to this node, or to the best one.
     case transferLeadership(to: NodeID?)
 }
 
-/// What became of it at once; how it goes on is seen in ``NodeStatus``.
+/// What became of it at once; how it goes on is seen in the leader's status.
 package enum AdminResult: Equatable, Sendable {
     /// The first configuration of the change is in the leader's log here.
-    case accepted(Position)
+    case accepted(LogIndex)
     /// Leadership is on its way there.
     case transferring(to: NodeID)
     case refused(AdminRefusal)
@@ -44,9 +43,9 @@ package struct AdminRefusal: Equatable, Sendable {
     /// For people: what is in the way, and what helps.
     package var detail: String
     /// Where the log has the configuration that is in the way, if one is.
-    package var configuration: Position?
+    package var configuration: LogIndex?
 
-    package init(_ reason: Reason, _ detail: String, configuration: Position? = nil) {
+    package init(_ reason: Reason, _ detail: String, configuration: LogIndex? = nil) {
         self.reason = reason
         self.detail = detail
         self.configuration = configuration
@@ -54,15 +53,15 @@ package struct AdminRefusal: Equatable, Sendable {
 }
 
 extension AdminResult {
-    init(_ result: MembershipResult) {
+    package init(_ result: MembershipResult) {
         switch result {
-        case .accepted(let position): self = .accepted(Position(position.index.rawValue))
+        case .accepted(let position): self = .accepted(position.index)
         case .refused(.notLeader): self = .noLeader
         case .refused(let refusal): self = .refused(AdminRefusal(refusal))
         }
     }
 
-    init(_ outcome: TransferOutcome) {
+    package init(_ outcome: TransferOutcome) {
         switch outcome {
         case .started(let target): self = .transferring(to: target)
         case .refused(.notLeader): self = .noLeader
@@ -89,13 +88,13 @@ extension AdminRefusal {
             self.init(
                 .changeInProgress,
                 "the change at position \(index) has not ended; one goes at a time",
-                configuration: Position(index.rawValue)
+                configuration: index
             )
         case .configurationMoved(let index):
             self.init(
                 .configurationMoved,
                 "the members changed at position \(index); look again",
-                configuration: Position(index.rawValue)
+                configuration: index
             )
         case .unknownNode(let node):
             self.init(.unknownNode, "\(node) is not such a member of the cluster")

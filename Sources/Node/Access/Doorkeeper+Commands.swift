@@ -1,5 +1,6 @@
 package import Ledger
 package import NIOCore
+package import NodeInterface
 
 /// Why somebody who is known may not have a command done.
 package enum CommandObjection: Error, Sendable {

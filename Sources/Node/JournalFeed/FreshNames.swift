@@ -1,5 +1,5 @@
 import DequeModule
-import Ledger
+package import Ledger
 
 /// Names of items and locations that SQLite may not have yet.
 struct FreshNames: Sendable {
@@ -27,9 +27,14 @@ struct FreshNames: Sendable {
 }
 
 /// Names that a turn of the loop has created or changed.
-struct ChangedNames: Sendable {
-    var skus: [ItemKey: SKU] = [:]
-    var locations: [LocationKey: LocationID] = [:]
+package struct ChangedNames: Sendable {
+    package var skus: [ItemKey: SKU] = [:]
+    package var locations: [LocationKey: LocationID] = [:]
+
+    package init(skus: [ItemKey: SKU] = [:], locations: [LocationKey: LocationID] = [:]) {
+        self.skus = skus
+        self.locations = locations
+    }
 
     var isEmpty: Bool { skus.isEmpty && locations.isEmpty }
 }

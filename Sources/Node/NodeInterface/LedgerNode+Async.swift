@@ -12,7 +12,8 @@ extension LedgerNode {
     }
 
     /// What the result of a request would be; nothing is done.
-    func validate(_ request: Ledger.Request, _ deadline: NIODeadline) async -> SubmitResult {
+    package func validate(_ request: Ledger.Request, _ deadline: NIODeadline) async -> SubmitResult
+    {
         await withCheckedContinuation { continuation in
             validate(request, deadline: deadline) { result in
                 switch result {
@@ -23,7 +24,7 @@ extension LedgerNode {
         }
     }
 
-    func reservation(
+    package func reservation(
         _ id: ReservationID,
         _ consistency: Consistency,
         _ deadline: NIODeadline
@@ -35,7 +36,7 @@ extension LedgerNode {
         }
     }
 
-    func items(
+    package func items(
         _ skus: [SKU],
         _ consistency: Consistency,
         _ deadline: NIODeadline

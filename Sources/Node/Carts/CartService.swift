@@ -1,6 +1,8 @@
+package import Access
 package import Ledger
 package import Logging
 package import NIOCore
+package import NodeInterface
 import Synchronization
 
 /// A cart that sends a command.

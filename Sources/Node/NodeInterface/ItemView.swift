@@ -78,7 +78,7 @@ extension ItemView {
     }
 
     /// Replaces the offer at its location, or adds it in order.
-    mutating func set(_ offer: LocatedOffer) {
+    package mutating func set(_ offer: LocatedOffer) {
         let index = offers.place(of: offer.location) { $0.location }
         if index < offers.count, offers[index].location == offer.location {
             offers[index] = offer
@@ -88,7 +88,7 @@ extension ItemView {
     }
 
     /// Takes up what locations have become, unless it knows something newer.
-    mutating func takeUp(_ places: [LocationID: Place]) {
+    package mutating func takeUp(_ places: [LocationID: Place]) {
         for index in levels.indices {
             guard let place = places[levels[index].place.location],
                 place.version > levels[index].place.version

@@ -22,7 +22,7 @@ package enum LevelFound: Sendable {
 package struct Lookup<Row: Sendable>: Sendable {
     package let name: RowName
     /// What to search old rows for, if the state has nothing.
-    var retired: Document.Name?
+    package var retired: Document.Name?
 
     package static func reservation(_ id: ReservationID) -> Self where Row == Reservation {
         Self(name: .reservation(id))

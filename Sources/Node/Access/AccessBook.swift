@@ -39,7 +39,7 @@ package final class AccessBook: Sendable {
     }
 
     /// Takes what the ledger has in one of its rows now.
-    func take(_ record: StoreRecord?, of row: Int) {
+    package func take(_ record: StoreRecord?, of row: Int) {
         var next: [AccessGrant] = []
         if case .access(let kept)? = record { next = kept }
         let onFirstGrant = grants.withLock { grants in

@@ -3,6 +3,7 @@ import Ledger
 import LedgerDatabase
 import LedgerQueries
 import NIOCore
+import NodeInterface
 import SQLiteSupport
 
 /// The newest changes, and who waits for others: what ``ChangeDesk`` knows.

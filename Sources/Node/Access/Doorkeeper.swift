@@ -1,6 +1,7 @@
 package import Ledger
 package import Logging
 package import NIOCore
+package import NodeInterface
 import Synchronization
 
 /// Knows who calls, for the ports that don't let everybody do everything.

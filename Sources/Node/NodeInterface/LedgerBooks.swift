@@ -3,6 +3,7 @@ package import LedgerDatabase
 package import LedgerQueries
 package import LedgerVerify
 package import NIOCore
+import SQLiteSupport
 
 /// Why a question about the books has no answer.
 package enum BookFailure: Error, Equatable, Sendable {
@@ -52,7 +53,7 @@ package struct ChangeBatch: Sendable {
 package struct VerifyRun: Sendable {
     private let verification: BackgroundVerification
 
-    init(_ verification: BackgroundVerification) { self.verification = verification }
+    package init(_ verification: BackgroundVerification) { self.verification = verification }
 
     /// Ends it soon; it completes with `.cancelled`.
     package func cancel() { verification.cancel() }
@@ -166,5 +167,20 @@ package protocol LedgerBooks: AnyObject, Sendable {
         _ consistency: Consistency,
         deadline: NIODeadline,
         tell: @escaping @Sendable (BackupEvent) -> Void
-    ) -> BackupRun
+    ) -> any BackupRun
+}
+
+extension BookFailure {
+    package init(_ error: LedgerQueryError) {
+        switch error {
+        case .malformed(let field, let reason): self = .malformed(field: field, reason: reason)
+        case .itemNotFound(let sku): self = .itemNotFound(sku)
+        case .locationNotFound(let id): self = .locationNotFound(id)
+        case .ahead(let stored): self = .ahead(applied: stored)
+        case .store(let error) where error.code == .volumeMissing:
+            self = .read(.volumeMissing(error.message))
+        case .store(let error) where error.code == .notKept: self = .notKept(error.message)
+        case .store(let error): self = .store(error.description)
+        }
+    }
 }

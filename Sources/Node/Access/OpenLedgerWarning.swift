@@ -1,4 +1,5 @@
 package import Logging
+package import NodeInterface
 
 /// Warns if a ledger has grants that its node doesn't enforce.
 ///

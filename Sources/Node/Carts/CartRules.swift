@@ -1,4 +1,5 @@
 package import Ledger
+package import NodeInterface
 
 /// Why a node doesn't pass a cart's command on to the ledger.
 package enum CartRefusal: Error, Equatable, Sendable {

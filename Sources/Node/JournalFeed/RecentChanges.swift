@@ -1,6 +1,7 @@
 import Ledger
 import LedgerDatabase
 import LedgerQueries
+import NodeInterface
 
 /// The newest rows that somebody has read, for the next who wants them.
 struct RecentChanges: Sendable {

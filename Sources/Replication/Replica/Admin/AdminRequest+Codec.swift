@@ -1,11 +1,10 @@
 import Bytes
-import Ledger
 import Raft
 
 /// Admins' requests and their results between nodes: a kind, then texts with their length before
 /// them, numbers little-endian.
 extension AdminRequest {
-    func encode(into bytes: inout [UInt8]) {
+    package func encode(into bytes: inout [UInt8]) {
         switch self {
         case .transferLeadership(let target):
             bytes.append(0)
@@ -21,7 +20,7 @@ extension AdminRequest {
         }
     }
 
-    init?(decoding bytes: RawSpan) {
+    package init?(decoding bytes: RawSpan) {
         var reader = ByteReader(bytes)
         switch reader.byte() {
         case 0:
@@ -44,7 +43,7 @@ extension AdminRequest {
             guard reader.isAtEnd, let change = MembershipChange(kind: kind, texts) else {
                 return nil
             }
-            self = .change(change, expecting: expecting == .max ? nil : Position(expecting))
+            self = .change(change, expecting: expecting == .max ? nil : LogIndex(expecting))
         default:
             return nil
         }
@@ -52,7 +51,7 @@ extension AdminRequest {
 }
 
 extension AdminResult {
-    func encode(into bytes: inout [UInt8]) {
+    package func encode(into bytes: inout [UInt8]) {
         switch self {
         case .accepted(let position):
             bytes.append(0)
@@ -72,12 +71,12 @@ extension AdminResult {
         }
     }
 
-    init?(decoding bytes: RawSpan) {
+    package init?(decoding bytes: RawSpan) {
         var reader = ByteReader(bytes)
         switch reader.byte() {
         case 0:
             guard let position = reader.number() else { return nil }
-            self = .accepted(Position(position))
+            self = .accepted(LogIndex(position))
         case 1:
             guard let target = reader.text().flatMap(NodeID.init) else { return nil }
             self = .transferring(to: target)
@@ -89,7 +88,7 @@ extension AdminResult {
                 AdminRefusal(
                     reason,
                     detail,
-                    configuration: position == .max ? nil : Position(position)
+                    configuration: position == .max ? nil : LogIndex(position)
                 )
             )
         case 3: self = .noLeader

@@ -1,5 +1,6 @@
 package import Ledger
-package import Raft
+import Raft
+package import Replica
 
 /// What a node makes of the members' clocks, for people.
 package struct ClockStatus: Equatable, Sendable {
@@ -13,16 +14,4 @@ package struct ClockStatus: Equatable, Sendable {
     package var ledgerTime: LogTime?
 
     package init() {}
-}
-
-/// A member whose clock surely shows another time than the others do.
-package struct WrongClock: Equatable, Sendable {
-    package var node: NodeID
-    /// By how much at least; below zero it is behind.
-    package var microsecondsAhead: Int64
-
-    package init(node: NodeID, microsecondsAhead: Int64) {
-        self.node = node
-        self.microsecondsAhead = microsecondsAhead
-    }
 }
