@@ -11,7 +11,7 @@ import Testing
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.itemsMax = 2
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         var random = SplitMix(seed: seed)
         var owners: [Int: Int] = [:]
         var refusals = 0

@@ -101,7 +101,7 @@ struct CatalogueIndexTests {
         var shop = try Shop(directory)
         let reader = try shop.file.openReader()
         // Few, so that they come again.
-        let questions = (0..<25).map { _ in question(&random) }
+        let queries = (0..<25).map { _ in question(&random) }
         var (goods, committed) = ([Good](), [Good]())
         for _ in 0..<40 {
             for _ in 0..<random.pick([0, 1, 8]) {
@@ -114,7 +114,7 @@ struct CatalogueIndexTests {
                 try shop.commit()
                 committed = goods
             }
-            for query in (0..<8).map({ _ in random.pick(questions) }) {
+            for query in (0..<8).map({ _ in random.pick(queries) }) {
                 let found = committed.filter { $0.fits(query) }
                     .sorted { $0.precedes($1, by: query.sort ?? .oldest) }
                 #expect(try shop.find(query, by: reader) == found.map(\.sku), "\(query)")
@@ -234,9 +234,9 @@ struct CatalogueIndexTests {
     @Test func `findings are kept within a bound`() {
         var kept = SearchResultCache()
         let finding = Finding(keys: Array(0..<1_000), facets: [])
-        let questions = (0..<2_000).map { ItemSearch().question(after: $0) }
-        for question in questions { kept.keep(finding, for: question) }
-        let count = questions.count { kept[$0] != nil }
+        let queries = (0..<2_000).map { ItemSearch().question(after: $0) }
+        for question in queries { kept.keep(finding, for: question) }
+        let count = queries.count { kept[$0] != nil }
         #expect((1...SearchResultCache.bytesMax / 8_000).contains(count))
     }
 }

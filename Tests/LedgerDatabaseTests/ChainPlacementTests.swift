@@ -13,7 +13,7 @@ struct ChainPlacementTests {
         var twin: Twin
 
         init(_ directory: TemporaryDirectory, _ limits: DatabaseLimits = DatabaseLimits()) throws {
-            twin = try Twin(directory.store(limits: limits))
+            twin = try Twin(directory.database(limits: limits))
             for sku in Self.skus { try twin.run(.upsertItem(UpsertItem(sku: sku, title: "Thing"))) }
             for shop in 0..<Self.shops { try open(shop) }
         }

@@ -7,7 +7,7 @@ import Testing
 struct ChangesTests {
     @Test func `long rows come a few at a time, but an entry's together`() throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store())
+        var twin = try Twin(directory.database())
         let shop = LocationID(unchecked: "shop")
         let skus = (0..<1_000).map { SKU(unchecked: "good-\($0)") }
         try twin.run(.upsertLocation(UpsertLocation(id: shop, name: "Shop")))

@@ -20,7 +20,7 @@ import Threads
             var limits = DatabaseLimits()
             // A commit that finds the writer held gives up: here it can't wait for another thread.
             limits.busyMilliseconds = 0
-            file = directory.store(limits: limits)
+            file = directory.database(limits: limits)
             try file.prepare()
             connection = try file.openForWriting()
             try connection.execute("CREATE TABLE page (number INTEGER PRIMARY KEY, bytes BLOB)")
@@ -90,13 +90,13 @@ import Threads
                 nil
             )
         }
-        let isMended = sqlite3_libversion_number() >= 3_051_003
-        #expect(try (pages.lostPages() == 0) == isMended)
+        let isFixed = sqlite3_libversion_number() >= 3_051_003
+        #expect(try (pages.lostPages() == 0) == isFixed)
     }
 
     @Test func `a quota that is used up is a full disk`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         try file.prepare()
         let connection = try file.openForWriting()
         let error = try FileMethods.change(in: connection, SQLITE_FCNTL_JOURNAL_POINTER) {

@@ -7,7 +7,7 @@ import Threads
 @testable import LedgerDatabase
 
 /// Copies of a store that is written meanwhile: each is at exactly one position.
-struct CopyTests {
+struct SnapshotTests {
     private static let limitMilliseconds = 20_000
 
     private static var limits: DatabaseLimits {
@@ -47,7 +47,7 @@ struct CopyTests {
         throws
     {
         let directory = try TemporaryDirectory()
-        let file = directory.store(limits: Self.limits)
+        let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 21)
         var twin = try twin(file, &history)
         let begun = twin.memory
@@ -85,7 +85,7 @@ struct CopyTests {
 
     @Test func `once a copy is done the log can be emptied again`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store(limits: Self.limits)
+        let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 22)
         var twin = try twin(file, &history)
         let checkpoint = try Checkpoint(file)
@@ -101,7 +101,7 @@ struct CopyTests {
 
     @Test func `a thread makes the copy and tells what it is at`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store(limits: Self.limits)
+        let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 23)
         let twin = try twin(file, &history)
         let path = directory.path("copy")
@@ -120,7 +120,7 @@ struct CopyTests {
         var limits = Self.limits
         // A second for 512 bytes: it certainly is not done when it is cancelled.
         limits.snapshotCopyBytesPerSecond = 512
-        let file = directory.store(limits: limits)
+        let file = directory.database(limits: limits)
         var history = RandomHistory(seed: 24)
         _ = try twin(file, &history)
         let path = directory.path("copy")
@@ -133,7 +133,7 @@ struct CopyTests {
 
     @Test func `a copy gives up before the write-ahead log stops the writer`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store(limits: Self.limits)
+        let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 25)
         _ = try twin(file, &history)
         let progress = DatabaseProgress(try file.prepare())
@@ -148,7 +148,7 @@ struct CopyTests {
         let directory = try TemporaryDirectory()
         var limits = Self.limits
         limits.snapshotCopyReserveBytes = .max / 2
-        let file = directory.store(limits: limits)
+        let file = directory.database(limits: limits)
         try file.prepare()
         let path = directory.path("copy")
         let (copy, result) = start(file, to: path, progress: DatabaseProgress(try file.prepare()))
@@ -160,7 +160,7 @@ struct CopyTests {
 
     @Test func `another cluster's copy, half a copy and no copy are refused`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store(limits: Self.limits)
+        let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 26)
         _ = try twin(file, &history)
         let path = directory.path("copy of 100% #1?")
@@ -195,7 +195,7 @@ struct CopyTests {
 
     @Test func `a digest ends soon after it is cancelled`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         var history = RandomHistory(seed: 27)
         _ = try twin(file, &history)
         var rows = 0

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// A crowd of holds ends by the same portions whatever of it a node has in memory.
-struct CrowdExpiryTests {
+struct BurstExpiryTests {
     private static let holds = 200
     private let shop = LocationID(unchecked: "shop")
     private let skus = (0..<70).map { SKU(unchecked: "good-\($0)") }
@@ -37,7 +37,7 @@ struct CrowdExpiryTests {
         seed: UInt64
     ) throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: HistoryTests.small))
+        var twin = try Twin(directory.database(limits: HistoryTests.small))
         var random = SplitMix(seed: seed)
         try fill(&twin, &random)
         let stamp = LogTime(microseconds: 2_000_000)

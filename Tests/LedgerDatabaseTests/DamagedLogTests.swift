@@ -22,7 +22,7 @@ struct DamagedLogTests {
             directory = try TemporaryDirectory()
             var limits = DatabaseLimits()
             limits.pageBytes = 512
-            let living = directory.store(limits: limits)
+            let living = directory.database(limits: limits)
             file = DatabaseFile(path: directory.path("remains"), cluster: "test", limits: limits)
             var twin = try Twin(living)
             var history = RandomHistory(seed: 71)
@@ -107,7 +107,7 @@ struct DamagedLogTests {
 
     @Test func `a log that began anew since is none of the note's`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         var twin = try Twin(file)
         var history = RandomHistory(seed: 72)
         for entry in history.opening() { try twin.apply(entry) }

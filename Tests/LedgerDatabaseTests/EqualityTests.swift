@@ -34,7 +34,7 @@ struct EqualityTests {
         seed: UInt64
     ) throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         var history = RandomHistory(seed: seed)
         for entry in history.opening() { try twin.apply(entry) }
         for _ in 0..<900 {

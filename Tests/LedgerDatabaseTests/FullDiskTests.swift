@@ -54,7 +54,7 @@ struct FullDiskTests {
         }
     }
 
-    private func generations(_ twin: inout Twin, _ history: inout RandomHistory) throws {
+    private func batches(_ twin: inout Twin, _ history: inout RandomHistory) throws {
         for entry in history.opening() { try twin.apply(entry) }
         for _ in 0..<60 {
             for _ in 0..<20 { try twin.apply(history.next()) }
@@ -71,10 +71,10 @@ struct FullDiskTests {
         )
         var twin = try Twin(file)
         var history = RandomHistory(seed: 31)
-        try generations(&twin, &history)
+        try batches(&twin, &history)
         let running = try Running(file)
         try disk.fill()
-        for generation in twin.sealed { running.writer.enqueue(generation) }
+        for batch in twin.sealed { running.writer.enqueue(batch) }
         let stalled = running.events.wait(timeout: .milliseconds(Self.limitMilliseconds)) {
             events in
             events.lazy.compactMap { event -> DatabaseError? in
@@ -102,7 +102,7 @@ struct FullDiskTests {
         )
         var twin = try Twin(file)
         var history = RandomHistory(seed: 32)
-        try generations(&twin, &history)
+        try batches(&twin, &history)
         // The log has everything, the file nothing, and there is no room for a copy of it.
         while !twin.sealed.isEmpty { try twin.writeNext() }
         twin.report()
@@ -123,8 +123,8 @@ struct FullDiskTests {
 
     @Test func `no room for the index of the log is a full disk too`() throws {
         let directory = try TemporaryDirectory()
-        let roomy = directory.store(limits: Self.limits)
-        var twin = try Twin(roomy)
+        let unlimited = directory.database(limits: Self.limits)
+        var twin = try Twin(unlimited)
         var history = RandomHistory(seed: 34)
         for entry in history.opening() { try twin.apply(entry) }
         // The first part of the index is for 4,062 pages.
@@ -139,7 +139,7 @@ struct FullDiskTests {
             limits: Self.limits
         )
         for name in ["", "-wal"] {
-            try FileManager.default.copyItem(atPath: roomy.path + name, toPath: file.path + name)
+            try FileManager.default.copyItem(atPath: unlimited.path + name, toPath: file.path + name)
         }
         try disk.fill(leaving: 40 << 10)
         let error = #expect(throws: DatabaseError.self) { try file.prepare() }
@@ -155,7 +155,7 @@ struct FullDiskTests {
         let file = DatabaseFile(path: disk.path + "/ledger.db", cluster: "test", limits: limits)
         var twin = try Twin(file)
         var history = RandomHistory(seed: 33)
-        try generations(&twin, &history)
+        try batches(&twin, &history)
         try twin.settle()
         try disk.fill(leaving: 64 << 10)
         let path = disk.path + "/copy"

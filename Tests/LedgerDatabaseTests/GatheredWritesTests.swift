@@ -6,7 +6,7 @@ import Testing
 @testable import LedgerDatabase
 
 /// Writes that wait for each other: frames of the write-ahead log, and sums of pages.
-struct GatheredWritesTests {
+struct FrameBufferTests {
     /// A guarded database with one table, whose rows fill a page each.
     private struct Table {
         let file: DatabaseFile
@@ -37,14 +37,14 @@ struct GatheredWritesTests {
         func commit(_ sql: String) throws(DatabaseError) {
             defer { if connection.isInTransaction { try? connection.execute("ROLLBACK") } }
             try connection.execute("BEGIN IMMEDIATE; \(sql)")
-            try connection.gatheringFrames(connection.prepare("COMMIT").run)
+            try connection.bufferingFrames(connection.prepare("COMMIT").run)
         }
 
         /// What plain SQLite makes of the files as they are now, as after a kill.
         func recoveredSum() throws -> Int64 {
             let directory = try TemporaryDirectory()
             defer { extendLifetime(directory) }
-            let copy = directory.store().path
+            let copy = directory.database().path
             for name in ["", "-wal"] {
                 try FileManager.default.copyItem(atPath: file.path + name, toPath: copy + name)
             }
@@ -68,7 +68,7 @@ struct GatheredWritesTests {
     @Test(.enabled(if: FileManager.default.fileExists(atPath: counters)))
     func `a generation takes few system calls, and its checkpoint one a page`() throws {
         let directory = try TemporaryDirectory()
-        let file = try Table(at: directory.store().path).file
+        let file = try Table(at: directory.database().path).file
         var twin = try Twin(file)
         var history = RandomHistory(seed: 2)
         for entry in history.opening() { try twin.apply(entry) }
@@ -88,7 +88,7 @@ struct GatheredWritesTests {
         cachedPages: Int
     ) throws {
         let directory = try TemporaryDirectory()
-        let table = try Table(at: directory.store().path, pageBytes: pageBytes)
+        let table = try Table(at: directory.database().path, pageBytes: pageBytes)
         try table.connection.execute("PRAGMA cache_size = \(cachedPages)")
         var (rows, sum) = (0, 0)
         for count in [1, 13, 2, 130, 7] {
@@ -157,7 +157,7 @@ struct GatheredWritesTests {
 
     @Test func `a sum is read as soon as it is noted, and stored before one that is set`() throws {
         let directory = try TemporaryDirectory()
-        let path = directory.store().path
+        let path = directory.database().path
         let (sums, stored) = (try ChecksumFile(path), try ChecksumFile(path))
         var expected = [UInt32?](repeating: nil, count: 1_500)
         var random = SplitMix(seed: 4)

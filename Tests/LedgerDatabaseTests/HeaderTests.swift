@@ -15,7 +15,7 @@ struct HeaderTests {
     ])
     func `a header that is not what was written is refused`(change: String) throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store())
+        var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 4)
         for entry in history.opening() { try twin.apply(entry) }
         try twin.settle()
@@ -36,7 +36,7 @@ struct HeaderTests {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.pageBytes = 512
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         var history = RandomHistory(seed: 4)
         for entry in history.opening() { try twin.apply(entry) }
         try twin.settle()

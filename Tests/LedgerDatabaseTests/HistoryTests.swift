@@ -24,7 +24,7 @@ struct HistoryTests {
         _ limits: DatabaseLimits,
         seed: UInt64 = 31
     ) throws -> (Twin, RandomHistory) {
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         var history = RandomHistory(seed: seed)
         for entry in history.opening() { try twin.apply(entry) }
         for step in 0..<700 {
@@ -131,7 +131,7 @@ struct HistoryTests {
 
     @Test func `levels are as they were after any position and time`() throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: Self.small))
+        var twin = try Twin(directory.database(limits: Self.small))
         var history = RandomHistory(seed: 8)
         for entry in history.opening() { try twin.apply(entry) }
         var past: [InMemoryLedgerState] = []

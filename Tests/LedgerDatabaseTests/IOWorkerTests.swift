@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 import Threads
 
-struct CourierTests {
+struct IOWorkerTests {
     @Test func `a call that hangs is given up, none is made behind it, and the order is kept`()
         async throws
     {

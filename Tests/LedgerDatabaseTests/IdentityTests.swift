@@ -157,7 +157,7 @@ struct IdentityTests {
         let directory = try TemporaryDirectory()
         var limits = EqualityTests.tiny
         limits.identitiesMergedMin = 64
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         var history = RandomHistory(seed: 6)
         for entry in history.opening() { try twin.apply(entry) }
         var mostRows: Int64 = 0

@@ -8,15 +8,15 @@ struct IndexSortTests {
     @Test(arguments: [0, 1, 24, 25, 5_000], [UInt64.max, 0, 0x1F, 0x8000_03FF_0000_0007])
     func `traces come in the order that comparisons give`(count: Int, mask: UInt64) {
         var generator = SplitMix(seed: 6)
-        var traces = (0..<count).map { _ in
+        var indexEntries = (0..<count).map { _ in
             JournalIndexEntry(
                 term: IndexTerm(rawValue: generator.next() & mask),
                 sequence: generator.next() % 100
             )
         }
-        let expected = traces.sorted { ($0.term, $0.sequence) < ($1.term, $1.sequence) }
-        IndexSort.sort(&traces)
-        #expect(traces == expected)
+        let expected = indexEntries.sorted { ($0.term, $0.sequence) < ($1.term, $1.sequence) }
+        IndexSort.sort(&indexEntries)
+        #expect(indexEntries == expected)
     }
 
 }

@@ -19,7 +19,7 @@ struct LevelTests {
     @Test(arguments: sweeps)
     func `a reader sees each level as it is, whether it looks often or rarely`(sweep: Int) throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: Self.limits(sweep)))
+        var twin = try Twin(directory.database(limits: Self.limits(sweep)))
         let often = try twin.file.openReader()
         let rarely = try twin.file.openReader()
         var history = RandomHistory(seed: 61)
@@ -81,7 +81,7 @@ struct LevelTests {
     @Test(arguments: sweeps)
     func `people see each level as it is`(sweep: Int) throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: Self.limits(sweep)))
+        var twin = try Twin(directory.database(limits: Self.limits(sweep)))
         var history = RandomHistory(seed: 62)
         for entry in history.opening() { try twin.apply(entry) }
         for step in 1...400 {
@@ -109,7 +109,7 @@ struct LevelTests {
 
     @Test func `changes that wait are bounded by a sweep, whatever changes`() throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: Self.limits(100)))
+        var twin = try Twin(directory.database(limits: Self.limits(100)))
         var history = RandomHistory(seed: 63)
         for entry in history.opening() { try twin.apply(entry) }
         try twin.settle()
@@ -131,7 +131,7 @@ struct LevelTests {
 
     @Test func `a reader keeps no more than what waits, twice`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         try file.prepare()
         let connection = try file.openForWriting()
         let reader = try file.openForReading(cacheBytes: 1 << 20)
@@ -159,7 +159,7 @@ struct LevelTests {
         )
         for sweep in Self.sweeps {
             let directory = try TemporaryDirectory()
-            var twin = try Twin(directory.store(limits: Self.limits(sweep)))
+            var twin = try Twin(directory.database(limits: Self.limits(sweep)))
             var number = 0
             func apply(_ command: Command) throws {
                 number += 1
@@ -192,7 +192,7 @@ struct LevelTests {
 
     @Test func `a level that is written without a look at it is what it was made`() throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: Self.limits(200)))
+        var twin = try Twin(directory.database(limits: Self.limits(200)))
         var history = RandomHistory(seed: 66)
         for entry in history.opening() { try twin.apply(entry) }
         let reader = try twin.file.openReader()
@@ -259,7 +259,7 @@ struct LevelTests {
 
     @Test func `a file of the version before keeps its levels`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store(limits: Self.limits(1))
+        let file = directory.database(limits: Self.limits(1))
         var twin = try Twin(file)
         var history = RandomHistory(seed: 65)
         for entry in history.opening() { try twin.apply(entry) }

@@ -16,7 +16,7 @@ struct LongRowTests {
         directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.pageBytesMax = 20_000
-        twin = try Twin(directory.store(limits: limits))
+        twin = try Twin(directory.database(limits: limits))
         let attributes = (10..<22).map {
             Attribute(name: "a\($0)", value: String(repeating: "x", count: 1_024))
         }

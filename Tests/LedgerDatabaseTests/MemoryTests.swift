@@ -8,8 +8,8 @@ import Testing
 struct MemoryTests {
     @Test func `a row that is not committed is never evicted`() {
         var cache = RowCache<UInt64, UInt64>(countMax: 4)
-        for key in 0..<10 as Range<UInt64> { _ = cache.write(key * 2, for: key, generation: 1) }
-        for key in 10..<20 as Range<UInt64> { _ = cache.write(key * 2, for: key, generation: 2) }
+        for key in 0..<10 as Range<UInt64> { _ = cache.write(key * 2, for: key, batch: 1) }
+        for key in 10..<20 as Range<UInt64> { _ = cache.write(key * 2, for: key, batch: 2) }
         for key in 100..<200 as Range<UInt64> { cache.insert(0, for: key) }
         #expect((0..<20 as Range<UInt64>).allSatisfy { cache.peek($0) == $0 * 2 })
         cache.committed = 1
@@ -39,9 +39,9 @@ struct MemoryTests {
         func first(_ written: RowCache<UInt64, String>.Written) -> String?? {
             if case .first(let previous) = written { .some(previous?.value) } else { nil }
         }
-        #expect(first(cache.write("a", for: 1, generation: 1)) == .some(nil))
-        #expect(first(cache.write("b", for: 1, generation: 1)) == nil)
-        #expect(first(cache.write("c", for: 1, generation: 2)) == .some("b"))
+        #expect(first(cache.write("a", for: 1, batch: 1)) == .some(nil))
+        #expect(first(cache.write("b", for: 1, batch: 1)) == nil)
+        #expect(first(cache.write("c", for: 1, batch: 2)) == .some("b"))
     }
 
     @Test func `holds that ended long ago do not stay in memory`() {

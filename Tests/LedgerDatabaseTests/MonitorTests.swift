@@ -4,10 +4,10 @@ import Threads
 struct MonitorTests {
     @Test(arguments: [0, -1, -999_999, -5_999_999])
     func `a wait whose time is over looks twice, and ends`(microseconds: Int) {
-        let looks = Monitor(0)
-        let gaveUp = looks.wait(timeout: .microseconds(microseconds)) { looks -> Bool? in
-            looks += 1
-            return looks > 2 ? true : nil
+        let checks = Monitor(0)
+        let gaveUp = checks.wait(timeout: .microseconds(microseconds)) { checks -> Bool? in
+            checks += 1
+            return checks > 2 ? true : nil
         }
         #expect(gaveUp == nil)
     }

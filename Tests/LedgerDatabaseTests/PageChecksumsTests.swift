@@ -15,7 +15,7 @@ import Threads
 
     init() throws {
         directory = try TemporaryDirectory()
-        unguarded = directory.store()
+        unguarded = directory.database()
         file = DatabaseFile(path: unguarded.path, cluster: "test", checksumVFS: ChecksumVFS())
         try file.reopenChecksums()
     }
@@ -45,10 +45,10 @@ import Threads
     }
 
     /// What one round finds.
-    private func patrol() throws -> DatabaseError? {
+    private func scrubber() throws -> DatabaseError? {
         let found = Monitor<[DatabaseError?]>([])
-        let patrol = PageScrubber(file) { damage in found.update { $0.append(damage) } }
-        defer { patrol?.stop() }
+        let scrubber = PageScrubber(file) { damage in found.update { $0.append(damage) } }
+        defer { scrubber?.stop() }
         let reports = found.wait(timeout: .seconds(60)) { $0.isEmpty ? nil : $0 }
         return try #require(reports)[0]
     }
@@ -62,11 +62,11 @@ import Threads
             try flip(file.path, at: offset)
             let read = try? file.openReader().digest()
             #expect(read == nil || read == digest)
-            #expect(try patrol()?.message.hasPrefix("page \(page) of") == true)
+            #expect(try scrubber()?.message.hasPrefix("page \(page) of") == true)
             try flip(file.path, at: offset)
         }
         try file.reopenChecksums()
-        #expect(try patrol() == nil)
+        #expect(try scrubber() == nil)
     }
 
     /// SQLite 3.45 and later read only the used part of a row's last overflow page.
@@ -142,7 +142,7 @@ import Threads
         try file.settle()
         try write(before[8_192...], to: file.path, at: 8_192)
         try file.reopenChecksums()
-        #expect(try patrol()?.isDamage == true)
+        #expect(try scrubber()?.isDamage == true)
     }
 
     @Test func `a damaged page of the write-ahead log isn't copied`() throws {
@@ -160,10 +160,10 @@ import Threads
         try fill(unguarded)
         try unguarded.settle()
         #expect(try file.reopenChecksums() == [.dropped])
-        #expect(try patrol() == nil)
+        #expect(try scrubber() == nil)
         #expect(try file.reopenChecksums() == [])
         try flip(file.path, at: 20_000)
-        #expect(try patrol()?.isDamage == true)
+        #expect(try scrubber()?.isDamage == true)
     }
 
     @Test(arguments: [false, true])
@@ -171,13 +171,13 @@ import Threads
         let digest = try fill(file)
         // The sum of the items' page has come to the disk, and the page hasn't.
         try [UInt8](repeating: 7, count: 4_096).withUnsafeBytes {
-            try file.checksumVFS?.sums?.writing($0, at: 8_192) { true }
+            try file.checksumVFS?.checksums?.writing($0, at: 8_192) { true }
             // One that is no neighbour sends it there.
-            try file.checksumVFS?.sums?.writing($0, at: 20_480) { true }
+            try file.checksumVFS?.checksums?.writing($0, at: 20_480) { true }
         }
         if isFinishedByAnother { try unguarded.settle() }
         try file.reopenChecksums()
-        #expect(try patrol() == nil)
+        #expect(try scrubber() == nil)
         #expect(try file.openReader().digest() == digest)
     }
 
@@ -201,10 +201,10 @@ import Threads
         try #require(stored[length / 4_096] == nil)
         if isFinishedByAnother { try unguarded.settle() }
         try file.reopenChecksums()
-        #expect(try patrol() == nil)
+        #expect(try scrubber() == nil)
         #expect(try file.openReader().digest() == digest)
         try flip(file.path, at: length - 1)
-        #expect(try patrol()?.isDamage == true)
+        #expect(try scrubber()?.isDamage == true)
     }
 
     @Test func `a damaged sum accuses no page`() throws {
@@ -213,7 +213,7 @@ import Threads
         for offset in stride(from: 0, to: 64, by: 5) {
             try flip(DatabaseFile.checksumsPath(of: file.path), at: offset)
             try file.reopenChecksums()
-            #expect(try patrol() == nil)
+            #expect(try scrubber() == nil)
         }
     }
 }

@@ -20,7 +20,7 @@ struct PrivateFilesTests {
     @Test func `a new database and its companions are closed to other users`() throws {
         let directory = try TemporaryDirectory()
         let file = DatabaseFile(
-            path: directory.store().path,
+            path: directory.database().path,
             cluster: "test",
             checksumVFS: ChecksumVFS()
         )

@@ -7,7 +7,7 @@ import Testing
 /// Readers on connections of their own.
 struct ReaderTests {
     private func filled(_ directory: TemporaryDirectory) throws -> (Twin, RandomHistory) {
-        var twin = try Twin(directory.store())
+        var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 21)
         for entry in history.opening() { try twin.apply(entry) }
         for _ in 0..<200 { try twin.apply(history.next()) }

@@ -8,7 +8,7 @@ struct RecoveryTests {
     @Test(arguments: [0, 1, 3, 7])
     func `what was not written is lost, and nothing else`(writtenCount: Int) throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: EqualityTests.tiny))
+        var twin = try Twin(directory.database(limits: EqualityTests.tiny))
         var history = RandomHistory(seed: 11)
         var prefixes = [twin.memory]
         for entry in history.opening() { try twin.apply(entry) }
@@ -32,7 +32,7 @@ struct RecoveryTests {
 
     @Test func `a store that was closed goes on where it was`() throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store())
+        var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 5)
         for entry in history.opening() { try twin.apply(entry) }
         for _ in 0..<4 {
@@ -46,7 +46,7 @@ struct RecoveryTests {
 
     @Test func `membership and term are those of the last generation`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         var state = try file.openState()
         let writer = try file.openWriter()
         let first = state.seal(term: 7, membership: [9, 8])

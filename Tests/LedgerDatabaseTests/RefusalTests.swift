@@ -18,19 +18,19 @@ struct RefusalTests {
 
     @Test func `another cluster's store is refused by name`() throws {
         let directory = try TemporaryDirectory()
-        try directory.store(cluster: "north").prepare()
+        try directory.database(cluster: "north").prepare()
         let error = #expect(throws: DatabaseError.self) {
-            try directory.store(cluster: "south").openState()
+            try directory.database(cluster: "south").openState()
         }
         #expect(error?.code == .foreignCluster)
         #expect(error?.message.contains("'north'") == true)
         #expect(throws: DatabaseError.self) {
-            try directory.store(cluster: "south").openWriter()
+            try directory.database(cluster: "south").openWriter()
         }
         #expect(throws: DatabaseError.self) {
-            try directory.store(cluster: "south").openReader()
+            try directory.database(cluster: "south").openReader()
         }
-        #expect(code(directory.store(cluster: "north"), verifying: true) == nil)
+        #expect(code(directory.database(cluster: "north"), verifying: true) == nil)
     }
 
     @Test func `a file that can't be opened is refused in the system's words`() throws {
@@ -47,7 +47,7 @@ struct RefusalTests {
 
     @Test func `what is no store is refused`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         try Data("a text, and a long enough one to be looked at as a header: ".utf8)
             .write(to: URL(filePath: file.path))
         #expect(code(file) == .unrecognizedFile)
@@ -60,7 +60,7 @@ struct RefusalTests {
 
     @Test func `a schema of another version is refused`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         try file.prepare()
         try file.openForWriting().execute("PRAGMA user_version = 99")
         #expect(code(file) == .unknownSchema)
@@ -68,7 +68,7 @@ struct RefusalTests {
 
     @Test func `damage is found when it is looked for`() throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store())
+        var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 2)
         for entry in history.opening() { try twin.apply(entry) }
         for _ in 0..<300 { try twin.apply(history.next()) }
@@ -94,7 +94,7 @@ struct RefusalTests {
 
     @Test func `a journal row that does not decode is damage`() throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store())
+        var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 2)
         for entry in history.opening() { try twin.apply(entry) }
         try twin.settle()
@@ -114,7 +114,7 @@ struct RefusalTests {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.pagesMax = 60
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         var history = RandomHistory(seed: 3)
         for entry in history.opening() { try twin.apply(entry) }
         var failure: DatabaseError?
@@ -140,8 +140,8 @@ struct RefusalTests {
 
         // Someone made room.
         limits.pagesMax = 0
-        let roomy = DatabaseFile(path: twin.file.path, cluster: "test", limits: limits)
-        twin.writer = try roomy.openWriter()
+        let unlimited = DatabaseFile(path: twin.file.path, cluster: "test", limits: limits)
+        twin.writer = try unlimited.openWriter()
         try twin.settle()
         #expect(try reader.digest() == twin.memory.digest())
     }

@@ -27,7 +27,7 @@ struct RetentionTests {
         throws
     {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: EqualityTests.tiny))
+        var twin = try Twin(directory.database(limits: EqualityTests.tiny))
         var history = RandomHistory(seed: 77)
         for entry in history.opening() { try twin.apply(entry) }
         for step in 0..<400 {

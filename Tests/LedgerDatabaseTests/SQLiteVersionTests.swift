@@ -15,7 +15,7 @@ struct SQLiteVersionTests {
     /// SQLite 3.44.0 to 3.45.0 can't check the search index of a read-only file, and list that first.
     @Test func `a read-only snapshot is refused only if it is damaged`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         try file.prepare()
         try file.settle()
         #expect(throws: Never.self) { try file.verifyImmutable() }

@@ -13,7 +13,7 @@ struct SearchTests {
         var position: UInt64 = 0
 
         init(_ directory: TemporaryDirectory) throws {
-            file = directory.store()
+            file = directory.database()
             state = try file.openState()
             writer = try file.openWriter()
         }
@@ -54,9 +54,9 @@ struct SearchTests {
         }
 
         mutating func commit() throws {
-            let generation = state.seal(term: 1, membership: [])
-            try writer.write([generation])
-            state.committed(through: generation.number)
+            let batch = state.seal(term: 1, membership: [])
+            try writer.write([batch])
+            state.committed(through: batch.number)
         }
 
         /// The SKUs of all pages.
@@ -243,7 +243,7 @@ struct SearchTests {
     ])
     func `a question that can't be answered is refused`(query: ItemSearch) throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         try file.prepare()
         #expect {
             _ = try ItemSearcher(file.openReader()).search(query)

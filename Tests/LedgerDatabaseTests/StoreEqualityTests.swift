@@ -21,7 +21,7 @@ struct StoreEqualityTests {
         seed: UInt64
     ) throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         var history = StoreHistory(seed: seed)
         var keys: Set<StoreRecordKey> = []
         for entry in history.opening() { try twin.apply(entry) }

@@ -268,17 +268,17 @@ extension StoreHistory {
         let lines = items(1...25).map {
             StockLine(sku: $0.sku, location: id, quantity: $0.quantity)
         }
-        let rights = lines.map { Quantity(pick(2)) * min($0.quantity, Quantity(pick(12))) }
-        let gained = rights.map { -$0 }
+        let allotments = lines.map { Quantity(pick(2)) * min($0.quantity, Quantity(pick(12))) }
+        let gained = allotments.map { -$0 }
         let epoch = pick(8) == 0 ? 1 : epoch
-        func fact(_ command: Command, _ rights: [Quantity] = []) -> Fact {
-            Fact(command: command, rightsEpoch: epoch, rights: rights)
+        func fact(_ command: Command, _ allotments: [Quantity] = []) -> Fact {
+            Fact(command: command, allotmentEpoch: epoch, allotments: allotments)
         }
         let reason = Reference(unchecked: "damaged")
         switch pick(20) {
         case 0..<9:
             let sale = SaleID(unchecked: uuid())
-            var sold = fact(.sell(Sell(lines: lines, sale: sale)), rights)
+            var sold = fact(.sell(Sell(lines: lines, sale: sale)), allotments)
             sold.prices = lines.map { _ in Money(amount: 100, currency: "EUR") }
             return sold
         case 9..<11:
@@ -326,7 +326,7 @@ extension StoreHistory {
                 sale.map { .sale($0) } ?? .reservation(reservation)
             command = .returnGoods(ReturnGoods(origin: origin, lines: back))
         }
-        return Fact(command: command, rightsEpoch: epoch)
+        return Fact(command: command, allotmentEpoch: epoch)
     }
 
     /// One to three items, each once; now and then one that isn't in the catalogue.

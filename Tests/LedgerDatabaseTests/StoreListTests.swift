@@ -10,7 +10,7 @@ struct StoreListTests {
         _ directory: TemporaryDirectory,
         seed: UInt64
     ) throws -> (Twin, StoreHistory) {
-        var twin = try Twin(directory.store())
+        var twin = try Twin(directory.database())
         var history = StoreHistory(seed: seed)
         for entry in history.opening() { try twin.apply(entry) }
         for step in 0..<1_200 {
@@ -66,8 +66,8 @@ struct StoreListTests {
                 #expect(store.openConflicts == conflicts.count)
                 #expect(store.quarantined == aside.count)
             }
-            let rights = try pages(.allotments(place), reader, size: size).flatMap(\.allotments)
-            #expect(rights.map { .allotment($0.allotment) } == known(.allotment).map(\.1))
+            let allotments = try pages(.allotments(place), reader, size: size).flatMap(\.allotments)
+            #expect(allotments.map { .allotment($0.allotment) } == known(.allotment).map(\.1))
         }
     }
 

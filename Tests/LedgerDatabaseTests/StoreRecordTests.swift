@@ -12,7 +12,7 @@ struct StoreRecordTests {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.levelSweepChanges = 1...1
-        let file = directory.store(limits: limits)
+        let file = directory.database(limits: limits)
         var twin = try Twin(file)
         var history = RandomHistory(seed: 3)
         for entry in history.opening() { try twin.apply(entry) }
@@ -47,7 +47,7 @@ struct StoreRecordTests {
 
     @Test func `an older version is refused`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         try file.prepare()
         try file.openForWriting().execute("PRAGMA user_version = 2")
         let error = #expect(throws: DatabaseError.self) { try file.prepare() }
@@ -56,7 +56,7 @@ struct StoreRecordTests {
 
     @Test func `the history of a store tells what its agent told, and was told`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         var twin = try Twin(file)
         var history = RandomHistory(seed: 4)
         for entry in history.opening() { try twin.apply(entry) }
@@ -97,7 +97,7 @@ struct StoreRecordTests {
 
     @Test func `a row is not left out of its store's history for a read that fails`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         var twin = try Twin(file)
         var history = RandomHistory(seed: 4)
         for entry in history.opening() { try twin.apply(entry) }
@@ -111,7 +111,7 @@ struct StoreRecordTests {
 
     @Test func `records that go together leave all between and beside them`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         var twin = try Twin(file)
         let keys = [(1, 1), (1, 2), (2, 1)].flatMap { store, epoch in
             (1...12).map { StoreRecordKey.fact(LocationKey(store), epoch, $0) }
@@ -133,7 +133,7 @@ struct StoreRecordTests {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         (limits.storeRecordsMax, limits.factLinksMax) = (8, 8)
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         let agent = StoreRecordKey.agent(LocationKey(1))
         #expect(try twin.state.storeRecord(agent) == nil)
         for sequence in 1...100 as ClosedRange<UInt64> {
@@ -149,7 +149,7 @@ struct StoreRecordTests {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.indexSegmentRows = 1_000
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         var history = RandomHistory(seed: 5)
         for entry in history.opening() { try twin.apply(entry) }
         let (sku, place) = (history.skus[2], history.locations[0])

@@ -8,7 +8,7 @@ import Testing
 struct StoreVerifyTests {
     /// A store of rows in which there is something of every kind.
     private func filled(_ directory: TemporaryDirectory) throws -> Twin {
-        var twin = try Twin(directory.store(limits: HistoryTests.small))
+        var twin = try Twin(directory.database(limits: HistoryTests.small))
         var history = StoreHistory(seed: 61)
         for entry in history.opening() { try twin.apply(entry) }
         for step in 0..<4_000 {
@@ -23,7 +23,7 @@ struct StoreVerifyTests {
 
     private func hasEverything(_ ledger: InMemoryLedgerState) -> Bool {
         StoreHistory.recordKinds.allSatisfy { !ledger.storeRecords($0).isEmpty }
-            && ledger.speaking != nil && ledger.openRights != nil
+            && ledger.speaking != nil && ledger.openAllotment != nil
     }
 
     @Test func `a store with facts and conflicts is found sound`() throws {
@@ -118,21 +118,21 @@ struct StoreVerifyTests {
 
     private static let rightDamages: [Damage] = [
         Damage("more rights", 1, ["sku-", "allotted are", "open are"]) {
-            try $0.changeRights($1) { $0.granted += 1 }
+            try $0.changeAllotment($1) { $0.granted += 1 }
         },
         Damage("rights below zero", 1, ["sku-", "rights of -"]) {
-            try $0.changeRights($1) { $0.used = $0.granted + 1 }
+            try $0.changeAllotment($1) { $0.used = $0.granted + 1 }
         },
         Damage("rights to come", 8, ["sku-", "which is to come"]) {
-            try $0.changeRights($1) { $0.epoch += 1_000 }
+            try $0.changeAllotment($1) { $0.epoch += 1_000 }
         },
     ]
 
     private static let keyDamages: [Damage] = [
         Damage("a record of another kind", 10, ["a record of another kind is kept as 3-"]) {
             let fork = try #require($1.storeRecords(.fork).first)
-            let rights = try #require($1.openRights)
-            try $0.put(fork.record, rights.key)
+            let allotments = try #require($1.openAllotment)
+            try $0.put(fork.record, allotments.key)
         },
         .sql("UPDATE store_record SET body = x'01' WHERE kind = 3", 10, "sku-", "can't be read"),
         .sql("UPDATE store_record SET kind = 99 WHERE kind = 9", 10, "a store record of kind 99"),
@@ -215,7 +215,7 @@ extension InMemoryLedgerState {
     }
 
     /// Rights of a level that are open.
-    fileprivate var openRights: (key: StoreRecordKey, allotment: Allotment)? {
+    fileprivate var openAllotment: (key: StoreRecordKey, allotment: Allotment)? {
         for (key, record) in storeRecords(.allotment) {
             if case .allotment(let allotment) = record, allotment.open > 0 {
                 return (key, allotment)
@@ -245,9 +245,9 @@ extension InMemoryLedgerState {
         }
         for (_, rows) in sequences.sorted(by: { $0.key < $1.key }) where rows.count > 2 {
             for index in 1..<rows.count - 1 where rows[index].fact == rows[0].fact + UInt64(index) {
-                let isTold = rows.count { $0.fact == rows[index].fact } > 1
+                let isReported = rows.count { $0.fact == rows[index].fact } > 1
                 let goesOn = rows[index + 1].fact == rows[index].fact + 1
-                if !isTold, goesOn { return rows[index].row }
+                if !isReported, goesOn { return rows[index].row }
             }
         }
         return nil
@@ -269,11 +269,11 @@ extension Connection {
         try put(.agent(agent), key)
     }
 
-    fileprivate func changeRights(
+    fileprivate func changeAllotment(
         _ ledger: InMemoryLedgerState,
         _ change: (inout Allotment) -> Void
     ) throws {
-        var (key, allotment) = try #require(ledger.openRights)
+        var (key, allotment) = try #require(ledger.openAllotment)
         change(&allotment)
         try put(.allotment(allotment), key)
     }

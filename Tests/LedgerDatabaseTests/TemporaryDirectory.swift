@@ -3,7 +3,7 @@ import TestSupport
 
 extension TemporaryDirectory {
     /// A store's file inside.
-    func store(cluster: String = "test", limits: DatabaseLimits = DatabaseLimits()) -> DatabaseFile
+    func database(cluster: String = "test", limits: DatabaseLimits = DatabaseLimits()) -> DatabaseFile
     {
         DatabaseFile(path: path("ledger.db"), cluster: cluster, limits: limits)
     }

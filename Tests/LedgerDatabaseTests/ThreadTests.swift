@@ -24,10 +24,10 @@ struct ThreadTests {
             }
         }
 
-        func waitForCommit(_ generation: UInt64) -> Bool {
+        func waitForCommit(_ batch: UInt64) -> Bool {
             events.wait(timeout: .milliseconds(limitMilliseconds)) { events -> Bool? in
                 events.contains {
-                    if case .committed(let number, _) = $0 { number >= generation } else { false }
+                    if case .committed(let number, _) = $0 { number >= batch } else { false }
                 } ? true : nil
             } ?? false
         }
@@ -50,8 +50,8 @@ struct ThreadTests {
         #expect(isGone.current)
     }
 
-    private func fill(_ twin: inout Twin, _ history: inout RandomHistory, generations: Int) throws {
-        for _ in 0..<generations {
+    private func fill(_ twin: inout Twin, _ history: inout RandomHistory, batches: Int) throws {
+        for _ in 0..<batches {
             for _ in 0..<20 { try twin.apply(history.next()) }
             twin.seal()
         }
@@ -59,7 +59,7 @@ struct ThreadTests {
 
     @Test func `a transaction and a checkpoint show many signs of work, and a read none`() throws {
         let directory = try TemporaryDirectory()
-        let path = directory.store().path
+        let path = directory.database().path
         let file = DatabaseFile(
             path: path,
             cluster: "test",
@@ -89,7 +89,7 @@ struct ThreadTests {
         limits.walPagesDue = 30
         limits.walPagesMax = 200
         limits.transactionEntriesMax = 1
-        let file = directory.store(limits: limits)
+        let file = directory.database(limits: limits)
         var twin = try Twin(file)
         var history = RandomHistory(seed: 8)
         for entry in history.opening() { try twin.apply(entry) }
@@ -99,9 +99,9 @@ struct ThreadTests {
             if case .success(let position) = result { durable.update { $0.append(position) } }
         }
         for _ in 0..<30 {
-            try fill(&twin, &history, generations: 4)
-            for generation in twin.sealed {
-                running.writer.enqueue(generation, mayJoinNext: true)
+            try fill(&twin, &history, batches: 4)
+            for batch in twin.sealed {
+                running.writer.enqueue(batch, mayJoinNext: true)
             }
             let last = try #require(twin.sealed.last)
             twin.sealed = []
@@ -131,14 +131,14 @@ struct ThreadTests {
 
     @Test func `a writer that is behind coalesces, but never over a boundary`() throws {
         let directory = try TemporaryDirectory()
-        let file = directory.store()
+        let file = directory.database()
         var twin = try Twin(file)
         var history = RandomHistory(seed: 8)
         for entry in history.opening() { try twin.apply(entry) }
-        try fill(&twin, &history, generations: 10)
+        try fill(&twin, &history, batches: 10)
         twin.seal()
         let atBoundary = twin.memory
-        try fill(&twin, &history, generations: 10)
+        try fill(&twin, &history, batches: 10)
 
         // Pinned while the boundary's commit is reported, as a node's digest is taken.
         let pinned = Monitor<LedgerDigest?>(nil)
@@ -149,8 +149,8 @@ struct ThreadTests {
             numbers.update { $0.append(number) }
             if number == 11 { pinned.update { $0 = try? file.openReader().digest() } }
         }
-        for generation in twin.sealed {
-            writer.enqueue(generation, mayJoinNext: generation.number != 11)
+        for batch in twin.sealed {
+            writer.enqueue(batch, mayJoinNext: batch.number != 11)
         }
         writer.stop()
         #expect(numbers.current.contains(11))
@@ -165,13 +165,13 @@ struct ThreadTests {
         limits.pagesMax = 40
         limits.retryMilliseconds = 5
         limits.transactionEntriesMax = 1
-        let file = directory.store(limits: limits)
+        let file = directory.database(limits: limits)
         var twin = try Twin(file)
         var history = RandomHistory(seed: 8)
         for entry in history.opening() { try twin.apply(entry) }
-        try fill(&twin, &history, generations: 60)
+        try fill(&twin, &history, batches: 60)
         let running = try Running(file)
-        for generation in twin.sealed { running.writer.enqueue(generation) }
+        for batch in twin.sealed { running.writer.enqueue(batch) }
         let stalled = running.events.wait(timeout: .milliseconds(Self.limitMilliseconds)) {
             events -> DatabaseError? in
             if case .stalled(let error) = events.last { error } else { nil }
@@ -183,7 +183,7 @@ struct ThreadTests {
         #expect(
             committed.last
                 == .committed(
-                    generation: UInt64(committed.count),
+                    batch: UInt64(committed.count),
                     position: header.position
                 )
         )
@@ -196,7 +196,7 @@ struct ThreadTests {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.retryMilliseconds = 5
-        let file = directory.store(limits: limits)
+        let file = directory.database(limits: limits)
         var twin = try Twin(file)
         var history = RandomHistory(seed: 8)
         for entry in history.opening() { try twin.apply(entry) }
@@ -207,16 +207,16 @@ struct ThreadTests {
         let blocker = try file.openForWriting()
         let running = try Running(impatient)
         try blocker.execute("BEGIN IMMEDIATE")
-        try fill(&twin, &history, generations: 1)
-        let generation = try #require(twin.sealed.last)
-        running.writer.enqueue(generation)
+        try fill(&twin, &history, batches: 1)
+        let batch = try #require(twin.sealed.last)
+        running.writer.enqueue(batch)
         let stalled = running.events.wait(timeout: .milliseconds(Self.limitMilliseconds)) {
             events -> DatabaseError? in
             if case .stalled(let error) = events.first { error } else { nil }
         }
         #expect(stalled?.code == .busy)
         try blocker.execute("ROLLBACK")
-        #expect(running.waitForCommit(generation.number))
+        #expect(running.waitForCommit(batch.number))
         #expect(running.events.current.count == 2)
         running.writer.stop()
         #expect(try file.openReader().digest() == twin.memory.digest())
@@ -226,14 +226,14 @@ struct ThreadTests {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.transactionEntriesMax = 1
-        let file = directory.store(limits: limits)
+        let file = directory.database(limits: limits)
         var twin = try Twin(file)
         var history = RandomHistory(seed: 8)
         for entry in history.opening() { try twin.apply(entry) }
-        try fill(&twin, &history, generations: 40)
+        try fill(&twin, &history, batches: 40)
         let running = try Running(file)
-        for generation in twin.sealed {
-            running.writer.enqueue(generation, mayJoinNext: true)
+        for batch in twin.sealed {
+            running.writer.enqueue(batch, mayJoinNext: true)
         }
         #expect(running.waitForCommit(3))
         running.writer.stop(abandoning: true)
@@ -253,17 +253,17 @@ struct ThreadTests {
         limits.holdMilliseconds = 5
         limits.retryMilliseconds = 5
         limits.transactionEntriesMax = 1
-        let file = directory.store(limits: limits)
+        let file = directory.database(limits: limits)
         var twin = try Twin(file)
         var history = RandomHistory(seed: 8)
         for entry in history.opening() { try twin.apply(entry) }
-        try fill(&twin, &history, generations: 60)
+        try fill(&twin, &history, batches: 60)
         let running = try Running(file)
         let checkpointer = try Checkpointer(file, progress: running.progress) { _ in }
         let reader = try file.openReader()
         _ = try reader.pin()
-        for generation in twin.sealed {
-            running.writer.enqueue(generation, mayJoinNext: true)
+        for batch in twin.sealed {
+            running.writer.enqueue(batch, mayJoinNext: true)
         }
         let stopped = running.progress.monitor.wait(timeout: .milliseconds(Self.limitMilliseconds))
         {

@@ -5,14 +5,14 @@ import Testing
 @testable import LedgerDatabase
 
 /// What it costs to look into the journal's index, in pages that SQLite is asked for.
-struct TraceCostTests {
+struct JournalIndexCostTests {
     private struct Shop {
         var twin: Twin
         let skus: [SKU]
         let place: LocationID
 
         init(_ directory: TemporaryDirectory, _ limits: DatabaseLimits = DatabaseLimits()) throws {
-            twin = try Twin(directory.store(limits: limits))
+            twin = try Twin(directory.database(limits: limits))
             var history = RandomHistory(seed: 5)
             for entry in history.opening() { try twin.apply(entry) }
             (skus, place) = (history.skus, history.locations[0])
@@ -59,10 +59,10 @@ struct TraceCostTests {
     }
 
     @Test(arguments: [100, 8_000])
-    func `later questions read little of what waits`(generationRows: Int) throws {
+    func `later questions read little of what waits`(batchRows: Int) throws {
         let directory = try TemporaryDirectory()
         var shop = try Shop(directory)
-        try shop.receive(2, times: 8_000, together: generationRows)
+        try shop.receive(2, times: 8_000, together: batchRows)
         let reader = try shop.twin.file.openReader()
         func pages(_ subject: HistoryQuery.Subject) throws -> Int {
             _ = try HistoryReader(reader).history(HistoryQuery(subject))

@@ -63,10 +63,10 @@ struct Twin {
 
     /// Writes so many of the sealed generations in one transaction.
     mutating func writeNext(_ count: Int = 1) throws {
-        let batch = Array(sealed.prefix(count))
-        sealed.removeFirst(batch.count)
-        try writer.write(batch)
-        written = batch.last?.number ?? written
+        let batches = Array(sealed.prefix(count))
+        sealed.removeFirst(batches.count)
+        try writer.write(batches)
+        written = batches.last?.number ?? written
     }
 
     mutating func report() {

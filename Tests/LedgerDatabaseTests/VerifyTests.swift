@@ -12,7 +12,7 @@ struct VerifyTests {
         seed: UInt64,
         steps: Int = 600
     ) throws -> Twin {
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         var history = RandomHistory(seed: seed)
         for entry in history.opening() { try twin.apply(entry) }
         for step in 0..<steps {

@@ -26,7 +26,7 @@ struct VolumeEqualityTests {
         seed: UInt64
     ) throws {
         let directory = try TemporaryDirectory()
-        var twin = try Twin(directory.store(limits: limits))
+        var twin = try Twin(directory.database(limits: limits))
         let reader = try twin.file.openReader()
         var history = StoreHistory(seed: seed)
         var random = SplitMix(seed: seed)

@@ -27,19 +27,19 @@ struct VolumeTests {
             limits.levelSweepChanges = 64...64
             limits.volumeRoundMilliseconds = 5
             directory = try TemporaryDirectory()
-            var shelf = VolumeArchive(beside: directory.path("ledger.db"))
+            var archive = VolumeArchive(beside: directory.path("ledger.db"))
             if let patience {
                 (limits.volumeReadTimeout, limits.volumeWriteTimeout) = (patience, patience)
-                try shelf.prepare()
-                shelf = VolumeArchive(directory: shelf.directory)
+                try archive.prepare()
+                archive = VolumeArchive(directory: archive.directory)
             }
-            shelf.days = volumeDays
+            archive.days = volumeDays
             twin = try Twin(
                 DatabaseFile(
                     path: directory.path("ledger.db"),
                     cluster: "test",
                     limits: limits,
-                    shelf: shelf
+                    archive: archive
                 )
             )
             reader = try twin.file.openReader()
@@ -104,7 +104,7 @@ struct VolumeTests {
         }
 
         var volumes: [String] {
-            let directory = twin.file.shelf.directory
+            let directory = twin.file.archive.directory
             let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
             return names.filter { $0.hasSuffix(".volume") }.sorted().map { "\(directory)/\($0)" }
         }
@@ -308,7 +308,7 @@ struct VolumeTests {
             try shop.reader.sold("day-2") == nil
                 && shop.reader.retentionReport().report.missing.isEmpty
         )
-        #expect(throws: LedgerQueryError.store(.dropped)) {
+        #expect(throws: LedgerQueryError.database(.dropped)) {
             try HistoryReader(shop.reader).levels(Shop.tea, at: nil, asOf: .time(Shop.time(3)))
         }
         let kept = try HistoryReader(shop.reader).levels(
@@ -323,14 +323,14 @@ struct VolumeTests {
         var (shop, other) = (try Shop(), try Shop())
         try shop.pass(days: 14)
         try other.pass(days: 14)
-        try FileManager.default.removeItem(atPath: shop.twin.file.shelf.directory)
+        try FileManager.default.removeItem(atPath: shop.twin.file.archive.directory)
         try await Self.keeping(shop.twin.file) {
-            [shelf = other.twin.file.shelf] volume, node, offset, answer in
+            [archive = other.twin.file.archive] volume, node, offset, answer in
             guard node < 3 else { return answer(.nobody) }
-            guard node > 0, let piece = shelf.piece(of: volume, at: offset, count: 300) else {
+            guard node > 0, let chunk = archive.chunk(of: volume, at: offset, count: 300) else {
                 return answer(.lacking)
             }
-            answer(.bytes(node == 1 ? piece.reversed() : piece))
+            answer(.bytes(node == 1 ? chunk.reversed() : chunk))
         } until: {
             shop.volumes.count == other.volumes.count
         }
@@ -342,16 +342,16 @@ struct VolumeTests {
 
     @Test func `no row leaves the database while its volume can't be written`() throws {
         var shop = try Shop()
-        try Data().write(to: URL(filePath: shop.twin.file.shelf.directory))
+        try Data().write(to: URL(filePath: shop.twin.file.archive.directory))
         #expect(throws: DatabaseError.self) { try shop.pass(days: 12) }
         #expect(try shop.reader.retentionReport().report.rowsCut == 0)
-        try FileManager.default.removeItem(atPath: shop.twin.file.shelf.directory)
+        try FileManager.default.removeItem(atPath: shop.twin.file.archive.directory)
         try shop.pass(days: 0)
         #expect(try shop.reader.retentionReport().report.rowsLive == 9)
     }
 
     /// Whoever opens a pipe waits for its other end, as for a share whose server is gone.
-    @Test(arguments: [\.note, \.draft] as [any KeyPath<VolumeArchive, String> & Sendable])
+    @Test(arguments: [\.droppedMarker, \.draft] as [any KeyPath<VolumeArchive, String> & Sendable])
     func
         `a shelf that doesn't answer holds no reader, and the keeper tells of it and goes on afterwards`(
             file: any KeyPath<VolumeArchive, String> & Sendable
@@ -360,13 +360,13 @@ struct VolumeTests {
         var shop = try Shop(patience: .seconds(1))
         try shop.pass(days: 12, keeping: false)
         let nobody: VolumeManager.Source = { _, _, _, answer in answer(.nobody) }
-        let isKept = { try shop.reader.rows.cut().sequence + 9 == shop.twin.memory.journal.count }
-        try await Self.keeping(shop.twin.file, source: nobody, until: isKept)
+        let isRetained = { try shop.reader.rows.cut().sequence + 9 == shop.twin.memory.journal.count }
+        try await Self.keeping(shop.twin.file, source: nobody, until: isRetained)
         try shop.pass(days: 1, keeping: false)
 
-        let pipe = shop.twin.file.shelf[keyPath: file]
+        let pipe = shop.twin.file.archive[keyPath: file]
         try await eventually("the last draft is gone") {
-            (try? shop.twin.file.shelf.writing.call { true }) == true
+            (try? shop.twin.file.archive.writing.call { true }) == true
         }
         try #require(mkfifo(pipe, 0o600) == 0)
         let failure = Monitor<DatabaseError?>(nil)
@@ -375,12 +375,12 @@ struct VolumeTests {
         } report: { _, found in
             failure.update { $0 = found }
         }
-        #expect(try !isKept())
+        #expect(try !isRetained())
         let recent = try HistoryReader(shop.reader).history(
             HistoryQuery(.item(Shop.tea), pageSize: 3)
         )
         #expect(recent.page.entries.map(\.row) == shop.twin.memory.journal.suffix(3).reversed())
-        if file == \.note {
+        if file == \.droppedMarker {
             #expect(throws: DatabaseError.silentShelf) { try shop.reader.retentionReport() }
             #expect(throws: DatabaseError.silentShelf) { try shop.reader.sold("day-1") }
         }
@@ -388,7 +388,7 @@ struct VolumeTests {
         let otherEnd = open(pipe, O_RDWR)
         defer { close(otherEnd) }
         unlink(pipe)
-        try await Self.keeping(shop.twin.file, source: nobody, until: isKept)
+        try await Self.keeping(shop.twin.file, source: nobody, until: isRetained)
         try await eventually("an old sale is found") { (try? shop.reader.sold("day-1")) != nil }
     }
 
@@ -400,9 +400,9 @@ struct VolumeTests {
     ) async throws {
         let writer = try DatabaseWriter(file, progress: DatabaseProgress(try file.prepare())) { _ in
         }
-        let keeper = VolumeManager(file, writer: writer, source: source, report: report)
+        let manager = VolumeManager(file, writer: writer, source: source, report: report)
         defer {
-            keeper.stop()
+            manager.stop()
             writer.stop()
         }
         try await eventually("the keeper has done its work") { try isDone() }

@@ -11,7 +11,7 @@ extension DatabaseReader {
         } catch let error as LedgerQueryError {
             throw error
         } catch let error as DatabaseError {
-            throw .store(error)
+            throw .database(error)
         } catch {
             preconditionFailure("a query throws only its own errors and those of the database")
         }
@@ -29,7 +29,7 @@ extension DatabaseReader {
 
     /// What a reservation that changed is now.
     func newest(_ key: UInt64) throws(DatabaseError) -> Reservation? {
-        switch try reservationPlace(key) {
+        switch try reservationSource(key) {
         case nil: return nil
         case .body(let reservation): return reservation
         case .journal(let carrier):
@@ -41,8 +41,8 @@ extension DatabaseReader {
     }
 
     /// When the agent of a location was last heard of; nil when it has none.
-    func agentSeen(at place: LocationKey) throws(DatabaseError) -> LogTime? {
-        guard case .agent(let agent)? = try rows.storeRecord(.agent(place)) else { return nil }
+    func agentSeen(at location: LocationKey) throws(DatabaseError) -> LogTime? {
+        guard case .agent(let agent)? = try rows.storeRecord(.agent(location)) else { return nil }
         return agent.lastSeen
     }
 

@@ -9,5 +9,5 @@ package enum LedgerQueryError: Error, Equatable, Sendable {
     /// Asked about a position that the store has not reached.
     case ahead(stored: Position)
     /// The store could not read.
-    case store(DatabaseError)
+    case database(DatabaseError)
 }

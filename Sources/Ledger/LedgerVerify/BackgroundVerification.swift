@@ -15,7 +15,7 @@ package final class BackgroundVerification: Sendable {
     package init(
         of file: DatabaseFile,
         progress: DatabaseProgress,
-        told: @escaping @Sendable (VerifyProgress) -> Void,
+        onProgress: @escaping @Sendable (VerifyProgress) -> Void,
         report: @escaping @Sendable (Result<VerifyReport, DatabaseError>) -> Void
     ) {
         let isCancelled = isCancelled
@@ -23,7 +23,7 @@ package final class BackgroundVerification: Sendable {
         thread = PlatformThread(name: "store-verify", priority: .background) {
             defer { isOver.update { $0 = true } }
             do throws(DatabaseError) {
-                let found = try file.openReader().verify(progress: told) {
+                let found = try file.openReader().verify(progress: onProgress) {
                     isCancelled.current || progress.walPages >= file.limits.walPagesMax / 4 * 3
                 }
                 report(.success(found))

@@ -133,7 +133,7 @@ extension StockLevel {
 extension EditedName {
     var hash: UInt64 { BalanceHash.of(SlotHash.of(sku), SlotHash.of(location)) }
 
-    var words: String {
+    var description: String {
         if sku.isEmpty { return "location \(location)" }
         return location.isEmpty ? "item \(sku)" : "the offer of \(sku) at \(location)"
     }

@@ -32,10 +32,10 @@ struct DamageSearch: VerifyVisitor {
     private let versions: Parts
     private let edits: Parts
     private let identities: Parts
-    private let traces: Parts
+    private let indexEntries: Parts
     private let hasher: IdentityHasher
     private let forgotten: UInt64
-    private let tracer: IndexTermExtractor
+    private let extractor: IndexTermExtractor
     private let describe: (LevelKey) -> String
 
     private var stored: [LevelKey: StockLevel] = [:]
@@ -48,7 +48,7 @@ struct DamageSearch: VerifyVisitor {
     /// What rows have made, as it is now.
     private var settled: [(hash: UInt64, version: UInt64, text: String)] = []
     private var wantedIdentities: Set<IdentityKey> = []
-    private var wantedTraces: Set<TraceKey> = []
+    private var expectedIndexEntries: Set<IndexKey> = []
 
     private struct Promise {
         var bucket: UInt64
@@ -62,7 +62,7 @@ struct DamageSearch: VerifyVisitor {
         var sequence: UInt64
     }
 
-    private struct TraceKey: Hashable {
+    private struct IndexKey: Hashable {
         var term: IndexTerm
         var sequence: UInt64
     }
@@ -71,7 +71,7 @@ struct DamageSearch: VerifyVisitor {
         _ check: LedgerCheck,
         hasher: IdentityHasher,
         forgotten: UInt64,
-        tracer: IndexTermExtractor,
+        extractor: IndexTermExtractor,
         describe: @escaping (LevelKey) -> String
     ) {
         chain = Parts(check.chain)
@@ -79,16 +79,16 @@ struct DamageSearch: VerifyVisitor {
         versions = Parts(check.versions)
         edits = Parts(check.edits)
         identities = Parts(check.identities)
-        traces = Parts(check.traces)
+        indexEntries = Parts(check.indexEntries)
         self.hasher = hasher
         self.forgotten = forgotten
-        self.tracer = tracer
+        self.extractor = extractor
         self.describe = describe
     }
 
     /// Whether there is anything to look for.
     var isNeeded: Bool {
-        ![chain, promised, versions, edits, identities, traces].allSatisfy(\.chosen.isEmpty)
+        ![chain, promised, versions, edits, identities, indexEntries].allSatisfy(\.chosen.isEmpty)
     }
 
     /// Named at the first look.
@@ -126,16 +126,16 @@ struct DamageSearch: VerifyVisitor {
             follow(movement, row.sequence)
         }
         if let name = row.edited, edits.contains(name.hash) {
-            edited[name.hash, default: (0, 0, name.words)].count += 1
+            edited[name.hash, default: (0, 0, name.description)].count += 1
         }
-        visit(kept: row)
-        guard !traces.chosen.isEmpty else { return }
-        for term in try tracer.terms(of: row) where traces.contains(SlotHash.of(term.rawValue)) {
-            wantedTraces.insert(TraceKey(term: term, sequence: row.sequence))
+        visit(retained: row)
+        guard !indexEntries.chosen.isEmpty else { return }
+        for term in try extractor.terms(of: row) where indexEntries.contains(SlotHash.of(term.rawValue)) {
+            expectedIndexEntries.insert(IndexKey(term: term, sequence: row.sequence))
         }
     }
 
-    mutating func visit(kept row: JournalRow) {
+    mutating func visit(retained row: JournalRow) {
         if let name = row.versioned(hasher) { step(name, row) }
         guard !identities.chosen.isEmpty else { return }
         for hash in row.identities(hasher, forgotten: forgotten)
@@ -150,7 +150,7 @@ struct DamageSearch: VerifyVisitor {
 
     mutating func open(_ name: EditedName, edits count: Int64) {
         if edits.contains(name.hash) {
-            edited[name.hash, default: (0, 0, name.words)].count += count
+            edited[name.hash, default: (0, 0, name.description)].count += count
         }
     }
 
@@ -252,7 +252,7 @@ struct DamageSearch: VerifyVisitor {
 
     private mutating func edit(_ name: EditedName, _ version: UInt64) {
         guard edits.contains(name.hash) else { return }
-        edited[name.hash, default: (0, 0, name.words)].version = Int64(version)
+        edited[name.hash, default: (0, 0, name.description)].version = Int64(version)
     }
 
     // MARK: - Indexes
@@ -265,10 +265,10 @@ struct DamageSearch: VerifyVisitor {
         }
     }
 
-    mutating func visit(_ trace: JournalIndexEntry) {
-        guard traces.contains(SlotHash.of(trace.term.rawValue)) else { return }
-        if wantedTraces.remove(TraceKey(term: trace.term, sequence: trace.sequence)) == nil {
-            report(10, "the journal's index names row \(trace.sequence) for what it is not about")
+    mutating func visit(_ entry: JournalIndexEntry) {
+        guard indexEntries.contains(SlotHash.of(entry.term.rawValue)) else { return }
+        if expectedIndexEntries.remove(IndexKey(term: entry.term, sequence: entry.sequence)) == nil {
+            report(10, "the journal's index names row \(entry.sequence) for what it is not about")
         }
     }
 
@@ -304,12 +304,12 @@ struct DamageSearch: VerifyVisitor {
         for key in wantedIdentities.sorted(by: { $0.sequence < $1.sequence }) {
             report(8, "the index of identities lacks a name of row \(key.sequence)")
         }
-        for key in wantedTraces.sorted(by: { $0.sequence < $1.sequence }) {
+        for key in expectedIndexEntries.sorted(by: { $0.sequence < $1.sequence }) {
             report(10, "the journal's index lacks row \(key.sequence) under what it is about")
         }
         for (kind, parts) in [
             ("levels", chain), ("promises", promised), ("versions", versions), ("edits", edits),
-            ("identities", identities), ("traces", traces),
+            ("identities", identities), ("traces", indexEntries),
         ] where parts.skipped > 0 {
             report(10, "\(parts.skipped) more parts of the \(kind) differ, not looked into")
         }

@@ -26,7 +26,7 @@ extension DatabaseReader {
             let forgotten = (try? rows.rows(through: dayAgo, of: header.journalSequence)) ?? 0
             // A record that can't be read is named by the walk.
             let horizon = ((try? rows.retention()) ?? Retention()).horizon
-            let tracer = IndexTermExtractor(reader.hasher, rows)
+            let extractor = IndexTermExtractor(reader.hasher, rows)
             let index = IndexCheck(
                 walk: walk,
                 hasher: reader.hasher,
@@ -39,12 +39,12 @@ extension DatabaseReader {
                 forgotten: forgotten,
                 horizon: horizon,
                 describe: { walk.describe($0) },
-                tracer: tracer
+                extractor: extractor
             )
             try walk.walk(header, "journal", &check)
             try walk.visitUncarried { check.checkUncarried($0) }
             try index.identities(&check)
-            try index.traces(&check)
+            try index.journalIndex(&check)
             var report = check.finish()
             if walk.cut > 0 {
                 report.unchecked.append(
@@ -55,13 +55,13 @@ extension DatabaseReader {
                 check,
                 hasher: reader.hasher,
                 forgotten: forgotten,
-                tracer: tracer,
+                extractor: extractor,
                 describe: { walk.describe($0) }
             )
             guard search.isNeeded else { return report }
             try walk.walk(header, "journal, for what differs", &search)
             try index.identities(&search)
-            try index.traces(&search)
+            try index.journalIndex(&search)
             for fault in search.finish() { report.add(fault.invariant, fault.detail) }
             return report
         }

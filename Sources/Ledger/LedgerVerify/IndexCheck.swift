@@ -136,7 +136,7 @@ struct IndexCheck {
 
     // MARK: - Traces
 
-    func traces(_ check: inout some VerifyVisitor) throws(DatabaseError) {
+    func journalIndex(_ check: inout some VerifyVisitor) throws(DatabaseError) {
         walk.beginPhase()
         let segments = try connection.prepare(
             "SELECT first, last, number FROM trace_segment ORDER BY first"
@@ -153,7 +153,7 @@ struct IndexCheck {
             expected = segments.unsigned(1) + 1
             try segment(segments.unsigned(2), base: base, &check)
         }
-        try pendingTraces(&check)
+        try pendingIndexEntries(&check)
     }
 
     private func segment(
@@ -186,7 +186,7 @@ struct IndexCheck {
     }
 
     /// What waits for the next segment, which is bounded.
-    private func pendingTraces(_ check: inout some VerifyVisitor) throws(DatabaseError) {
+    private func pendingIndexEntries(_ check: inout some VerifyVisitor) throws(DatabaseError) {
         var waiting: [JournalIndexEntry] = []
         let rows = try connection.prepare("SELECT first, entries FROM trace_pending ORDER BY first")
         while try rows.step() {

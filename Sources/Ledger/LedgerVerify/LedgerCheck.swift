@@ -26,7 +26,7 @@ struct LedgerCheck: VerifyVisitor {
     private(set) var versions = BalanceSheet()
     private(set) var edits = BalanceSheet()
     private(set) var identities = BalanceSheet()
-    private(set) var traces = BalanceSheet()
+    private(set) var indexEntries = BalanceSheet()
 
     private let hasher: IdentityHasher
     private let header: LedgerHeader
@@ -35,7 +35,7 @@ struct LedgerCheck: VerifyVisitor {
     /// What is before it is checked while it is here, and is no part of the digest.
     private let horizon: LogTime
     private let describe: (LevelKey) -> String
-    private let tracer: IndexTermExtractor
+    private let extractor: IndexTermExtractor
 
     private var settings = LevelSettings()
     private var stores = StoreRecordCheck()
@@ -52,14 +52,14 @@ struct LedgerCheck: VerifyVisitor {
         forgotten: UInt64,
         horizon: LogTime,
         describe: @escaping (LevelKey) -> String,
-        tracer: IndexTermExtractor
+        extractor: IndexTermExtractor
     ) {
         self.header = header
         self.hasher = hasher
         self.forgotten = forgotten
         self.horizon = horizon
         self.describe = describe
-        self.tracer = tracer
+        self.extractor = extractor
         report.position = header.position
     }
 
@@ -157,7 +157,7 @@ struct LedgerCheck: VerifyVisitor {
         edits.add(quantity: -count, edited.hash)
     }
 
-    mutating func visit(kept row: JournalRow) {
+    mutating func visit(retained row: JournalRow) {
         if row.carried == nil { fault(10, "journal row \(row.sequence) is kept for no document") }
         followDocuments(row)
         noteIdentities(of: row)
@@ -189,8 +189,8 @@ struct LedgerCheck: VerifyVisitor {
         stores.follow(row)
         if row.outcome?.isRefusal != true { followDocuments(row) }
         noteIdentities(of: row)
-        for term in try tracer.terms(of: row) {
-            traces.add(BalanceHash.of(term.rawValue, row.sequence), SlotHash.of(term.rawValue))
+        for term in try extractor.terms(of: row) {
+            indexEntries.add(BalanceHash.of(term.rawValue, row.sequence), SlotHash.of(term.rawValue))
         }
     }
 
@@ -266,10 +266,10 @@ struct LedgerCheck: VerifyVisitor {
         )
     }
 
-    mutating func visit(_ trace: JournalIndexEntry) {
-        traces.take(
-            BalanceHash.of(trace.term.rawValue, trace.sequence),
-            SlotHash.of(trace.term.rawValue)
+    mutating func visit(_ entry: JournalIndexEntry) {
+        indexEntries.take(
+            BalanceHash.of(entry.term.rawValue, entry.sequence),
+            SlotHash.of(entry.term.rawValue)
         )
     }
 

@@ -82,7 +82,7 @@ extension VerifyWalk {
                     let bytes = statement.bytes(4)
                     try visitor.visit(row, bytes: bytes.span.bytes)
                 } else {
-                    visitor.visit(kept: row)
+                    visitor.visit(retained: row)
                 }
                 try visitMade(row, &sides, &visitor)
             } catch {
@@ -144,13 +144,13 @@ extension VerifyWalk {
         _ visitor: inout some VerifyVisitor
     ) throws(DatabaseError) {
         let key = row.sequence
-        let (place, strays) = try Self.take(key, &sides.reservations)
+        let (source, strays) = try Self.take(key, &sides.reservations)
         name(strays, "a changed reservation", &visitor)
         let (hold, strayHolds) = try Self.take(key, &sides.holds)
         name(strayHolds, "an open hold", &visitor)
         var newest = created
         var last: (carrier: UInt64?, time: LogTime) = (key, row.logTime)
-        switch place {
+        switch source {
         case nil: break
         case .success(.body(let reservation)):
             newest = reservation
@@ -250,8 +250,8 @@ extension VerifyWalk {
         while try statement.step() {
             let key = statement.unsigned(0)
             do throws(DatabaseError) {
-                let place = try ReservationSource(statement, carrier: 1, body: 2, key: key)
-                if case .body(let reservation) = place { body(reservation) }
+                let source = try ReservationSource(statement, carrier: 1, body: 2, key: key)
+                if case .body(let reservation) = source { body(reservation) }
             } catch {
                 // Named when the journal was at its key.
                 guard error.code == .corrupt, error.sqliteCode == 0 else { throw error }
@@ -299,7 +299,7 @@ extension VerifyWalk {
                 do throws(DatabaseError) {
                     waiting = try HoldChunk.unpack(statement.bytes(1)).map {
                         (
-                            HoldChunk.key(chunk: chunk, place: $0.place),
+                            HoldChunk.key(chunk: chunk, slot: $0.slot),
                             Hold(expireTime: $0.expireTime, owner: $0.owner)
                         )
                     }

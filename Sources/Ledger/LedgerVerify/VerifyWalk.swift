@@ -18,7 +18,7 @@ protocol VerifyVisitor {
     mutating func open(_ level: StockLevel, key: LevelKey)
     mutating func open(_ edited: EditedName, edits: Int64)
     /// A row up to the cut that is still there for its document, before what it has made.
-    mutating func visit(kept row: JournalRow)
+    mutating func visit(retained row: JournalRow)
     /// A row of the journal, before what it has made.
     mutating func visit(_ row: JournalRow, bytes: RawSpan) throws(DatabaseError)
     /// What a row made, as it is now.
@@ -26,7 +26,7 @@ protocol VerifyVisitor {
     /// What the index of identities has, but for what is forgotten.
     mutating func visit(_ identity: IdentityEntry)
     /// What the journal's index has.
-    mutating func visit(_ trace: JournalIndexEntry)
+    mutating func visit(_ entry: JournalIndexEntry)
 }
 
 /// Goes through a whole store once, in one read transaction and bounded memory, and past damage: what can't

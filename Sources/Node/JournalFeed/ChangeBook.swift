@@ -216,7 +216,7 @@ struct ChangeBook: Sendable {
                 answer(question, changes, next: last.sequence, last.position)
             }
         } catch {
-            fail(question, BookFailure(.store(error)))
+            fail(question, BookFailure(.database(error)))
         }
     }
 
@@ -278,7 +278,7 @@ struct ChangeBook: Sendable {
                 answer(question, told.map(SharedChange.init), next: last.sequence, last.position)
             }
         } catch {
-            fail(question, BookFailure(.store(error)))
+            fail(question, BookFailure(.database(error)))
         }
     }
 

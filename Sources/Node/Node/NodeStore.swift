@@ -47,7 +47,7 @@ final class NodeStore: Sendable {
     }
 
     var damage: DatabaseError? { file.damage }
-    var shelf: VolumeArchive { file.shelf }
+    var shelf: VolumeArchive { file.archive }
     /// Changes all the time while a transaction or a checkpoint gets on.
     var pulse: Int { file.writes + state.withLock { $0.threads?.progress.writerWork.steps ?? 0 } }
 
@@ -184,7 +184,7 @@ final class NodeStore: Sendable {
             let verification = BackgroundVerification(
                 of: file,
                 progress: threads.progress,
-                told: told,
+                onProgress: told,
                 report: report
             )
             state.verification = verification
@@ -246,7 +246,7 @@ final class NodeStore: Sendable {
                     threads.patrol?.stop()
                     return
                 }
-                let installed = HandedOver(try file.openState())
+                let installed = Handoff(try file.openState())
                 for pool in pools { pool.resume() }
                 reports.send { $0.stateExchanged(installed, install.last) }
             } catch {

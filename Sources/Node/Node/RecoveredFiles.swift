@@ -48,7 +48,7 @@ struct RecoveredFiles: Sendable {
             cluster: clusterID.description,
             limits: settings.limits.store,
             checksumVFS: ChecksumVFS(),
-            shelf: shelf
+            archive: shelf
         )
         do {
             try make(directory, fileSystem)

@@ -209,7 +209,7 @@ extension ReplicaLoop {
     }
 
     /// The files are exchanged, and this is the state in them.
-    func stateExchanged(_ installed: HandedOver<SQLiteLedgerState>, _ last: LogPosition) {
+    func stateExchanged(_ installed: Handoff<SQLiteLedgerState>, _ last: LogPosition) {
         guard !isStopped, let exchange, exchange.last == last, let state = installed.take()
         else { return }
         self.exchange = nil

@@ -115,7 +115,7 @@ extension ReplicaNode: LedgerBooks {
                 let answer = try reader.retentionReport()
                 return (answer.report, answer.position)
             } catch {
-                throw .store(error)
+                throw .database(error)
             }
         }
     }

@@ -177,10 +177,10 @@ extension BookFailure {
         case .itemNotFound(let sku): self = .itemNotFound(sku)
         case .locationNotFound(let id): self = .locationNotFound(id)
         case .ahead(let stored): self = .ahead(applied: stored)
-        case .store(let error) where error.code == .volumeMissing:
+        case .database(let error) where error.code == .volumeMissing:
             self = .read(.volumeMissing(error.message))
-        case .store(let error) where error.code == .notKept: self = .notKept(error.message)
-        case .store(let error): self = .store(error.description)
+        case .database(let error) where error.code == .notKept: self = .notKept(error.message)
+        case .database(let error): self = .store(error.description)
         }
     }
 }

@@ -129,7 +129,7 @@ extension BackupFile {
         try unpack(to: file.path)
         do throws(DatabaseError) {
             _ = try file.verifyImmutable()
-            let reader = try file.openWholeReader()
+            let reader = try file.openSnapshotReader()
             return (try reader.verify(), try reader.sealedVolumes())
         } catch {
             throw CommandFailure("\(error)")

@@ -74,7 +74,7 @@ extension VolumeArchive {
     ///
     /// - Returns: False if that directory has no sound copy.
     package func copy(_ volume: Volume, from source: VolumeArchive) async throws -> Bool {
-        try await add(volume) { source.piece(of: volume, at: $0, count: Self.chunkBytes) }
+        try await add(volume) { source.chunk(of: volume, at: $0, count: Self.chunkBytes) }
     }
 
     /// Writes a volume from the chunks that `read` returns for each offset, and checks it.
@@ -90,7 +90,7 @@ extension VolumeArchive {
             chunk = next
         }
         do throws(DatabaseError) {
-            try draft.shelve(as: volume)
+            try draft.publish(as: volume)
             return true
         } catch {
             guard error.code == .volumeMissing else { throw error }

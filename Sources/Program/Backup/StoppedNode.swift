@@ -35,7 +35,7 @@ package struct StoppedNode {
         defer { work.removeIfTemporary() }
         let path = DataDirectory(path: work.path).database
         var label = try withFiles { BackupLabel(try $0.backUp(to: path), of: $0) }
-        let reader = try DatabaseFile(path: path, cluster: label.cluster).openWholeReader()
+        let reader = try DatabaseFile(path: path, cluster: label.cluster).openSnapshotReader()
         label.ledger = LedgerID(of: try reader.header()) ?? .legacy
         let shelf = shelf
         shelf.assign(to: label.ledger)

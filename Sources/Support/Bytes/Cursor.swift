@@ -9,31 +9,31 @@ public protocol ReadingError: Error {
 /// Each codec extends it with its own values. The bytes are handed to each call, since a value that keeps a span
 /// can't be stored yet.
 public struct Cursor<Failure: ReadingError>: Sendable {
-    @usableFromInline var place: Int
+    @usableFromInline var current: Int
     @usableFromInline let end: Int
 
     @inlinable public init(offset: Int = 0, end: Int = .max) {
         precondition(offset >= 0, "nothing is before the first byte")
-        place = offset
+        current = offset
         self.end = end
     }
 
-    @inlinable public var offset: Int { place }
+    @inlinable public var offset: Int { current }
 
     @inlinable public func remaining(in bytes: RawSpan) -> Int {
-        (end < bytes.byteCount ? end : bytes.byteCount) - place
+        (end < bytes.byteCount ? end : bytes.byteCount) - current
     }
 
     @inlinable public func expectEnd(_ bytes: RawSpan) throws(Failure) {
-        guard remaining(in: bytes) == 0 else { throw .goesOn(at: place, by: remaining(in: bytes)) }
+        guard remaining(in: bytes) == 0 else { throw .goesOn(at: current, by: remaining(in: bytes)) }
     }
 
     /// Moves past `count` bytes and gives where they began.
     @inlinable @inline(__always)
     public mutating func skip(_ count: Int, _ bytes: RawSpan) throws(Failure) -> Int {
         guard count >= 0, count <= remaining(in: bytes) else { throw .ended(at: bytes.byteCount) }
-        place += count
-        return place - count
+        current += count
+        return current - count
     }
 
     @inlinable @inline(__always)

@@ -15,8 +15,8 @@ extension OutputSpan<UInt8> {
         littleEndian number: Number
     ) {
         precondition(MemoryLayout<Number>.size <= freeCapacity, "room was made for the number")
-        withUnsafeMutableBufferPointer { room, count in
-            UnsafeMutableRawBufferPointer(room)
+        withUnsafeMutableBufferPointer { buffer, count in
+            UnsafeMutableRawBufferPointer(buffer)
                 .storeBytes(of: number.littleEndian, toByteOffset: count, as: Number.self)
             count += MemoryLayout<Number>.size
         }
@@ -34,8 +34,8 @@ extension OutputSpan<UInt8> {
     @inlinable @inline(__always)
     public mutating func append(copying bytes: UnsafeRawBufferPointer) {
         precondition(bytes.count <= freeCapacity, "room was made for the bytes")
-        withUnsafeMutableBufferPointer { room, count in
-            let rest = UnsafeMutableBufferPointer(rebasing: room[count...])
+        withUnsafeMutableBufferPointer { buffer, count in
+            let rest = UnsafeMutableBufferPointer(rebasing: buffer[count...])
             UnsafeMutableRawBufferPointer(rest).copyMemory(from: bytes)
             count += bytes.count
         }

@@ -14,8 +14,8 @@ package enum DatabaseUsers {
 
     static func remove(_ name: String, of path: String) {
         names.update { names in
-            guard let place = names[path]?.firstIndex(of: name) else { return }
-            names[path]?.remove(at: place)
+            guard let index = names[path]?.firstIndex(of: name) else { return }
+            names[path]?.remove(at: index)
             if names[path]?.isEmpty == true { names[path] = nil }
         }
     }

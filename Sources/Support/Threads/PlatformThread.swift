@@ -87,15 +87,15 @@ package final class PlatformThread: Sendable {
         switch priority {
         case .prompt: estoque_ask_for_slice(200, false)
         case .normal: break
-        case .following: giveWay(niceness: 5)
-        case .modest: giveWay(niceness: 10)
-        case .background: giveWay(niceness: 19)
+        case .following: lowerPriority(niceness: 5)
+        case .modest: lowerPriority(niceness: 10)
+        case .background: lowerPriority(niceness: 19)
         }
     }
 
     /// On Linux a "process" of `setpriority` is a thread, and 0 the calling one; failing to lower it
     /// harms nobody.
-    private static func giveWay(niceness: CInt) {
+    private static func lowerPriority(niceness: CInt) {
         _ = setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, niceness)
         estoque_ask_for_slice(4_000, true)
     }

@@ -69,7 +69,7 @@ struct RowCache<Key: SlotKey, Value> {
     ///
     /// - Precondition: the row is not here.
     mutating func insert(_ value: Value, for key: Key, pinning pinned: UInt64 = 0) {
-        place(
+        put(
             Slot(key: key, value: value, written: 0, pinned: pinned, isReferenced: false)
         )
     }
@@ -88,45 +88,45 @@ struct RowCache<Key: SlotKey, Value> {
         case again
     }
 
-    /// Puts what is now the newest of a row; it stays until `generation`, or `pinned`, is committed.
+    /// Puts what is now the newest of a row; it stays until `batch`, or `pinned`, is committed.
     @discardableResult
     mutating func write(
         _ value: Value,
         for key: Key,
-        generation: UInt64,
+        batch: UInt64,
         pinning pinned: UInt64? = nil
     ) -> Written {
         guard let slot = slot(of: key) else {
-            place(
+            put(
                 Slot(
                     key: key,
                     value: value,
-                    written: generation,
-                    pinned: pinned ?? generation,
+                    written: batch,
+                    pinned: pinned ?? batch,
                     isReferenced: false
                 )
             )
             return .first(previous: nil)
         }
         slots[slot].isReferenced = true
-        guard slots[slot].written != generation else {
+        guard slots[slot].written != batch else {
             slots[slot].value = value
             return .again
         }
         let previous = Previous(value: slots[slot].value, pinned: slots[slot].pinned)
         slots[slot].value = value
-        slots[slot].written = generation
-        slots[slot].pinned = pinned ?? generation
+        slots[slot].written = batch
+        slots[slot].pinned = pinned ?? batch
         return .first(previous: previous)
     }
 
     /// Has a row that is here stay until a generation is committed, and no longer.
-    mutating func pin(_ key: Key, until generation: UInt64) {
+    mutating func pin(_ key: Key, until batch: UInt64) {
         guard let slot = slot(of: key) else { return }
-        slots[slot].pinned = generation
+        slots[slot].pinned = batch
     }
 
-    private mutating func place(_ slot: Slot) {
+    private mutating func put(_ slot: Slot) {
         guard slots.count >= countMax, let victim = evictable() else {
             // Growing would move megabytes while answers wait; room that is never touched costs nothing.
             // Pinned rows may take it past its bound.

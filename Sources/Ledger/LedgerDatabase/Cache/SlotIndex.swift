@@ -8,7 +8,7 @@ package struct SlotIndex {
     /// On average; a table that is next to be split has twice as many.
     private static let entriesPerTable = 8_192
     /// The lowest bits of a hash choose the place in a table, those above them the table.
-    private static let placeBits: UInt32 = 16
+    private static let indexBits: UInt32 = 16
 
     private(set) var tables = [SlotTable()]
     /// The least run of ones that covers the number of every table.
@@ -42,7 +42,7 @@ package struct SlotIndex {
     }
 
     private func table(_ hash: UInt64) -> Int {
-        let number = Int(UInt32(truncatingIfNeeded: hash) >> Self.placeBits) & mask
+        let number = Int(UInt32(truncatingIfNeeded: hash) >> Self.indexBits) & mask
         return number < tables.count ? number : number & (mask >> 1)
     }
 
@@ -51,8 +51,8 @@ package struct SlotIndex {
         mask |= tables.count
         let number = tables.count & (mask >> 1)
         let old = tables[number]
-        tables[number] = SlotTable(room: 2 * Self.entriesPerTable)
-        tables.append(SlotTable(room: 2 * Self.entriesPerTable))
+        tables[number] = SlotTable(capacity: 2 * Self.entriesPerTable)
+        tables.append(SlotTable(capacity: 2 * Self.entriesPerTable))
         old.visit { slot, hash in tables[table(hash)].insert(slot, hash: hash) }
     }
 }

@@ -6,8 +6,8 @@ struct SlotTable {
     private var entries: [UInt64]
     private(set) var count = 0
 
-    /// `room` is a power of two.
-    init(room: Int = 8) { entries = Array(repeating: 0, count: 2 * room) }
+    /// `capacity` is a power of two.
+    init(capacity: Int = 8) { entries = Array(repeating: 0, count: 2 * capacity) }
 
     private var mask: Int { entries.count - 1 }
 
@@ -23,11 +23,11 @@ struct SlotTable {
     @inline(__always)
     func slot(_ hash: UInt64, where matches: (Int) -> Bool) -> Int? {
         let wanted = Self.entry(hash, -1)
-        var place = home(wanted)
-        while entries[place] != 0 {
-            let entry = entries[place]
+        var index = home(wanted)
+        while entries[index] != 0 {
+            let entry = entries[index]
             if (entry ^ wanted) >> 32 == 0, matches(Self.slot(entry)) { return Self.slot(entry) }
-            place = (place + 1) & mask
+            index = (index + 1) & mask
         }
         return nil
     }
@@ -38,7 +38,7 @@ struct SlotTable {
     mutating func insert(_ slot: Int, hash: UInt64) {
         precondition(slot < 1 << 32 - 1, "a slot fits into its half of an entry")
         if 2 * (count + 1) > entries.count { grow() }
-        place(Self.entry(hash, slot))
+        put(Self.entry(hash, slot))
         count += 1
     }
 
@@ -50,13 +50,13 @@ struct SlotTable {
             hole = (hole + 1) & mask
         }
         // What stands behind the hole and may stand in it moves up.
-        var place = (hole + 1) & mask
-        while entries[place] != 0 {
-            if (place - home(entries[place])) & mask >= (place - hole) & mask {
-                entries[hole] = entries[place]
-                hole = place
+        var index = (hole + 1) & mask
+        while entries[index] != 0 {
+            if (index - home(entries[index])) & mask >= (index - hole) & mask {
+                entries[hole] = entries[index]
+                hole = index
             }
-            place = (place + 1) & mask
+            index = (index + 1) & mask
         }
         entries[hole] = 0
         count -= 1
@@ -67,15 +67,15 @@ struct SlotTable {
         for entry in entries where entry != 0 { body(Self.slot(entry), entry >> 32) }
     }
 
-    private mutating func place(_ entry: UInt64) {
-        var place = home(entry)
-        while entries[place] != 0 { place = (place + 1) & mask }
-        entries[place] = entry
+    private mutating func put(_ entry: UInt64) {
+        var index = home(entry)
+        while entries[index] != 0 { index = (index + 1) & mask }
+        entries[index] = entry
     }
 
     private mutating func grow() {
         let old = entries
         entries = Array(repeating: 0, count: 2 * old.count)
-        for entry in old where entry != 0 { place(entry) }
+        for entry in old where entry != 0 { put(entry) }
     }
 }

@@ -7,9 +7,9 @@ extension DatabaseFile {
     var logPath: String { path + "-wal" }
 
     /// See ``CheckpointMarker``.
-    var notePath: String { Self.notePath(of: path) }
+    var markerPath: String { Self.markerPath(of: path) }
 
-    private static func notePath(of path: String) -> String { beside(path, "checkpoint-") }
+    private static func markerPath(of path: String) -> String { beside(path, "checkpoint-") }
 
     /// See ``PageChecksums``.
     static func checksumsPath(of path: String) -> String { beside(path, "sums-") }
@@ -21,7 +21,7 @@ extension DatabaseFile {
 
     /// The files that belong to a database and are beside it.
     package static func companions(of path: String) -> [String] {
-        [path + "-wal", path + "-shm", notePath(of: path), checksumsPath(of: path)]
+        [path + "-wal", path + "-shm", markerPath(of: path), checksumsPath(of: path)]
     }
 
     /// Proves that file and log are one state, before anything is made of them.
@@ -34,20 +34,20 @@ extension DatabaseFile {
     package func dropDamagedLog() throws(DatabaseError) -> Position? {
         // The last process may have ended over a failed sync. The database itself needs no eviction: the next
         // checkpoint writes every page of the log again.
-        for path in [logPath, notePath, Self.checksumsPath(of: path)] {
+        for path in [logPath, markerPath, Self.checksumsPath(of: path)] {
             try FileOperations.evictFromCache(path)
         }
-        guard let note = try CheckpointMarker.read(notePath),
+        guard let marker = try CheckpointMarker.read(markerPath),
             let log = try WALPrefix(of: logPath)
         else { return nil }
         // Since it began anew, nothing of it was copied.
-        if let salts = log.salts, salts != note.salts { return nil }
+        if let salts = log.salts, salts != marker.salts { return nil }
         if try log.hasTransaction(), let position = try readablePosition(),
-            position >= note.position
+            position >= marker.position
         {
             return nil
         }
-        guard note.isWhole else {
+        guard marker.isWhole else {
             throw DatabaseError(
                 .corrupt,
                 "\(logPath) is damaged, and \(path) isn't whole without it"
@@ -56,7 +56,7 @@ extension DatabaseFile {
         FileOperations.removeIfThere(path + "-wal")
         FileOperations.removeIfThere(path + "-shm")
         try FileOperations.sync(containing: path)
-        return note.position
+        return marker.position
     }
 
     /// The position that file and log give together; nil when pages don't fit together.

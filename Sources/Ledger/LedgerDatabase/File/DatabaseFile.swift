@@ -11,7 +11,7 @@ package struct DatabaseFile: Sendable {
     /// Checks its pages, from ``beginChecking(report:)`` on; files that pass through have a checksum of the whole instead.
     let checksumVFS: ChecksumVFS?
     /// Where the rows are that have left it.
-    package let shelf: VolumeArchive
+    package let archive: VolumeArchive
     /// Shared by the writer and the readers that this value and its copies open.
     let itemEdits = ItemEdits()
 
@@ -20,9 +20,9 @@ package struct DatabaseFile: Sendable {
         cluster: String,
         limits: DatabaseLimits = DatabaseLimits(),
         checksumVFS: ChecksumVFS? = nil,
-        shelf: VolumeArchive? = nil
+        archive: VolumeArchive? = nil
     ) {
-        self.shelf = shelf?.opened(limits) ?? VolumeArchive(beside: path)
+        self.archive = archive?.opened(limits) ?? VolumeArchive(beside: path)
         self.path = path
         self.cluster = cluster
         self.limits = limits
@@ -121,7 +121,7 @@ package struct DatabaseFile: Sendable {
         {
             return try create(connection)
         }
-        try requireStore(connection)
+        try requireLedgerDatabase(connection)
         try requireOwner(try DatabaseHeader.readWithOwner(connection).cluster)
         if version < Schema.version {
             guard mayMigrate else { throw unknown(schema: version) }
@@ -160,7 +160,7 @@ package struct DatabaseFile: Sendable {
     }
 
     /// Refuses what is no store, or one of another version.
-    func requireStore(_ connection: Connection) throws(DatabaseError) {
+    func requireLedgerDatabase(_ connection: Connection) throws(DatabaseError) {
         let application = try connection.integer("PRAGMA application_id")
         guard application == Schema.applicationID else {
             throw DatabaseError(.unrecognizedFile, "\(path) is another program's database")

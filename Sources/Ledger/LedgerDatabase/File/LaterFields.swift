@@ -70,10 +70,10 @@ package final class LaterFields {
                         "later fields are texts or codes, and \(field.name) is neither"
                     )
                 }
-            for (place, row) in rows.enumerated() {
+            for (index, row) in rows.enumerated() {
                 insert.bind(1, key.rawValue)
                 insert.bind(2, field.name)
-                insert.bind(3, Int64(place))
+                insert.bind(3, Int64(index))
                 insert.bind(4, row.value)
                 if let code = row.code { insert.bind(5, code.text) } else { insert.bindNull(5) }
                 try insert.run()

@@ -14,7 +14,7 @@ package import SQLiteSupport
 /// ```
 package struct HoldChunk {
     struct Hold {
-        var place: UInt8
+        var slot: UInt8
         var owner: UInt32
         var expireTime: LogTime
     }
@@ -26,16 +26,16 @@ package struct HoldChunk {
     private(set) var holds: [Hold] = []
 
     package static func chunk(of key: UInt64) -> UInt64 { key >> bits }
-    static func place(of key: UInt64) -> UInt8 { UInt8(key & (1 << bits - 1)) }
-    package static func key(chunk: UInt64, place: UInt8) -> UInt64 { chunk << bits | UInt64(place) }
+    static func slot(of key: UInt64) -> UInt8 { UInt8(key & (1 << bits - 1)) }
+    package static func key(chunk: UInt64, slot: UInt8) -> UInt64 { chunk << bits | UInt64(slot) }
 
-    func hold(at place: UInt8) -> Hold? {
-        position(of: place).found.map { holds[$0] }
+    func hold(at slot: UInt8) -> Hold? {
+        position(of: slot).found.map { holds[$0] }
     }
 
     /// Puts a hold, in place of the one at its place.
     mutating func put(_ hold: Hold) {
-        let position = position(of: hold.place)
+        let position = position(of: hold.slot)
         if let found = position.found {
             holds[found] = hold
         } else if position.insertion == holds.count {
@@ -45,16 +45,16 @@ package struct HoldChunk {
         }
     }
 
-    mutating func remove(at place: UInt8) {
-        if let found = position(of: place).found { holds.remove(at: found) }
+    mutating func remove(at slot: UInt8) {
+        if let found = position(of: slot).found { holds.remove(at: found) }
     }
 
     /// From the back, where new holds are put.
-    private func position(of place: UInt8) -> (found: Int?, insertion: Int) {
+    private func position(of slot: UInt8) -> (found: Int?, insertion: Int) {
         var index = holds.count
-        while index > 0, holds[index - 1].place >= place {
+        while index > 0, holds[index - 1].slot >= slot {
             index -= 1
-            if holds[index].place == place { return (index, index) }
+            if holds[index].slot == slot { return (index, index) }
         }
         return (nil, index)
     }
@@ -66,7 +66,7 @@ package struct HoldChunk {
             let owner = owners[hold.owner]
             let reference = owner.reference.text
             bytes.append(addingCapacity: Self.headBytes + reference.utf8.count) {
-                $0.append(hold.place)
+                $0.append(hold.slot)
                 $0.append(littleEndian: hold.expireTime.microseconds)
                 $0.append(owner.kind.rawValue)
                 $0.append(UInt8(reference.utf8.count))
@@ -78,7 +78,7 @@ package struct HoldChunk {
 
     /// A hold as it is on disk.
     package struct Packed {
-        package var place: UInt8
+        package var slot: UInt8
         package var expireTime: LogTime
         package var owner: Owner
     }
@@ -89,7 +89,7 @@ package struct HoldChunk {
         while !rest.isEmpty {
             let head = rest.prefix(headBytes)
             rest = rest.dropFirst(headBytes)
-            guard head.count == headBytes, let place = head.first, place < 1 << bits,
+            guard head.count == headBytes, let slot = head.first, slot < 1 << bits,
                 let kind = Owner.Kind(rawValue: head[head.startIndex + 9]),
                 let length = head.last.map(Int.init), length <= rest.count
             else { throw DatabaseError(.corrupt, "a chunk of open holds of \(bytes.count) bytes") }
@@ -100,7 +100,7 @@ package struct HoldChunk {
             rest = rest.dropFirst(length)
             holds.append(
                 Packed(
-                    place: place,
+                    slot: slot,
                     expireTime: LogTime(microseconds: micros),
                     owner: Owner(kind: kind, reference: Reference(unchecked: reference))
                 )

@@ -23,24 +23,24 @@ struct HoldOwners {
     subscript(number: UInt32) -> Owner { self[entry: number].owner }
 
     private subscript(entry number: UInt32) -> Entry {
-        let (page, place) = Self.place(number)
-        return pages[page][place]
+        let (page, offset) = Self.locate(number)
+        return pages[page][offset]
     }
 
-    private static func place(_ number: UInt32) -> (page: Int, place: Int) {
+    private static func locate(_ number: UInt32) -> (page: Int, offset: Int) {
         (Int(number) / entriesPerPage, Int(number) % entriesPerPage)
     }
 
     /// In its place: a setter would copy the owner out and in again.
     private mutating func change(_ number: UInt32, _ body: (inout Entry) -> Void) {
-        let (page, place) = Self.place(number)
-        body(&pages[page][place])
+        let (page, offset) = Self.locate(number)
+        body(&pages[page][offset])
     }
 
     func prefetchEntry(_ hash: UInt64) {
         guard let number = index.guess(hash) else { return }
-        let (page, place) = Self.place(UInt32(number))
-        pages[page].prefetch(place)
+        let (page, offset) = Self.locate(UInt32(number))
+        pages[page].prefetch(offset)
     }
 
     mutating func count(of owner: Owner) -> Int {

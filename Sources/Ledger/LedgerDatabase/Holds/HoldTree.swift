@@ -34,7 +34,7 @@ struct HoldTree {
     var isEmpty: Bool { branches.isEmpty && chunk.holds.isEmpty }
 
     func hold(_ key: UInt64) -> HoldChunk.Hold? {
-        guard !isLeaf else { return chunk.hold(at: HoldChunk.place(of: key)) }
+        guard !isLeaf else { return chunk.hold(at: HoldChunk.slot(of: key)) }
         let (index, isThere) = branch(for: key)
         return isThere ? branches[index].hold(key) : nil
     }
@@ -43,7 +43,7 @@ struct HoldTree {
     mutating func set(_ hold: HoldChunk.Hold?, for key: UInt64, isChange: Bool = true) {
         isChanged = isChanged || isChange
         if isLeaf {
-            if let hold { chunk.put(hold) } else { chunk.remove(at: HoldChunk.place(of: key)) }
+            if let hold { chunk.put(hold) } else { chunk.remove(at: HoldChunk.slot(of: key)) }
         } else {
             let (index, isThere) = branch(for: key)
             if !isThere {
@@ -76,7 +76,7 @@ struct HoldTree {
         first = .last
         for index in branches.indices { first = min(first, branches[index].first) }
         for hold in chunk.holds {
-            let key = HoldChunk.key(chunk: prefix, place: hold.place)
+            let key = HoldChunk.key(chunk: prefix, slot: hold.slot)
             first = min(first, Expiry(time: hold.expireTime, key: key))
         }
     }

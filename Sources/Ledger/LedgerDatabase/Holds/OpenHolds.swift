@@ -25,7 +25,7 @@ struct OpenHolds {
         let owner = previous?.isOpen == true ? tree.hold(key)?.owner : nil
         if reservation.isOpen {
             let hold = HoldChunk.Hold(
-                place: HoldChunk.place(of: key),
+                slot: HoldChunk.slot(of: key),
                 owner: owner ?? owners.add(reservation.owner),
                 expireTime: reservation.state == .held ? reservation.expireTime : HoldChunk.never
             )
@@ -49,11 +49,11 @@ struct OpenHolds {
     mutating func load(chunk number: UInt64, _ bytes: [UInt8]) throws(DatabaseError) {
         for packed in try HoldChunk.unpack(bytes) {
             let hold = HoldChunk.Hold(
-                place: packed.place,
+                slot: packed.slot,
                 owner: owners.add(packed.owner),
                 expireTime: packed.expireTime
             )
-            tree.set(hold, for: HoldChunk.key(chunk: number, place: hold.place), isChange: false)
+            tree.set(hold, for: HoldChunk.key(chunk: number, slot: hold.slot), isChange: false)
         }
     }
 }

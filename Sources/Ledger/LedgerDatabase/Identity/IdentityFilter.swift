@@ -73,8 +73,8 @@ package struct IdentityFilter {
 
     /// A layer may have hundreds of megabytes, and all nodes come to it at the same entry.
     private mutating func clearMore() {
-        let room = (bytesMax - byteCount) / Self.blockBytes + cleared.count
-        let wanted = min(layers[layers.count - 1].blocks.count * 4, room)
+        let freeBlocks = (bytesMax - byteCount) / Self.blockBytes + cleared.count
+        let wanted = min(layers[layers.count - 1].blocks.count * 4, freeBlocks)
         guard wanted >= Self.blocksMin else { return }
         cleared.reserveCapacity(wanted)
         cleared += repeatElement(

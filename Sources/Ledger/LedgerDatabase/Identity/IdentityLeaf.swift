@@ -107,11 +107,11 @@ package enum IdentityLeaf {
     /// between entries of one hash, since a leaf's key is its first hash.
     static func cuts(_ entries: [IdentityEntry], entriesMax: Int) -> [Range<Int>] {
         guard entries.count > entriesMax else { return [entries.indices] }
-        let pieces = (entries.count + entriesMax / 2 - 1) / max(entriesMax / 2, 1)
+        let parts = (entries.count + entriesMax / 2 - 1) / max(entriesMax / 2, 1)
         var ranges: [Range<Int>] = []
         var start = 0
-        for piece in 1...pieces {
-            var end = max(entries.count * piece / pieces, start)
+        for part in 1...parts {
+            var end = max(entries.count * part / parts, start)
             while end > 0, end < entries.count, entries[end].hash == entries[end - 1].hash {
                 end += 1
             }

@@ -77,18 +77,18 @@ final class IdentityMerger {
         }
         leaf.reset()
         // Those of rows that have left the database go where a leaf is written anyway.
-        var kept = 0
+        var retained = 0
         for entry in merged where try rows.has(entry.sequence, cut: cut) {
-            merged[kept] = entry
-            kept += 1
+            merged[retained] = entry
+            retained += 1
         }
-        merged.removeLast(merged.count - kept)
-        for (piece, range) in IdentityLeaf.cuts(merged, entriesMax: entriesMax).enumerated() {
-            let statement = piece == 0 ? update : insert
+        merged.removeLast(merged.count - retained)
+        for (part, range) in IdentityLeaf.cuts(merged, entriesMax: entriesMax).enumerated() {
+            let statement = part == 0 ? update : insert
             packed.removeAll(keepingCapacity: true)
             IdentityLeaf.pack(merged[range], into: &packed)
             // The first piece keeps the leaf's key, which may be below its first hash.
-            statement.bind(1, piece == 0 ? first : merged[range.lowerBound].hash)
+            statement.bind(1, part == 0 ? first : merged[range.lowerBound].hash)
             statement.bind(2, packed)
             try statement.run()
         }

@@ -53,12 +53,12 @@ package enum IndexSort<Entry: IndexEntry> {
     private static func insert(_ part: Part) {
         for index in part.indices.dropFirst() {
             let entry = part[index]
-            var place = index
-            while place > 0, precedes(entry, part[place - 1]) {
-                part[place] = part[place - 1]
-                place -= 1
+            var slot = index
+            while slot > 0, precedes(entry, part[slot - 1]) {
+                part[slot] = part[slot - 1]
+                slot -= 1
             }
-            part[place] = entry
+            part[slot] = entry
         }
     }
 

@@ -11,13 +11,13 @@ package enum JournalIndexBlock {
     /// The traces that identities are, and others, of some rows: a block for each ``rowsMax`` of them.
     static func pack(
         _ identities: [IdentityEntry],
-        _ traces: [JournalIndexEntry],
+        _ indexEntries: [JournalIndexEntry],
         of rows: Range<UInt64>
     ) -> [(first: UInt64, bytes: [UInt8])] {
         var blocks = stride(from: rows.lowerBound, to: rows.upperBound, by: Int(rowsMax)).map {
             (first: $0, bytes: [UInt8]())
         }
-        let usualBytes = ((identities.count + traces.count) / rows.count + 1) * entryBytes
+        let usualBytes = ((identities.count + indexEntries.count) / rows.count + 1) * entryBytes
         for index in blocks.indices {
             blocks[index].bytes.reserveCapacity(usualBytes * min(rows.count, Int(rowsMax)))
         }
@@ -30,7 +30,7 @@ package enum JournalIndexBlock {
             }
         }
         for identity in identities { put(IndexTerm(hash: identity.hash), identity.sequence) }
-        for trace in traces { put(trace.term, trace.sequence) }
+        for entry in indexEntries { put(entry.term, entry.sequence) }
         return blocks
     }
 

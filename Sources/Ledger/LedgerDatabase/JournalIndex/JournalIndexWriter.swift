@@ -53,12 +53,12 @@ final class JournalIndexWriter {
     }
 
     /// Notes what a generation's journal rows concern.
-    func note(_ generation: WriteBatch) throws(DatabaseError) {
-        let rows = generation.journal.sequences
+    func note(_ batch: WriteBatch) throws(DatabaseError) {
+        let rows = batch.journal.sequences
         guard !rows.isEmpty else { return }
         for (first, packed) in JournalIndexBlock.pack(
-            generation.identities,
-            generation.traces,
+            batch.identities,
+            batch.indexEntries,
             of: rows
         ) {
             waitingBytes += packed.count

@@ -8,7 +8,7 @@ final class PendingJournalIndex {
     private struct Stretch {
         /// Where its blocks begin; the last stretch grows.
         var firsts: ClosedRange<UInt64>
-        var sieve: TermBloomFilter
+        var filter: TermBloomFilter
     }
 
     private static let stretchRows = JournalIndexBlock.rowsMax
@@ -51,9 +51,9 @@ final class PendingJournalIndex {
             if stretches[number]?.firsts != firsts {
                 var terms: [IndexTerm] = []
                 try forEach(in: firsts) { term, _ in terms.append(term) }
-                stretches[number] = Stretch(firsts: firsts, sieve: TermBloomFilter(terms))
+                stretches[number] = Stretch(firsts: firsts, filter: TermBloomFilter(terms))
             }
-            guard stretches[number]?.sieve.mayHave(range) == true else { continue }
+            guard stretches[number]?.filter.mayHave(range) == true else { continue }
             var found: [UInt64] = []
             try forEach(in: firsts) { term, sequence in
                 if range.isConcerned(by: term), bounds.contains(sequence) { found.append(sequence) }

@@ -7,7 +7,7 @@ struct TermBloomFilter {
     init(_ terms: [IndexTerm]) {
         var words = [UInt64](repeating: 0, count: terms.count / 2 + 1)
         func insert(_ term: IndexTerm) {
-            let (word, bits) = Self.place(of: term, among: words.count)
+            let (word, bits) = Self.bitPosition(of: term, among: words.count)
             words[word] |= bits
         }
         for term in terms {
@@ -21,12 +21,12 @@ struct TermBloomFilter {
 
     /// A range of several terms is an item's, and begins with the item as such.
     func mayHave(_ range: IndexTermRange) -> Bool {
-        let (word, bits) = Self.place(of: range.terms.lowerBound, among: words.count)
+        let (word, bits) = Self.bitPosition(of: range.terms.lowerBound, among: words.count)
         return words[word] & bits == bits
     }
 
     /// Four bits of one word, so that a question touches memory once.
-    private static func place(of term: IndexTerm, among count: Int) -> (word: Int, bits: UInt64) {
+    private static func bitPosition(of term: IndexTerm, among count: Int) -> (word: Int, bits: UInt64) {
         let product = term.rawValue.multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
         let hash = product.high ^ product.low
         func bit(_ shift: UInt64) -> UInt64 { 1 &<< (hash &>> shift) }

@@ -37,7 +37,7 @@ extension DatabaseReader {
         var high = last + 1
         while low < high {
             let middle = low + (high - low) / 2
-            if try place(of: middle)[scale] < value { low = middle + 1 } else { high = middle }
+            if try point(of: middle)[scale] < value { low = middle + 1 } else { high = middle }
         }
         return low
     }

@@ -9,7 +9,7 @@ package final class DatabaseReader {
     package let rows: RowReader
     package let hasher: IdentityHasher
     package let limits: DatabaseLimits
-    package let shelf: VolumeArchive
+    package let archive: VolumeArchive
     var openVolume: VolumeFile?
     package let itemEdits: ItemEdits
     /// The in-memory index that searches build on first use; its type belongs to the module above this one.
@@ -25,7 +25,7 @@ package final class DatabaseReader {
 
     init(_ connection: Connection, to file: DatabaseFile) throws(DatabaseError) {
         limits = file.limits
-        shelf = file.shelf
+        archive = file.archive
         itemEdits = file.itemEdits
         self.connection = connection
         rows = try RowReader(connection)
@@ -78,7 +78,7 @@ package final class DatabaseReader {
     }
 
     /// The journal's index; made at its first use, since most readers need none.
-    func traces() throws(DatabaseError) -> JournalIndex {
+    func journalIndex() throws(DatabaseError) -> JournalIndex {
         if let index { return index }
         let made = try JournalIndex(connection)
         index = made
@@ -121,7 +121,7 @@ package final class DatabaseReader {
     }
 
     /// Where the newest state of a reservation that changed is.
-    package func reservationPlace(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
+    package func reservationSource(_ key: UInt64) throws(DatabaseError) -> ReservationSource? {
         try rows.reservation(key)
     }
 

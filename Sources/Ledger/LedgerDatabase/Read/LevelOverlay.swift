@@ -77,8 +77,8 @@ package final class LevelOverlay {
     }
 
     private func put(_ slot: Slot) {
-        if let place = index.slot(slot.key.slotHash, where: { slots[$0].key == slot.key }) {
-            slots[place] = slot
+        if let found = index.slot(slot.key.slotHash, where: { slots[$0].key == slot.key }) {
+            slots[found] = slot
         } else {
             index.insert(slots.count, hash: slot.key.slotHash)
             slots.append(slot)
@@ -87,9 +87,9 @@ package final class LevelOverlay {
 
     /// Forgets what was dropped.
     private func forget(before first: UInt64) {
-        let kept = slots.filter { $0.number >= first }
+        let retained = slots.filter { $0.number >= first }
         removeAll()
-        for slot in kept { put(slot) }
+        for slot in retained { put(slot) }
     }
 
     private func removeAll() {

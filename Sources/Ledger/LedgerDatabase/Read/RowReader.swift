@@ -24,7 +24,7 @@ package final class RowReader {
     private let levelKeysByItem: Statement
     private let stockedByLocation: Statement
     private let journalBySequence: Statement
-    private let placeBySequence: Statement
+    private let pointBySequence: Statement
     private let reservationByKey: Statement
     private let documentByKey: Statement
     private let offerByKey: Statement
@@ -69,7 +69,7 @@ package final class RowReader {
         journalBySequence = try connection.prepare(
             "SELECT body FROM journal WHERE sequence = ?1"
         )
-        placeBySequence = try connection.prepare(
+        pointBySequence = try connection.prepare(
             "SELECT position, log_time FROM journal WHERE sequence = ?1"
         )
         reservationByKey = try connection.prepare(
@@ -105,10 +105,10 @@ package final class RowReader {
         var high = last
         while low < high {
             let middle = low + (high - low + 1) / 2
-            guard let place = try journalPlace(middle) else {
+            guard let point = try journalPoint(middle) else {
                 throw DatabaseError(.corrupt, "the journal's row \(middle) is missing")
             }
-            if place.logTime <= time { low = middle } else { high = middle - 1 }
+            if point.logTime <= time { low = middle } else { high = middle - 1 }
         }
         return low
     }
@@ -123,7 +123,7 @@ package final class RowReader {
     }
 
     /// An item's key and state at once: a command's line asks for both.
-    func itemStanding(
+    func itemKeyAndState(
         _ sku: SKU
     ) throws(DatabaseError) -> (key: ItemKey, state: Item.State)? {
         itemKeyBySKU.bind(1, sku.text)
@@ -258,15 +258,15 @@ package final class RowReader {
         }
     }
 
-    func journalPlace(
+    func journalPoint(
         _ sequence: UInt64
     ) throws(DatabaseError) -> (position: Position, logTime: LogTime)? {
-        placeBySequence.bind(1, sequence)
-        defer { placeBySequence.reset() }
-        guard try placeBySequence.step() else { return nil }
+        pointBySequence.bind(1, sequence)
+        defer { pointBySequence.reset() }
+        guard try pointBySequence.step() else { return nil }
         return (
-            Position(placeBySequence.unsigned(0)),
-            LogTime(microseconds: placeBySequence.unsigned(1))
+            Position(pointBySequence.unsigned(0)),
+            LogTime(microseconds: pointBySequence.unsigned(1))
         )
     }
 

@@ -15,7 +15,7 @@ extension DatabaseFile {
         _ change: (inout DatabaseHeader) throws(DatabaseError) -> Void
     ) throws(DatabaseError) {
         let connection = try openForWriting(user: "adoption")
-        try requireStore(connection)
+        try requireLedgerDatabase(connection)
         var header = try DatabaseHeader.read(connection)
         try change(&header)
         let statement = try connection.prepare(DatabaseHeader.update)

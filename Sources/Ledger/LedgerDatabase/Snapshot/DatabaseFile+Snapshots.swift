@@ -9,7 +9,7 @@ extension DatabaseFile {
     package func verifyImmutable() throws(DatabaseError) -> DatabaseHeader {
         let connection = try Connection(immutable: path)
         try connection.execute("PRAGMA cache_size = -4096")
-        try requireStore(connection)
+        try requireLedgerDatabase(connection)
         let (header, owner) = try DatabaseHeader.readWithOwner(connection)
         try requireOwner(owner)
         try quickCheck(connection)
@@ -17,7 +17,7 @@ extension DatabaseFile {
     }
 
     /// Opens a reader on a whole file that nobody changes, such as a copy.
-    package func openWholeReader() throws(DatabaseError) -> DatabaseReader {
+    package func openSnapshotReader() throws(DatabaseError) -> DatabaseReader {
         let connection = try Connection(immutable: path)
         try connection.execute("PRAGMA cache_size = -4096")
         try check(connection, mayMigrate: false)

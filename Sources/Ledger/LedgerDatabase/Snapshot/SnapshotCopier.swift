@@ -26,11 +26,11 @@ final class SnapshotCopier {
         header = try DatabaseHeader.read(source)
         pageBytes = Int(try source.integer("PRAGMA page_size"))
         let bytes = pageBytes * Int(try source.integer("PRAGMA page_count"))
-        let room = try FileOperations.freeBytes(at: path)
-        guard room >= bytes + limits.snapshotCopyReserveBytes else {
+        let freeBytes = try FileOperations.freeBytes(at: path)
+        guard freeBytes >= bytes + limits.snapshotCopyReserveBytes else {
             throw DatabaseError(
                 .full,
-                "a copy takes \(bytes) bytes, of \(room) that are free "
+                "a copy takes \(bytes) bytes, of \(freeBytes) that are free "
                     + "\(limits.snapshotCopyReserveBytes) must stay so (\(path))"
             )
         }

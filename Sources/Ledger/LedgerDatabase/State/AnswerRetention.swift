@@ -41,7 +41,7 @@ extension SQLiteLedgerState {
         for _ in 0..<AnswerRetention.strides {
             let next = answers.forgottenRows + UInt64(max(limits.forgottenStrideRows, 1))
             guard next <= header.journalSequence, arena(of: next) == nil,
-                let place = try reader.journalPlace(next), place.logTime <= answers.horizon
+                let point = try reader.journalPoint(next), point.logTime <= answers.horizon
             else { return }
             answers.forgottenRows = next
         }

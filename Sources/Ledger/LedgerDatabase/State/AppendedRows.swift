@@ -65,9 +65,9 @@ extension SQLiteLedgerState {
     package func appendedRows(after sequence: UInt64) -> [AppendedRows] {
         guard header.journalSequence > sequence else { return [] }
         var copies: [AppendedRows] = []
-        let first = sealed.lastIndex { $0.generation.header.ledger.journalSequence <= sequence }
+        let first = sealed.lastIndex { $0.batch.header.ledger.journalSequence <= sequence }
         for sealed in sealed[(first.map { $0 + 1 } ?? 0)...] {
-            sealed.generation.journal.append(to: &copies, after: sequence)
+            sealed.batch.journal.append(to: &copies, after: sequence)
         }
         open.journal.append(to: &copies, after: sequence)
         return copies

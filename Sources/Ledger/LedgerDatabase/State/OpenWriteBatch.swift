@@ -17,7 +17,7 @@ struct OpenWriteBatch {
     /// What those take that are not small.
     var storeRecordBytes = 0
     var identities: [IdentityEntry] = []
-    var traces: [JournalIndexEntry] = []
+    var indexEntries: [JournalIndexEntry] = []
     /// Levels that SQLite may not have yet.
     var newLevels: [LevelKey] = []
     /// The offers among `offers` that SQLite may not have yet.
@@ -37,14 +37,14 @@ struct OpenWriteBatch {
         size.bytes =
             journal.bytes.count + size.rows * 96 + storeRecordBytes
             + identities.count * (IdentityLeaf.entryBytes + JournalIndexBlock.entryBytes)
-            + traces.count * JournalIndexBlock.entryBytes
+            + indexEntries.count * JournalIndexBlock.entryBytes
         return size
     }
 }
 
 /// A generation that was handed to the writer and is not committed yet: it stays readable.
 struct SealedWriteBatch {
-    let generation: WriteBatch
+    let batch: WriteBatch
     let newLevels: [LevelKey]
     let newOffers: [LevelKey]
     let size: WriteBatchSize

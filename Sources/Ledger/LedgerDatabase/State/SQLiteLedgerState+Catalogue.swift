@@ -5,7 +5,7 @@ package import SQLiteSupport
 extension SQLiteLedgerState {
     package mutating func itemKey(_ sku: SKU) throws(DatabaseError) -> ItemKey? {
         if let key = itemKeys.find(sku) { return key }
-        guard let (key, state) = try reader.itemStanding(sku) else { return nil }
+        guard let (key, state) = try reader.itemKeyAndState(sku) else { return nil }
         itemKeys.insert(key, for: sku)
         // An item that is not committed has its key in memory, so this is the newest state.
         itemStates[key.rawValue] = state.rawValue
@@ -36,9 +36,9 @@ extension SQLiteLedgerState {
 
     package mutating func setItem(_ item: Item, key: ItemKey) {
         itemStates[key.rawValue] = item.state.rawValue
-        for code in item.codes { holders.write(key, for: ItemCode(code), generation: open.number) }
-        itemKeys.write(key, for: item.sku, generation: open.number)
-        if case .first = items.write(item, for: key, generation: open.number) {
+        for code in item.codes { holders.write(key, for: ItemCode(code), batch: open.number) }
+        itemKeys.write(key, for: item.sku, batch: open.number)
+        if case .first = items.write(item, for: key, batch: open.number) {
             open.items.append(key)
         }
     }
@@ -68,9 +68,9 @@ extension SQLiteLedgerState {
 
     package mutating func setLocation(_ location: Location, key: LocationKey) {
         locationStates[key.rawValue] = location.state.rawValue
-        locationKeys.write(key, for: location.id, generation: open.number)
+        locationKeys.write(key, for: location.id, batch: open.number)
         noteOnline(location, key)
-        if case .first = locations.write(location, for: key, generation: open.number) {
+        if case .first = locations.write(location, for: key, batch: open.number) {
             open.locations.append(key)
         }
     }

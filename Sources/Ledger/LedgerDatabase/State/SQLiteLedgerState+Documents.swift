@@ -49,7 +49,7 @@ extension SQLiteLedgerState {
             carrier: header.journalSequence + 1,
             changedAt: header.logTime
         )
-        if case .first = documents.write(document, for: key, generation: open.number) {
+        if case .first = documents.write(document, for: key, batch: open.number) {
             open.documents.append(key)
         }
     }
@@ -118,7 +118,7 @@ extension SQLiteLedgerState {
     }
 
     package mutating func setOffer(_ offer: Offer, key: LevelKey) {
-        let written = offers.write(offer, for: key, generation: open.number)
+        let written = offers.write(offer, for: key, batch: open.number)
         guard case .first(let previous) = written else { return }
         open.offers.append(key)
         // Of an offer that nobody read first, nothing is known.

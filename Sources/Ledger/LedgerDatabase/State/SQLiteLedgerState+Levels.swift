@@ -11,11 +11,11 @@ extension SQLiteLedgerState {
     }
 
     package mutating func setLevel(_ level: StockLevel, key: LevelKey) {
-        forgetEmptyShelf(key)
+        forgetStockOut(key)
         let written = levels.write(
             level,
             for: key,
-            generation: open.number,
+            batch: open.number,
             pinning: PendingLevels.pin
         )
         guard case .first(let previous) = written else { return }
@@ -73,7 +73,7 @@ extension SQLiteLedgerState {
             return true
         }
         for sealed in sealed
-        where holdsStock(location, among: sealed.generation.levelKeys, besides: ignored) {
+        where holdsStock(location, among: sealed.batch.levelKeys, besides: ignored) {
             return true
         }
         let levels = levels

@@ -11,28 +11,28 @@ extension SQLiteLedgerState {
     mutating func noteOnline(_ location: Location, _ key: LocationKey) {
         online.removeAll { $0.key == key }
         guard let found = OnlineLocation(location, key: key) else { return }
-        let place = online.firstIndex { OnlineLocation.isTriedBefore(found, $0) } ?? online.count
-        online.insert(found, at: place)
+        let index = online.firstIndex { OnlineLocation.isTriedBefore(found, $0) } ?? online.count
+        online.insert(found, at: index)
     }
 
     /// Each location's levels have pages of their own, so an empty shelf is looked at once until it changes.
     package mutating func levelToPlace(_ key: LevelKey) throws(DatabaseError) -> StockLevel? {
-        var empty = emptyShelves.find(key.item) ?? StockOuts()
+        var empty = stockOuts.find(key.item) ?? StockOuts()
         guard !empty.contains(key.location) else { return nil }
         if let level = try level(key).ifPlaceable { return level }
         empty.insert(key.location)
-        empty.vainLooks += 1
-        if empty.vainLooks == StockOuts.looksBeforeIndex {
+        empty.misses += 1
+        if empty.misses == StockOuts.missesBeforeIndex {
             empty = try neverStocked(key.item, besides: empty)
         }
-        emptyShelves.write(empty, for: key.item, generation: 0)
+        stockOuts.write(empty, for: key.item, batch: 0)
         return nil
     }
 
-    mutating func forgetEmptyShelf(_ key: LevelKey) {
-        guard var empty = emptyShelves.peek(key.item), empty.contains(key.location) else { return }
+    mutating func forgetStockOut(_ key: LevelKey) {
+        guard var empty = stockOuts.peek(key.item), empty.contains(key.location) else { return }
         empty.remove(key.location)
-        emptyShelves.write(empty, for: key.item, generation: 0)
+        stockOuts.write(empty, for: key.item, batch: 0)
     }
 
     private func neverStocked(
@@ -54,30 +54,30 @@ extension SQLiteLedgerState {
 /// A bit for each; so that it stays small, those after the first few thousand are never in it.
 struct StockOuts {
     /// Then the index is asked who never had the item, which costs as much as some more looks.
-    static let looksBeforeIndex = 4
+    static let missesBeforeIndex = 4
     private static let wordsMax = 64
 
-    var vainLooks = 0
+    var misses = 0
     private var words: [UInt64] = []
 
     func contains(_ location: LocationKey) -> Bool {
-        let (word, bit) = Self.place(location)
+        let (word, bit) = Self.bitPosition(location)
         return word < words.count && words[word] & bit != 0
     }
 
     mutating func insert(_ location: LocationKey) {
-        let (word, bit) = Self.place(location)
+        let (word, bit) = Self.bitPosition(location)
         guard word < Self.wordsMax else { return }
         while words.count <= word { words.append(0) }
         words[word] |= bit
     }
 
     mutating func remove(_ location: LocationKey) {
-        let (word, bit) = Self.place(location)
+        let (word, bit) = Self.bitPosition(location)
         if word < words.count { words[word] &= ~bit }
     }
 
-    private static func place(_ location: LocationKey) -> (word: Int, bit: UInt64) {
+    private static func bitPosition(_ location: LocationKey) -> (word: Int, bit: UInt64) {
         (Int(location.rawValue / 64), 1 << (location.rawValue % 64))
     }
 }

@@ -18,8 +18,8 @@ extension SQLiteLedgerState {
     ) throws(DatabaseError) -> [Reservation] {
         guard limit > 0 else { return [] }
         var searched =
-            if let kept = searchedLevels.removeValue(forKey: level) {
-                kept
+            if let retained = searchedLevels.removeValue(forKey: level) {
+                retained
             } else {
                 try search(level, limit: Self.promisesFirstSearched)
             }
@@ -64,7 +64,7 @@ extension SQLiteLedgerState {
         at level: LevelKey
     ) throws(DatabaseError) -> [Reservation] {
         var found: [Reservation] = []
-        var kept: [UInt64] = []
+        var retained: [UInt64] = []
         while found.count < limit, let key = keys.popLast() {
             let state = holds.state(of: key)
             if state == wanted {
@@ -72,9 +72,9 @@ extension SQLiteLedgerState {
                 guard try hasUnits(promise, at: level) else { continue }
                 found.append(promise)
             }
-            if state == wanted || state == .held { kept.append(key) }
+            if state == wanted || state == .held { retained.append(key) }
         }
-        keys += kept.reversed()
+        keys += retained.reversed()
         return found
     }
 
@@ -104,18 +104,18 @@ extension SQLiteLedgerState {
         let term = IndexTerm(level)
         // The rows in memory are all behind those that SQLite is asked for.
         var end = header.journalSequence + 1
-        for (journal, traces) in [(open.journal, open.traces)]
-            + sealed.reversed().map({ ($0.generation.journal, $0.generation.traces) })
+        for (journal, indexEntries) in [(open.journal, open.indexEntries)]
+            + sealed.reversed().map({ ($0.batch.journal, $0.batch.indexEntries) })
         {
-            for trace in traces.reversed() where trace.term == term {
-                if try isDone(at: trace.sequence, &walk) { return walk.search.found }
+            for entry in indexEntries.reversed() where entry.term == term {
+                if try isDone(at: entry.sequence, &walk) { return walk.search.found }
             }
             if !journal.rows.isEmpty { end = journal.firstSequence }
         }
         // Few at first: the rows behind the last promise may be years of segments away.
         var stride = 1
         while end > 1 {
-            let stored = try storedTraces(term, before: end, limit: stride)
+            let stored = try storedIndexEntries(term, before: end, limit: stride)
             for sequence in stored {
                 if try isDone(at: sequence, &walk) { return walk.search.found }
             }
@@ -125,18 +125,18 @@ extension SQLiteLedgerState {
         return walk.search.found
     }
 
-    private mutating func storedTraces(
+    private mutating func storedIndexEntries(
         _ term: IndexTerm,
         before end: UInt64,
         limit: Int
     ) throws(DatabaseError) -> [UInt64] {
         let index: JournalIndex
-        if let traceIndex {
-            index = traceIndex
+        if let journalIndex {
+            index = journalIndex
         } else {
             index = try JournalIndex(reader.connection)
         }
-        traceIndex = index
+        journalIndex = index
         return try reader.connection.snapshot { () throws(DatabaseError) in
             try index.find(
                 IndexTermRange(term),

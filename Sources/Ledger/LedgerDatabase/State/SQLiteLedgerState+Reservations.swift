@@ -51,9 +51,9 @@ extension SQLiteLedgerState {
         }
         // A row that isn't committed can't have a committed change, and one that isn't would be
         // in the cache.
-        let place = arena(of: key) == nil ? try reader.reservation(key) : nil
+        let source = arena(of: key) == nil ? try reader.reservation(key) : nil
         let found: CachedReservation
-        switch place {
+        switch source {
         case .body(let reservation):
             found = CachedReservation(reservation: reservation, carrier: nil)
         case .journal(let carrier):
@@ -101,7 +101,7 @@ extension SQLiteLedgerState {
     }
 
     private mutating func write(_ cached: CachedReservation, _ key: UInt64) {
-        let written = reservations.write(cached, for: key, generation: open.number)
+        let written = reservations.write(cached, for: key, batch: open.number)
         if case .first = written { open.reservations.append(key) }
     }
 

@@ -30,7 +30,7 @@ extension SQLiteLedgerState {
             lastNumber: lastLevelNumber
         )
         if !open.identities.isEmpty { pendingRow += 1 }
-        let generation = WriteBatch(
+        let batch = WriteBatch(
             number: open.number,
             header: DatabaseHeader(ledger: header, term: term, membership: membership),
             journal: open.journal,
@@ -64,7 +64,7 @@ extension SQLiteLedgerState {
             },
             holds: holds.takeChanges(),
             identities: open.identities,
-            traces: open.traces,
+            indexEntries: open.indexEntries,
             pendingRow: pendingRow,
             merge: pending.take(
                 keeping: max(
@@ -78,7 +78,7 @@ extension SQLiteLedgerState {
         )
         sealed.append(
             SealedWriteBatch(
-                generation: generation,
+                batch: batch,
                 newLevels: open.newLevels,
                 newOffers: open.newOffers,
                 size: size
@@ -86,10 +86,10 @@ extension SQLiteLedgerState {
         )
         backlogSize += size
         open = OpenWriteBatch(number: open.number + 1)
-        open.journal.reserve(like: generation.journal)
+        open.journal.reserve(like: batch.journal)
         keysInUse.removeAll(keepingCapacity: true)
         documentsInUse.removeAll(keepingCapacity: true)
-        return generation
+        return batch
     }
 
     private var levelSweepChanges: Int {
@@ -130,7 +130,7 @@ extension SQLiteLedgerState {
         offers.committed = number
         storeRecords.committed = number
         factLinks.committed = number
-        let done = sealed.prefix { $0.generation.number <= number }
+        let done = sealed.prefix { $0.batch.number <= number }
         for sealed in done {
             backlogSize -= sealed.size
             for key in sealed.newLevels { Self.forget(key, in: &newLevels) }
@@ -151,7 +151,7 @@ extension WriteBatch.ReservationRow {
         self.init(
             key: key,
             state: cached.reservation.state,
-            place: cached.carrier.map { .journal($0) } ?? .body(cached.reservation)
+            source: cached.carrier.map { .journal($0) } ?? .body(cached.reservation)
         )
     }
 }

@@ -58,7 +58,7 @@ package struct SQLiteLedgerState: LedgerState {
     var factLinks: RowCache<StoreRecordKey, StoreRecord?>
     /// Where lines may be placed, in the order in which it is tried.
     var online: [OnlineLocation]
-    var emptyShelves: RowCache<ItemKey, StockOuts>
+    var stockOuts: RowCache<ItemKey, StockOuts>
     var answers: AnswerRetention
     var holds: OpenHolds
     var filter: IdentityFilter
@@ -79,7 +79,7 @@ package struct SQLiteLedgerState: LedgerState {
 
     var open: OpenWriteBatch
     /// The journal's index; made at its first use, which is rare.
-    var traceIndex: JournalIndex?
+    var journalIndex: JournalIndex?
     var searchedLevels: [LevelKey: SearchedPromises] = [:]
     /// In order, the oldest first.
     var sealed: [SealedWriteBatch] = []
@@ -118,7 +118,7 @@ package struct SQLiteLedgerState: LedgerState {
         storeRecords = RowCache(countMax: limits.storeRecordsMax)
         factLinks = RowCache(countMax: limits.factLinksMax)
         online = loaded.online
-        emptyShelves = RowCache(countMax: limits.itemsMax)
+        stockOuts = RowCache(countMax: limits.itemsMax)
         answers = AnswerRetention(forgottenRows: loaded.forgottenRows)
         holds = loaded.holds
         filter = loaded.filter
@@ -131,7 +131,7 @@ package struct SQLiteLedgerState: LedgerState {
             let written = levels.write(
                 row.level,
                 for: row.key,
-                generation: 0,
+                batch: 0,
                 pinning: PendingLevels.pin
             )
             if case .first = written { pendingLevels.insert(row.key, number: number) }
@@ -152,7 +152,7 @@ package struct SQLiteLedgerState: LedgerState {
 
     package mutating func append(_ row: JournalRow) throws(DatabaseError) {
         open.journal.append(row)
-        try trace(row)
+        try index(row)
         forgetSearches(outdatedBy: row)
         if case .request(let id, _, _, _) = row.cause {
             note(hasher.hash(id), row.sequence)
@@ -206,8 +206,8 @@ package struct SQLiteLedgerState: LedgerState {
     func arena(of sequence: UInt64) -> JournalArena? {
         if open.journal.sequences.contains(sequence) { return open.journal }
         for sealed in sealed.reversed()
-        where sealed.generation.journal.sequences.contains(sequence) {
-            return sealed.generation.journal
+        where sealed.batch.journal.sequences.contains(sequence) {
+            return sealed.batch.journal
         }
         return nil
     }
@@ -227,7 +227,7 @@ package struct SQLiteLedgerState: LedgerState {
         var sequences: [UInt64] = []
         pending.find(hash, into: &sequences)
         for sealed in sealed {
-            guard let slice = sealed.generation.merge else { continue }
+            guard let slice = sealed.batch.merge else { continue }
             PendingIdentities.find(hash, in: slice, into: &sequences)
         }
         return sequences.sorted(by: >)

@@ -27,7 +27,7 @@ package struct WriteBatch: Sendable {
     let holds: [HoldRow]
     let identities: [IdentityEntry]
     /// What the journal's rows concern beside the identities.
-    let traces: [JournalIndexEntry]
+    let indexEntries: [JournalIndexEntry]
     /// The row of `identity_pending` that takes `identities`.
     let pendingRow: UInt64
     let merge: PendingIdentities.Slice?
@@ -52,7 +52,7 @@ package struct WriteBatch: Sendable {
     struct ReservationRow: Sendable {
         var key: UInt64
         var state: Reservation.State
-        var place: ReservationSource
+        var source: ReservationSource
     }
 
     /// Which journal row carries the newest state of a sale or a transfer.

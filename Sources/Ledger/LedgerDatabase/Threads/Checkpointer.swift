@@ -55,15 +55,15 @@ package final class Checkpointer: Sendable {
 
         func run() {
             do throws(DatabaseError) {
-                while waitUntilDue() { pause(try turn()) }
-                if ending.current != .abandoned { _ = try turn() }
+                while waitUntilDue() { pause(try runCheckpoint()) }
+                if ending.current != .abandoned { _ = try runCheckpoint() }
             } catch {
                 report(.failure(error))
             }
         }
 
         /// Checkpoints, and says how long to wait before it can be of use again.
-        private func turn() throws(DatabaseError) -> Int {
+        private func runCheckpoint() throws(DatabaseError) -> Int {
             do throws(DatabaseError) {
                 // A reader keeps the log from being copied whole; asking again at once would not
                 // change that.

@@ -12,7 +12,7 @@ package final class DatabaseWriter: Sendable {
     package enum Event: Equatable, Sendable {
         /// Everything up to this generation is committed. The next transaction begins after this
         /// was reported: a reader that pins its snapshot meanwhile sees exactly this position.
-        case committed(generation: UInt64, position: Position)
+        case committed(batch: UInt64, position: Position)
         /// The disk is full, or another process holds the file. Nothing is lost: the transaction is
         /// tried again until it succeeds. Reported once for each transaction.
         case stalled(DatabaseError)
@@ -22,18 +22,18 @@ package final class DatabaseWriter: Sendable {
 
     private struct Queue: Sendable {
         var waiting: [Waiting] = []
-        var chore: WaitingChore?
+        var task: PendingTask?
         var isStopping = false
         var isAbandoned = false
     }
 
     private struct Waiting: Sendable {
-        var generation: WriteBatch
+        var batch: WriteBatch
         var mayJoinNext: Bool
     }
 
-    private struct WaitingChore: Sendable {
-        var chore: TransactionWriter.Chore
+    private struct PendingTask: Sendable {
+        var task: TransactionWriter.MaintenanceTask
         var done: @Sendable (Result<Void, DatabaseError>) -> Void
     }
 
@@ -65,18 +65,18 @@ package final class DatabaseWriter: Sendable {
     ///
     /// With `mayJoinNext`, the next one may be in the same transaction. Without, the transaction ends
     /// exactly here, so that whoever reads between it and the next sees exactly this position.
-    package func enqueue(_ generation: WriteBatch, mayJoinNext: Bool = false) {
+    package func enqueue(_ batch: WriteBatch, mayJoinNext: Bool = false) {
         queue.update {
-            $0.waiting.append(Waiting(generation: generation, mayJoinNext: mayJoinNext))
+            $0.waiting.append(Waiting(batch: batch, mayJoinNext: mayJoinNext))
         }
     }
 
     /// Has a chore done between two transactions, one at a time; after a stop `done` isn't called.
     func perform(
-        _ chore: TransactionWriter.Chore,
+        _ task: TransactionWriter.MaintenanceTask,
         done: @escaping @Sendable (Result<Void, DatabaseError>) -> Void
     ) {
-        queue.update { $0.chore = WaitingChore(chore: chore, done: done) }
+        queue.update { $0.task = PendingTask(task: task, done: done) }
     }
 
     /// Ends the thread once everything that was handed over is committed, and waits for that.
@@ -109,36 +109,36 @@ package final class DatabaseWriter: Sendable {
 
         func run() {
             writer.connection.countWork(in: progress.writerWork)
-            while let batch = nextBatch() {
-                guard write(batch) else { return }
-                if let waiting = queue.update({ $0.chore.take() }) { perform(waiting) }
+            while let batches = nextTransaction() {
+                guard write(batches) else { return }
+                if let waiting = queue.update({ $0.task.take() }) { perform(waiting) }
             }
         }
 
-        private func perform(_ waiting: WaitingChore) {
+        private func perform(_ waiting: PendingTask) {
             waitForCheckpoint()
-            let result = Result { () throws(DatabaseError) in try writer.perform(waiting.chore) }
+            let result = Result { () throws(DatabaseError) in try writer.perform(waiting.task) }
             let pages = writer.walPages
             progress.monitor.update { $0.walPages = pages }
             waiting.done(result)
         }
 
         /// What goes into one transaction; nil when there is nothing more to do.
-        private func nextBatch() -> [WriteBatch]? {
+        private func nextTransaction() -> [WriteBatch]? {
             queue.wait { queue -> [WriteBatch]?? in
                 if queue.isAbandoned { return .some(nil) }
                 if queue.waiting.isEmpty, queue.isStopping { return .some(nil) }
-                if queue.waiting.isEmpty { return queue.chore == nil ? nil : [] }
+                if queue.waiting.isEmpty { return queue.task == nil ? nil : [] }
                 let count = Self.batchCount(queue.waiting, limits)
                 defer { queue.waiting.removeFirst(count) }
-                return queue.waiting.prefix(count).map(\.generation)
+                return queue.waiting.prefix(count).map(\.batch)
             }
         }
 
         private static func batchCount(_ waiting: [Waiting], _ limits: DatabaseLimits) -> Int {
             var entries = 0
             for (index, next) in waiting.enumerated() {
-                entries += next.generation.journal.rows.count
+                entries += next.batch.journal.rows.count
                 if index > 0, entries > limits.transactionEntriesMax { return index }
                 if !next.mayJoinNext { return index + 1 }
             }
@@ -146,19 +146,19 @@ package final class DatabaseWriter: Sendable {
         }
 
         /// Writes a batch, as often as it takes; false when the thread is to end.
-        private func write(_ batch: [WriteBatch]) -> Bool {
-            guard let last = batch.last else { return true }
+        private func write(_ batches: [WriteBatch]) -> Bool {
+            guard let last = batches.last else { return true }
             waitForCheckpoint()
             var hasReported = false
             while !queue.current.isAbandoned {
                 do throws(DatabaseError) {
-                    try writer.write(batch)
+                    try writer.write(batches)
                     let pages = writer.walPages
                     progress.monitor.update {
                         $0.committed = last.position
                         $0.walPages = pages
                     }
-                    report(.committed(generation: last.number, position: last.position))
+                    report(.committed(batch: last.number, position: last.position))
                     return true
                 } catch {
                     guard error.code == .full || error.code == .busy else {

@@ -3,7 +3,7 @@ package import SQLiteSupport
 
 /// Making a volume of the oldest rows. They never change, so no read transaction has to last.
 extension DatabaseReader {
-    private static let rowsPerLook = 1_024
+    private static let rowsPerRead = 1_024
 
     /// Writes the next volume, if one is due, and unless the shelf would drop it at once; the database doesn't know of
     /// it yet.
@@ -16,12 +16,12 @@ extension DatabaseReader {
         guard let (range, end) = try nextVolume(before: horizon) else { return nil }
         var sealer = try VolumeSealer(
             self,
-            shelf.wants(end.logTime, horizon: horizon) ? try VolumeDraft(on: shelf) : nil
+            archive.wants(end.logTime, horizon: horizon) ? try VolumeDraft(on: archive) : nil
         )
         var next = range.lowerBound
         while next <= range.upperBound {
             try snapshot { (reader) throws(DatabaseError) in
-                let found = try reader.journal(next...range.upperBound, limit: Self.rowsPerLook)
+                let found = try reader.journal(next...range.upperBound, limit: Self.rowsPerRead)
                 guard found.first?.sequence == next, let last = found.last,
                     last.sequence - next == found.count - 1
                 else {
@@ -35,7 +35,7 @@ extension DatabaseReader {
             guard pause() else { throw DatabaseError(.cancelled, "the volume was given up") }
         }
         let volume = try sealer.finish(range)
-        if sealer.draft == nil { try shelf.drop(through: range.upperBound) }
+        if sealer.draft == nil { try archive.drop(through: range.upperBound) }
         return SealedVolume(volume: volume, end: end)
     }
 
@@ -47,13 +47,13 @@ extension DatabaseReader {
             let first = try rows.cut().sequence + 1
             let last = try reader.header().ledger.journalSequence
             guard first <= last else { return nil }
-            let day = try reader.place(of: first).logTime.midnight
+            let day = try reader.point(of: first).logTime.midnight
             guard day < horizon else { return nil }
             let tomorrow = day.advanced(by: .days(1)).microseconds
             let ofDay = try reader.firstRow(.time, from: tomorrow, through: last) - 1
-            let full = try reader.place(of: min(ofDay, first + limits.volumeRows - 1))
+            let full = try reader.point(of: min(ofDay, first + limits.volumeRows - 1))
             let end = try reader.firstRow(after: full.position, through: last) - 1
-            return (first...end, try reader.place(of: end))
+            return (first...end, try reader.point(of: end))
         }
     }
 }
@@ -63,10 +63,10 @@ private struct VolumeSealer {
     /// Nil: only the checksum is wanted.
     let draft: VolumeDraft?
     private let limits: DatabaseLimits
-    private let tracer: IndexTermExtractor
+    private let extractor: IndexTermExtractor
     private var fates: DocumentFates
     private var checksum: UInt32 = 0
-    private var traces: [JournalIndexEntry] = []
+    private var indexEntries: [JournalIndexEntry] = []
     private var end = JournalPoint()
     private var blocks: [VolumeFormat.Section: (bytes: [UInt8], number: UInt64)] = [:]
     private var full: [(bytes: [UInt8], key: UInt64, end: JournalPoint)] = []
@@ -74,7 +74,7 @@ private struct VolumeSealer {
     init(_ reader: DatabaseReader, _ draft: VolumeDraft?) throws(DatabaseError) {
         self.draft = draft
         limits = reader.limits
-        tracer = IndexTermExtractor(reader.hasher, reader.rows)
+        extractor = IndexTermExtractor(reader.hasher, reader.rows)
         fates = try DocumentFates(reader.rows)
     }
 
@@ -83,10 +83,10 @@ private struct VolumeSealer {
         row.encode(into: &bytes)
         checksum = CRC.of(bytes, after: checksum)
         guard draft != nil else { return }
-        end = row.place
+        end = row.point
         add(bytes, to: .rows)
-        for term in try tracer.terms(of: row) {
-            traces.append(JournalIndexEntry(term: term, sequence: row.sequence))
+        for term in try extractor.terms(of: row) {
+            indexEntries.append(JournalIndexEntry(term: term, sequence: row.sequence))
         }
         guard case .ends(let document, key: _) = try fates.follow(row) else { return }
         bytes = []
@@ -106,13 +106,13 @@ private struct VolumeSealer {
             closeBlock(of: section)
         }
         try writeFullBlocks()
-        IndexSort.sort(&traces)
-        try JournalIndexLeaf.pack(traces, base: rows.lowerBound, bytesMax: limits.pageBytes) {
+        IndexSort.sort(&indexEntries)
+        try JournalIndexLeaf.pack(indexEntries, base: rows.lowerBound, bytesMax: limits.pageBytes) {
             (prefix, leaf) throws(DatabaseError) in
             try draft.add(leaf, key: VolumeFormat.Section.leaves.key(prefix))
         }
         try draft.finish(as: volume)
-        try draft.shelve(as: volume)
+        try draft.publish(as: volume)
         return volume
     }
 

@@ -29,11 +29,11 @@ extension DatabaseReader {
             report.retention = try rows.retention()
             report.rowsCut = try rows.cut().sequence
             report.rowsLive = header.journalSequence - report.rowsCut
-            report.directory = shelf.directory
+            report.directory = archive.directory
             let sealed = try rows.volumes?.all() ?? []
             guard !sealed.isEmpty else { return (report, header.position) }
-            let dropped = try shelf.dropped()
-            let names = try shelf.names()
+            let dropped = try archive.dropped()
+            let names = try archive.names()
             let wanted = sealed.filter { $0.end.sequence > dropped }.map(\.volume)
             report.rowsDropped = min(dropped, report.rowsCut)
             report.missing = wanted.reversed().filter { !names.contains($0.name) }
@@ -117,7 +117,7 @@ extension DatabaseReader {
             }
             return found
         }
-        let dropped = bounds.lowerBound > cut ? 0 : min(try shelf.dropped(), cut)
+        let dropped = bounds.lowerBound > cut ? 0 : min(try archive.dropped(), cut)
         var (first, last) = (max(bounds.lowerBound, dropped + 1), bounds.upperBound)
         guard let range else {
             let count = first > last ? 0 : min(UInt64(limit), last - first + 1)
@@ -128,7 +128,7 @@ extension DatabaseReader {
             let part: ClosedRange<UInt64>
             if (newestFirst ? last : first) > cut {
                 part = max(first, cut + 1)...last
-                found += try traces().find(
+                found += try journalIndex().find(
                     range,
                     in: part,
                     newestFirst: newestFirst,
@@ -152,13 +152,13 @@ extension DatabaseReader {
     }
 
     /// The same for its place alone; all zeros before the first row.
-    package func place(of sequence: UInt64) throws(DatabaseError) -> JournalPoint {
-        if let (position, time) = try rows.journalPlace(sequence) {
+    package func point(of sequence: UInt64) throws(DatabaseError) -> JournalPoint {
+        if let (position, time) = try rows.journalPoint(sequence) {
             return JournalPoint(sequence: sequence, position: position, logTime: time)
         }
         let cut = try rows.cut()
         if sequence == cut.sequence { return cut }
-        return sequence == 0 ? JournalPoint() : try anyRow(sequence).place
+        return sequence == 0 ? JournalPoint() : try anyRow(sequence).point
     }
 
     /// The first row at a place or behind it, where that is no later than the cut; in a dropped volume, its first.
@@ -176,7 +176,7 @@ extension DatabaseReader {
                 (found, high) = (middle, middle.volume.rows.lowerBound)
             }
         }
-        guard found.end.sequence > (try shelf.dropped()) else {
+        guard found.end.sequence > (try archive.dropped()) else {
             return found.volume.rows.lowerBound
         }
         return try volume(with: found.end.sequence).firstRow(scale, from: value).sequence
@@ -187,11 +187,11 @@ extension DatabaseReader {
         if let openVolume, openVolume.volume.rows.contains(sequence) { return openVolume }
         let volume = try sealed(with: sequence).volume
         do {
-            let file = try VolumeFile(volume, at: shelf.path(volume), by: shelf.reading)
+            let file = try VolumeFile(volume, at: archive.path(volume), by: archive.reading)
             openVolume = file
             return file
         } catch {
-            throw sequence <= (try shelf.dropped()) ? .dropped : error
+            throw sequence <= (try archive.dropped()) ? .dropped : error
         }
     }
 

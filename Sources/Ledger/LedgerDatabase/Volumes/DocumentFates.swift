@@ -14,13 +14,13 @@ struct DocumentFates {
     }
 
     private let rows: RowReader
-    private let firstKept: Statement
+    private let firstRetained: Statement
     /// Of those that were met here and go on.
     private var keys: [Document.Name: UInt64] = [:]
 
     init(_ rows: RowReader) throws(DatabaseError) {
         self.rows = rows
-        firstKept = try rows.connection.prepare(
+        firstRetained = try rows.connection.prepare(
             "SELECT min(sequence) FROM kept WHERE document = ?1"
         )
     }
@@ -38,12 +38,12 @@ struct DocumentFates {
 
     private func key(of name: Document.Name) throws(DatabaseError) -> UInt64 {
         if let key = keys[name] { return key }
-        firstKept.bind(1, name.text)
-        defer { firstKept.reset() }
-        guard try firstKept.step(), !firstKept.isNull(0) else {
+        firstRetained.bind(1, name.text)
+        defer { firstRetained.reset() }
+        guard try firstRetained.step(), !firstRetained.isNull(0) else {
             throw DatabaseError(.corrupt, "the row that made \(name.text) is missing")
         }
-        return firstKept.unsigned(0)
+        return firstRetained.unsigned(0)
     }
 
     /// What the document is now, if no later row carries it.
@@ -64,7 +64,7 @@ struct DocumentFates {
 }
 
 extension Document.Name {
-    /// As the table `kept` has it.
+    /// As the table `retained` has it.
     package var text: String {
         switch self {
         case .reservation(let id): "reservation \(id.text)"

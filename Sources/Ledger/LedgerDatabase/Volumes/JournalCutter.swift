@@ -26,7 +26,7 @@ struct JournalCutter {
         guard let sealed = try reader.rows.volumes?.last()?.end.sequence, cut < sealed else {
             return
         }
-        let about = try reader.place(of: min(sealed, cut + reader.limits.cutRows))
+        let about = try reader.point(of: min(sealed, cut + reader.limits.cutRows))
         let last = try reader.firstRow(after: about.position, through: sealed) - 1
         let rows = try reader.journal(cut + 1...last, limit: .max)
         try open(with: rows)
@@ -39,7 +39,7 @@ struct JournalCutter {
             move
         )
         try move.run()
-        try removeTraces(through: last)
+        try removeIndexSegments(through: last)
     }
 
     /// Brings what the books open with up to the end of the rows.
@@ -105,7 +105,7 @@ struct JournalCutter {
     }
 
     /// Whole segments of the journal's index; the newest stays, since the next one goes on from it.
-    private func removeTraces(through sequence: UInt64) throws(DatabaseError) {
+    private func removeIndexSegments(through sequence: UInt64) throws(DatabaseError) {
         let last = try connection.integer(
             """
             SELECT coalesce(max(number), 0) FROM trace_segment
@@ -120,9 +120,9 @@ struct JournalCutter {
         )
     }
 
-    private static func bind(_ place: JournalPoint, _ statement: Statement) {
-        statement.bind(1, place.sequence)
-        statement.bind(2, place.position.rawValue)
-        statement.bind(3, place.logTime.microseconds)
+    private static func bind(_ point: JournalPoint, _ statement: Statement) {
+        statement.bind(1, point.sequence)
+        statement.bind(2, point.position.rawValue)
+        statement.bind(3, point.logTime.microseconds)
     }
 }

@@ -44,7 +44,7 @@ package struct JournalPoint: Equatable, Sendable {
 }
 
 extension JournalRow {
-    var place: JournalPoint {
+    var point: JournalPoint {
         JournalPoint(sequence: sequence, position: position, logTime: logTime)
     }
 }

@@ -42,10 +42,10 @@ package struct VolumeArchive: Sendable {
     /// For use: a directory that somebody has named may be another machine's, and is waited for within limits.
     func opened(_ limits: DatabaseLimits) -> VolumeArchive {
         guard !isMade else { return self }
-        var shelf = self
-        shelf.reading.courier = IOWorker(name: "shelf-reader", patience: limits.volumeReadTimeout)
-        shelf.writing.courier = IOWorker(name: "shelf-writer", patience: limits.volumeWriteTimeout)
-        return shelf
+        var archive = self
+        archive.reading.worker = IOWorker(name: "shelf-reader", patience: limits.volumeReadTimeout)
+        archive.writing.worker = IOWorker(name: "shelf-writer", patience: limits.volumeWriteTimeout)
+        return archive
     }
 
     func path(_ volume: Volume) -> String { "\(directory)/\(volume.name)" }
@@ -55,12 +55,12 @@ package struct VolumeArchive: Sendable {
         let writer = CRC.of(Array((owner + (ledgerSuffix.current ?? "")).utf8))
         return "\(directory)/\(String(writer, radix: 16)).draft"
     }
-    var note: String { directory + "/dropped" + (ledgerSuffix.current ?? "") }
+    var droppedMarker: String { directory + "/dropped" + (ledgerSuffix.current ?? "") }
 
     /// The last row that was dropped.
     package func dropped() throws(DatabaseError) -> UInt64 {
         guard isLedgerKnown else { return 0 }
-        let bytes = try read(note, at: 0, count: 32) ?? []
+        let bytes = try read(droppedMarker, at: 0, count: 32) ?? []
         return UInt64(String(decoding: bytes.prefix { $0 != 10 }, as: UTF8.self)) ?? 0
     }
 
@@ -69,7 +69,7 @@ package struct VolumeArchive: Sendable {
         guard sequence > (try dropped()) else { return }
         try prepare()
         try writing.call { () throws(DatabaseError) in
-            try FileOperations.write(Array("\(sequence)\n".utf8), to: note)
+            try FileOperations.write(Array("\(sequence)\n".utf8), to: droppedMarker)
         }
     }
 
@@ -106,7 +106,7 @@ package struct VolumeArchive: Sendable {
     }
 
     /// Gives the draft a volume's name, durably.
-    func shelve(_ volume: Volume) throws(DatabaseError) {
+    func publish(_ volume: Volume) throws(DatabaseError) {
         try writing.call { [draft] () throws(DatabaseError) in
             try FileOperations.syncContents(of: draft)
             guard rename(draft, path(volume)) == 0 else {
@@ -124,7 +124,7 @@ package struct VolumeArchive: Sendable {
     }
 
     /// A piece of a volume's file for another node, empty at its end; nil when it isn't here.
-    package func piece(of volume: Volume, at offset: Int, count: Int) -> [UInt8]? {
+    package func chunk(of volume: Volume, at offset: Int, count: Int) -> [UInt8]? {
         try? read(path(volume), at: offset, count: count)
     }
 

@@ -5,31 +5,31 @@ import Threads
 
 /// A volume's file while it is written; it is removed unless it is shelved.
 package final class VolumeDraft {
-    private let shelf: VolumeArchive
+    private let archive: VolumeArchive
     private let file: VolumeDescriptor
     package private(set) var byteCount = 0
     private var entries: [VolumeFormat.Entry] = []
 
-    package init(on shelf: VolumeArchive) throws(DatabaseError) {
-        try shelf.prepare()
-        file = try shelf.writing.call { [path = shelf.draft] () throws(DatabaseError) in
-            guard let file = VolumeDescriptor(path, O_WRONLY | O_CREAT | O_TRUNC, by: shelf.writing)
+    package init(on archive: VolumeArchive) throws(DatabaseError) {
+        try archive.prepare()
+        file = try archive.writing.call { [path = archive.draft] () throws(DatabaseError) in
+            guard let file = VolumeDescriptor(path, O_WRONLY | O_CREAT | O_TRUNC, by: archive.writing)
             else { throw FileOperations.failure("open", path) }
             return file
         }
-        self.shelf = shelf
+        self.archive = archive
     }
 
-    deinit { shelf.remove(shelf.draft) }
+    deinit { archive.remove(archive.draft) }
 
     package func write(_ bytes: [UInt8]) throws(DatabaseError) {
-        try shelf.writing.call { [file, shelf] () throws(DatabaseError) in
+        try archive.writing.call { [file, archive] () throws(DatabaseError) in
             var done = 0
             while done < bytes.count {
                 let count = bytes[done...].withUnsafeBytes {
                     Glibc.write(file.descriptor, $0.baseAddress, $0.count)
                 }
-                guard count > 0 else { throw FileOperations.failure("write", shelf.draft) }
+                guard count > 0 else { throw FileOperations.failure("write", archive.draft) }
                 done += count
             }
             Writeback.begin(file.descriptor)
@@ -69,8 +69,8 @@ package final class VolumeDraft {
     }
 
     /// Reads it back, and gives it its name: the rows may leave the database after this.
-    package func shelve(as volume: Volume) throws(DatabaseError) {
-        try VolumeFile(volume, at: shelf.draft, by: shelf.writing).check()
-        try shelf.shelve(volume)
+    package func publish(as volume: Volume) throws(DatabaseError) {
+        try VolumeFile(volume, at: archive.draft, by: archive.writing).check()
+        try archive.publish(volume)
     }
 }

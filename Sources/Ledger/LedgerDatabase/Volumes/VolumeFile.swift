@@ -11,16 +11,16 @@ package final class VolumeFile {
 
     package let volume: Volume
     private let path: String
-    private let way: VolumeIO
+    private let io: VolumeIO
     private let file: VolumeDescriptor
     private var directory = 0
     private var count = 0
     /// The block of rows that was read last.
     private var block: [JournalRow] = []
 
-    init(_ volume: Volume, at path: String, by way: VolumeIO) throws(DatabaseError) {
-        let (file, length) = try way.call { () throws(DatabaseError) in
-            guard let file = VolumeDescriptor(path, O_RDONLY, by: way) else {
+    init(_ volume: Volume, at path: String, by io: VolumeIO) throws(DatabaseError) {
+        let (file, length) = try io.call { () throws(DatabaseError) in
+            guard let file = VolumeDescriptor(path, O_RDONLY, by: io) else {
                 throw Self.missing(path, String(cString: strerror(errno)))
             }
             // A disk that fails says nothing of the file's length.
@@ -28,7 +28,7 @@ package final class VolumeFile {
             guard length >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
             return (file, Int(length))
         }
-        self.way = way
+        self.io = io
         self.file = file
         self.volume = volume
         self.path = path
@@ -65,7 +65,7 @@ package final class VolumeFile {
         block = try records(entry) { (bytes) throws(LedgerCodecError) in
             try JournalRow.decode(bytes)
         }
-        guard let row = block.first(where: { $0.place[scale] >= value }) else { throw damaged() }
+        guard let row = block.first(where: { $0.point[scale] >= value }) else { throw damaged() }
         return row
     }
 
@@ -157,7 +157,7 @@ package final class VolumeFile {
     }
 
     private func read(at offset: Int, _ count: Int) throws(DatabaseError) -> [UInt8] {
-        let (bytes, found) = try way.call { [file, path] () throws(DatabaseError) in
+        let (bytes, found) = try io.call { [file, path] () throws(DatabaseError) in
             var bytes = [UInt8](repeating: 0, count: count)
             let found = pread(file.descriptor, &bytes, count, off_t(offset))
             guard found >= 0 else { throw Self.missing(path, String(cString: strerror(errno))) }
@@ -168,7 +168,7 @@ package final class VolumeFile {
     }
 
     private func damaged() -> DatabaseError {
-        if path.hasSuffix(volume.name) { way.later { [path] in rename(path, path + ".damaged") } }
+        if path.hasSuffix(volume.name) { io.later { [path] in rename(path, path + ".damaged") } }
         return Self.missing(path, "it is damaged")
     }
 

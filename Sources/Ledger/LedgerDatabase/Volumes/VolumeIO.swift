@@ -7,38 +7,38 @@ import Threads
 /// Nodes share such a disk, so it is silent for all at once. Whoever waited for it would keep a reader from other
 /// questions, and its read transaction would let the write-ahead log grow until no node writes.
 struct VolumeIO: Sendable {
-    var courier: IOWorker?
+    var worker: IOWorker?
 
     func call<R: Sendable>(
         _ body: @escaping @Sendable () throws(DatabaseError) -> R
     ) throws(DatabaseError) -> R {
-        guard let courier else { return try body() }
-        guard let result = courier.call({ Result(catching: body) }) else { throw .silentShelf }
+        guard let worker else { return try body() }
+        guard let result = worker.call({ Result(catching: body) }) else { throw .archiveTimeout }
         return try result.get()
     }
 
     func later(_ body: @escaping @Sendable () -> Void) {
-        if let courier { courier.later(body) } else { body() }
+        if let worker { worker.later(body) } else { body() }
     }
 }
 
 /// An open file of a shelf; it is closed in its turn, so a call that was given up never finds another file under its number.
 final class VolumeDescriptor: Sendable {
     let descriptor: Int32
-    private let way: VolumeIO
+    private let io: VolumeIO
 
     /// Blocks; nil leaves the reason in `errno`.
-    init?(_ path: String, _ flags: Int32, by way: VolumeIO) {
+    init?(_ path: String, _ flags: Int32, by io: VolumeIO) {
         let descriptor = open(path, flags | O_CLOEXEC, 0o640)
         guard descriptor >= 0 else { return nil }
-        (self.descriptor, self.way) = (descriptor, way)
+        (self.descriptor, self.io) = (descriptor, io)
     }
 
-    deinit { way.later { [descriptor] in close(descriptor) } }
+    deinit { io.later { [descriptor] in close(descriptor) } }
 }
 
 extension DatabaseError {
-    static let silentShelf = DatabaseError(
+    static let archiveTimeout = DatabaseError(
         .volumeMissing,
         "the directory of volumes doesn't answer"
     )

@@ -8,7 +8,7 @@ import Threads
 /// It rests for as long as it has worked. Whatever fails is tried again in the next round, and nothing else waits for it.
 package final class VolumeManager: Sendable {
     /// What another node has said to the question for a piece of a volume.
-    package enum Piece: Sendable {
+    package enum Chunk: Sendable {
         /// Empty at the file's end.
         case bytes([UInt8])
         /// It lacks the volume, or doesn't answer.
@@ -21,7 +21,7 @@ package final class VolumeManager: Sendable {
     package typealias Source =
         @Sendable (
             _ volume: Volume, _ node: Int, _ offset: Int,
-            _ answer: @escaping @Sendable (Piece) -> Void
+            _ answer: @escaping @Sendable (Chunk) -> Void
         ) -> Void
 
     /// What a round has come to: how it stands, if the shelf has told, and what has failed.
@@ -41,7 +41,7 @@ package final class VolumeManager: Sendable {
             var round = Round(file: file, writer: writer, source: source, isStopping: isStopping)
             repeat {
                 round.run(report)
-            } while round.rest(.milliseconds(file.limits.volumeRoundMilliseconds))
+            } while round.sleep(.milliseconds(file.limits.volumeRoundMilliseconds))
         }
     }
 
@@ -56,7 +56,7 @@ package final class VolumeManager: Sendable {
         let writer: DatabaseWriter
         let source: Source
         let isStopping: Monitor<Bool>
-        var restedAt = ContinuousClock.now
+        var wokeAt = ContinuousClock.now
         var number = 0
 
         /// One volume is read whole in so many rounds, so that damage is found while other nodes have it.
@@ -69,7 +69,7 @@ package final class VolumeManager: Sendable {
             guard let reader = try? file.openReader() else { return }
             var failure: DatabaseError?
             do throws(DatabaseError) {
-                if !file.shelf.isReadOnly, file.shelf.isLedgerKnown { try keep(reader, report) }
+                if !file.archive.isReadOnly, file.archive.isLedgerKnown { try maintain(reader, report) }
             } catch {
                 if error.code == .cancelled { return }
                 failure = error
@@ -77,15 +77,15 @@ package final class VolumeManager: Sendable {
             report(try? reader.retentionReport().report, failure)
         }
 
-        private mutating func keep(_ reader: DatabaseReader, _ report: Report) throws(DatabaseError)
+        private mutating func maintain(_ reader: DatabaseReader, _ report: Report) throws(DatabaseError)
         {
             let horizon = try reader.rows.retention().horizon
             guard horizon.microseconds > 0 else { return }
             let sealed = try reader.rows.volumes?.all() ?? []
-            try drop(sealed.prefix { !file.shelf.wants($0.end.logTime, horizon: horizon) })
-            let standing = try reader.retentionReport().report
-            let missing = standing.missing
-            if !missing.isEmpty { report(standing, nil) }
+            try drop(sealed.prefix { !file.archive.wants($0.end.logTime, horizon: horizon) })
+            let status = try reader.retentionReport().report
+            let missing = status.missing
+            if !missing.isEmpty { report(status, nil) }
             // Where nobody has one, hardly anybody has the next; each round begins with another.
             var lacking = 0
             for index in missing.indices where lacking < 16 {
@@ -93,24 +93,24 @@ package final class VolumeManager: Sendable {
                 if !(try fetch(missing[(start + index) % missing.count])) { lacking += 1 }
             }
             try cut(reader)
-            while let next = try reader.sealVolume(pause: { restAfterWork() }) {
+            while let next = try reader.sealVolume(pause: { sleepAfterWork() }) {
                 try perform(.record(next))
                 try cut(reader)
             }
             guard number.isMultiple(of: Self.roundsPerCheck), !sealed.isEmpty else { return }
             let volume = sealed[Int.random(in: sealed.indices)].volume
             // One that is damaged is put aside, and missed in the next round.
-            _ = file.shelf.isSound(volume)
+            _ = file.archive.isSound(volume)
         }
 
         private func drop(_ old: ArraySlice<SealedVolume>) throws(DatabaseError) {
             guard let last = old.last else { return }
-            try file.shelf.drop(through: last.end.sequence)
-            let names = try file.shelf.names()
+            try file.archive.drop(through: last.end.sequence)
+            let names = try file.archive.names()
             for sealed in old {
                 for name in [sealed.volume.name, sealed.volume.name + ".damaged"]
                 where names.contains(name) {
-                    file.shelf.remove("\(file.shelf.directory)/\(name)")
+                    file.archive.remove("\(file.archive.directory)/\(name)")
                 }
             }
         }
@@ -118,7 +118,7 @@ package final class VolumeManager: Sendable {
         private mutating func cut(_ reader: DatabaseReader) throws(DatabaseError) {
             while try reader.rows.cut().sequence < reader.rows.volumes?.last()?.end.sequence ?? 0 {
                 try perform(.cut)
-                guard restAfterWork() else { throw Self.stopped }
+                guard sleepAfterWork() else { throw Self.stopped }
             }
         }
 
@@ -126,17 +126,17 @@ package final class VolumeManager: Sendable {
         private mutating func fetch(_ volume: Volume) throws(DatabaseError) -> Bool {
             var draft: VolumeDraft?
             var node = 0
-            while restAfterWork() {
+            while sleepAfterWork() {
                 let offset = draft?.byteCount ?? 0
                 switch try wait(Self.patience, { source(volume, node, offset, $0) }) ?? .lacking {
                 case .nobody: return false
                 case .bytes(let bytes) where !bytes.isEmpty:
-                    if draft == nil { draft = try VolumeDraft(on: file.shelf) }
+                    if draft == nil { draft = try VolumeDraft(on: file.archive) }
                     try draft?.write(bytes)
                     continue
                 case .bytes:
                     do {
-                        try draft?.shelve(as: volume)
+                        try draft?.publish(as: volume)
                         if draft != nil { return true }
                     } catch {
                         guard error.code == .volumeMissing else { throw error }
@@ -148,9 +148,9 @@ package final class VolumeManager: Sendable {
             throw Self.stopped
         }
 
-        private func perform(_ chore: TransactionWriter.Chore) throws(DatabaseError) {
+        private func perform(_ task: TransactionWriter.MaintenanceTask) throws(DatabaseError) {
             let result: Result<Void, DatabaseError>? = try wait(nil) {
-                writer.perform(chore, done: $0)
+                writer.perform(task, done: $0)
             }
             try result?.get()
         }
@@ -158,10 +158,10 @@ package final class VolumeManager: Sendable {
         /// For an answer from another thread; nil when the time is over.
         private func wait<Value: Sendable>(
             _ limit: Duration?,
-            _ ask: (@escaping @Sendable (Value) -> Void) -> Void
+            _ request: (@escaping @Sendable (Value) -> Void) -> Void
         ) throws(DatabaseError) -> Value? {
             let answer = Monitor<Value?>(nil)
-            ask { [isStopping] value in
+            request { [isStopping] value in
                 answer.update { $0 = value }
                 isStopping.update { _ in }
             }
@@ -170,13 +170,13 @@ package final class VolumeManager: Sendable {
             return answer.current
         }
 
-        private mutating func restAfterWork() -> Bool {
-            rest(min(.now - restedAt, .milliseconds(250)))
+        private mutating func sleepAfterWork() -> Bool {
+            sleep(min(.now - wokeAt, .milliseconds(250)))
         }
 
         /// False when it is to end.
-        mutating func rest(_ time: Duration) -> Bool {
-            defer { restedAt = .now }
+        mutating func sleep(_ time: Duration) -> Bool {
+            defer { wokeAt = .now }
             return isStopping.wait(timeout: time) { $0 ? true : nil } == nil
         }
 

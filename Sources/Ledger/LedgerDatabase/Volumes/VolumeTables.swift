@@ -76,7 +76,7 @@ package final class VolumeTables {
 
     func cut() throws(DatabaseError) -> JournalPoint {
         defer { cutRow.reset() }
-        return try cutRow.step() ? Self.place(cutRow) : JournalPoint()
+        return try cutRow.step() ? Self.point(cutRow) : JournalPoint()
     }
 
     /// The volume that has a row; nil when it is behind them all.
@@ -115,7 +115,7 @@ package final class VolumeTables {
         return try reopening.step() && reopening.unsigned(0) > sequence
     }
 
-    private static func place(_ row: Statement) -> JournalPoint {
+    private static func point(_ row: Statement) -> JournalPoint {
         JournalPoint(
             sequence: row.unsigned(0),
             position: Position(row.unsigned(1)),
@@ -124,7 +124,7 @@ package final class VolumeTables {
     }
 
     private static func volume(_ row: Statement) -> SealedVolume {
-        let end = place(row)
+        let end = point(row)
         let rows = min(row.unsigned(3), end.sequence)...end.sequence
         return SealedVolume(
             volume: Volume(rows: rows, checksum: UInt32(truncatingIfNeeded: row.integer(4))),

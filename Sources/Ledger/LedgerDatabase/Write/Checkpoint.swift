@@ -37,7 +37,7 @@ final class Checkpoint {
     private let holder: Connection
     let copier: Connection
     private let file: DatabaseFile
-    private var note: CheckpointMarker?
+    private var marker: CheckpointMarker?
     /// SQLite's number for what the file held when all of the log was in it; it changes with each commit.
     private var copiedVersion: Int64?
 
@@ -66,10 +66,10 @@ final class Checkpoint {
                 }
                 copiedVersion = version
             }
-            if hold == .writer, var note, !note.isWhole {
-                note.isWhole = true
-                try note.write(to: file.notePath)
-                self.note = note
+            if hold == .writer, var marker, !marker.isWhole {
+                marker.isWhole = true
+                try marker.write(to: file.markerPath)
+                self.marker = marker
             }
             return Extent(position: position, isComplete: true)
         }
@@ -85,9 +85,9 @@ final class Checkpoint {
         // Before the note, which promises that the log has all this. And so what is durable doesn't depend on
         // readers that keep pages from being copied.
         try holder.syncLog()
-        let note = CheckpointMarker(salts: log.salts ?? 0, position: position, isWhole: false)
-        try note.write(to: file.notePath)
-        self.note = note
+        let marker = CheckpointMarker(salts: log.salts ?? 0, position: position, isWhole: false)
+        try marker.write(to: file.markerPath)
+        self.marker = marker
         return try copier.checkpoint()
     }
 

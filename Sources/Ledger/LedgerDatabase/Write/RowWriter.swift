@@ -174,7 +174,7 @@ final class RowWriter {
     func write(_ row: WriteBatch.ReservationRow) throws(DatabaseError) {
         reservationReplace.bind(1, row.key)
         reservationReplace.bind(2, Int64(row.state.rawValue))
-        switch row.place {
+        switch row.source {
         case .journal(let carrier):
             reservationReplace.bind(3, carrier)
             reservationReplace.bindNull(4)
@@ -204,12 +204,12 @@ final class RowWriter {
     /// No two have the same key.
     func write(_ records: [WriteBatch.StoreRecordRow]) throws(DatabaseError) {
         try delete(records.compactMap { $0.record == nil ? $0.key : nil })
-        let kept = records.indices.filter { records[$0].record != nil }
+        let retained = records.indices.filter { records[$0].record != nil }
         var body: [UInt8] = []
-        try storeRecordUpsert.run(kept.count) { index, statement, first in
+        try storeRecordUpsert.run(retained.count) { index, statement, first in
             body.removeAll(keepingCapacity: true)
-            records[kept[index]].record?.encode(into: &body)
-            StoreRecordColumns.bind(records[kept[index]].key, statement, from: first)
+            records[retained[index]].record?.encode(into: &body)
+            StoreRecordColumns.bind(records[retained[index]].key, statement, from: first)
             statement.bind(first + 4, body)
         }
     }

@@ -10,7 +10,7 @@ package final class TransactionWriter {
     private let rows: RowWriter
     private let itemEdits: ItemEdits
     private let identities: IdentityMerger
-    private let traces: JournalIndexWriter
+    private let journalIndex: JournalIndexWriter
     private let cutter: JournalCutter
     private let setHeader: Statement
     private let cluster: String
@@ -20,7 +20,7 @@ package final class TransactionWriter {
     package private(set) var header: DatabaseHeader
 
     /// What is written beside the generations; it changes nothing that the rules can see.
-    package enum Chore: Sendable {
+    package enum MaintenanceTask: Sendable {
         /// Lists a volume that was sealed.
         case record(SealedVolume)
         /// Takes some of the last volume's rows out.
@@ -34,7 +34,7 @@ package final class TransactionWriter {
         self.connection = connection
         rows = try RowWriter(connection)
         identities = try IdentityMerger(reader.rows, pageBytes: limits.pageBytes)
-        traces = try JournalIndexWriter(connection, limits)
+        journalIndex = try JournalIndexWriter(connection, limits)
         setHeader = try connection.prepare(DatabaseHeader.update)
         begin = try connection.prepare("BEGIN IMMEDIATE")
         commit = try connection.prepare("COMMIT")
@@ -55,86 +55,86 @@ package final class TransactionWriter {
     ///
     /// - Precondition: they follow each other, and the last one that was written, in the order in
     ///   which they were sealed.
-    package func write(_ generations: [WriteBatch]) throws(DatabaseError) {
-        guard let last = generations.last else { return }
-        let rowCount = generations.reduce(0) { $0 + $1.journal.rows.count }
+    package func write(_ batches: [WriteBatch]) throws(DatabaseError) {
+        guard let last = batches.last else { return }
+        let rowCount = batches.reduce(0) { $0 + $1.journal.rows.count }
         precondition(
             last.header.ledger.position >= header.ledger.position
                 && last.header.ledger.journalSequence
                     == header.ledger.journalSequence + UInt64(rowCount),
             "generations are written in order, and none is left out"
         )
-        let tracesBefore = traces.mark
+        let indexMark = journalIndex.mark
         try begin.run()
         do throws(DatabaseError) {
-            try writeRows(generations)
+            try writeRows(batches)
             try write(last.header)
-            try connection.gatheringFrames(commit.run)
+            try connection.bufferingFrames(commit.run)
         } catch {
             // After some errors SQLite has rolled back already.
             if connection.isInTransaction { try? rollback.run() }
-            traces.mark = tracesBefore
+            journalIndex.mark = indexMark
             throw error
         }
         header = last.header
     }
 
     /// Does a chore in a transaction of its own.
-    package func perform(_ chore: Chore) throws(DatabaseError) {
+    package func perform(_ task: MaintenanceTask) throws(DatabaseError) {
         try connection.transaction { () throws(DatabaseError) in
-            switch chore {
+            switch task {
             case .record(let sealed): try cutter.record(sealed)
             case .cut: try cutter.cut()
             }
         }
     }
 
-    private func writeRows(_ generations: [WriteBatch]) throws(DatabaseError) {
-        for generation in generations {
-            try rows.write(generation.journal)
-            try traces.note(generation)
-            try rows.write(generation.items)
-            itemEdits.note(generation.items, at: generation.header.ledger.position)
-            for row in generation.locations { try rows.write(row) }
+    private func writeRows(_ batches: [WriteBatch]) throws(DatabaseError) {
+        for batch in batches {
+            try rows.write(batch.journal)
+            try journalIndex.note(batch)
+            try rows.write(batch.items)
+            itemEdits.note(batch.items, at: batch.header.ledger.position)
+            for row in batch.locations { try rows.write(row) }
         }
-        try writeLevels(generations)
-        for row in Self.newest(generations.map(\.reservations), by: \.key) {
+        try writeLevels(batches)
+        for row in Self.newest(batches.map(\.reservations), by: \.key) {
             try rows.write(row)
         }
-        for row in Self.newest(generations.map(\.documents), by: \.key) { try rows.write(row) }
-        for row in Self.newest(generations.map(\.offers), by: \.key.rawValue) {
+        for row in Self.newest(batches.map(\.documents), by: \.key) { try rows.write(row) }
+        for row in Self.newest(batches.map(\.offers), by: \.key.rawValue) {
             try rows.write(row)
         }
-        try rows.write(Self.newest(generations.map(\.storeRecords), by: \.key))
-        for row in Self.newest(generations.map(\.holds), by: \.chunk) { try rows.write(row) }
-        for generation in generations {
-            if !generation.identities.isEmpty {
-                try identities.note(generation.identities, row: generation.pendingRow)
+        try rows.write(Self.newest(batches.map(\.storeRecords), by: \.key))
+        for row in Self.newest(batches.map(\.holds), by: \.chunk) { try rows.write(row) }
+        for batch in batches {
+            if !batch.identities.isEmpty {
+                try identities.note(batch.identities, row: batch.pendingRow)
             }
-            if let slice = generation.merge {
-                try identities.merge(slice, forgotten: generation.forgottenRows)
+            if let slice = batch.merge {
+                try identities.merge(slice, forgotten: batch.forgottenRows)
             }
         }
-        if let last = generations.last {
-            try traces.settle(through: last.header.ledger.journalSequence)
+        if let last = batches.last {
+            try journalIndex.settle(through: last.header.ledger.journalSequence)
         }
     }
 
     /// Appends what changed, before any level's own row is written: what is dropped is in those rows.
-    private func writeLevels(_ generations: [WriteBatch]) throws(DatabaseError) {
+    private func writeLevels(_ batches: [WriteBatch]) throws(DatabaseError) {
         var later = Set<LevelKey>()
-        var kept: [(changes: [WriteBatch.LevelRow], from: UInt64)] = []
-        for generation in generations.reversed() {
-            let changes = generation.levels.filter { !later.contains($0.key) }
+        var retained: [(changes: [WriteBatch.LevelRow], from: UInt64)] = []
+        for batch in batches.reversed() {
+            let changes = batch.levels.filter { !later.contains($0.key) }
             // They move up to the last numbers of their generation: none is dropped sooner than it would have been.
-            let from = generation.firstLevelNumber + UInt64(generation.levels.count - changes.count)
-            kept.append((changes, from))
-            if kept.count < generations.count { later.formUnion(changes.lazy.map(\.key)) }
+            let from = batch.firstLevelNumber + UInt64(batch.levels.count - changes.count)
+            retained.append((changes, from))
+            if retained.count < batches.count { later.formUnion(changes.lazy.map(\.key)) }
         }
-        for (changes, from) in kept.reversed() { try rows.append(changes, from: from) }
-        let own = generations.flatMap { [$0.newLevels, $0.settledLevels] }
+        for (changes, from) in retained.reversed() { try rows.append(changes, from: from) }
+        let own = batches.flatMap { [$0.newLevels, $0.settledLevels] }
         try rows.write(Self.newest(own, by: \.key.rawValue))
-        if let last = generations.last { try rows.dropLevels(through: last.settledLevelNumber) }
+        if let last = batches.last { try rows.dropLevels(through: last.settledLevelNumber) }
     }
 
     /// The newest row under each key, by key: neighbours share pages, so each page is visited once.
@@ -153,8 +153,8 @@ package final class TransactionWriter {
         order.sort { ($0.key, $0.part) < ($1.key, $1.part) }
         var newest: [Row] = []
         newest.reserveCapacity(order.count)
-        for (place, entry) in order.enumerated() {
-            let isLast = place + 1 == order.count || order[place + 1].key != entry.key
+        for (index, entry) in order.enumerated() {
+            let isLast = index + 1 == order.count || order[index + 1].key != entry.key
             if isLast { newest.append(parts[Int(entry.part)][Int(entry.index)]) }
         }
         return newest

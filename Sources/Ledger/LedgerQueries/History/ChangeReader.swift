@@ -20,12 +20,12 @@ package struct ChangeReader {
     ) throws(DatabaseError) -> [HistoryEntry] {
         try reader.snapshot { (reader) throws(DatabaseError) in
             guard sequence >= (try reader.rows.cut().sequence) else { throw Self.cutOff }
-            var room = JournalPageBudget(rows: limit)
+            var budget = JournalPageBudget(rows: limit)
             var rows = try reader.journal(sequence + 1...UInt64.max, limit: limit) { row in
-                room.take(row)
-                return room.isFull
+                budget.take(row)
+                return budget.isFull
             }
-            if room.isFull, let last = rows.last {
+            if budget.isFull, let last = rows.last {
                 // The rest of the last entry, which has a bounded number of rows.
                 let end = try reader.firstRow(
                     after: last.position,

@@ -37,30 +37,30 @@ extension HistoryReader {
                 throw LedgerQueryError.ahead(stored: header.position)
             }
             let item = try reader.knownItem(sku)
-            var places: [(id: LocationID, key: LocationKey)] = []
-            if let location { places = [(location, try reader.knownLocation(location))] }
-            if location == nil { places = try self.places(of: item) }
+            var locations: [(id: LocationID, key: LocationKey)] = []
+            if let location { locations = [(location, try reader.knownLocation(location))] }
+            if location == nil { locations = try self.locations(of: item) }
             let end = try end(moment, through: header.journalSequence)
-            var found = LevelsAsOf(levels: [], position: try reader.place(of: end - 1).position)
-            for place in places {
-                let key = LevelKey(location: place.key, item: item)
+            var found = LevelsAsOf(levels: [], position: try reader.point(of: end - 1).position)
+            for known in locations {
+                let key = LevelKey(location: known.key, item: item)
                 guard let level = try level(key, before: end) else { continue }
-                found.levels.append(LevelView(sku: sku, location: place.id, level: level))
+                found.levels.append(LevelView(sku: sku, location: known.id, level: level))
             }
             return (found, header.position)
         }
     }
 
     /// The locations where an item has levels now, by id; it never had others.
-    private func places(
+    private func locations(
         of item: ItemKey
     ) throws(DatabaseError) -> [(id: LocationID, key: LocationKey)] {
-        var places: [(id: LocationID, key: LocationKey)] = []
+        var locations: [(id: LocationID, key: LocationKey)] = []
         for (key, _) in try reader.levels(ofItem: item) {
             guard let id = try reader.locationID(key.location) else { continue }
-            places.append((id, key.location))
+            locations.append((id, key.location))
         }
-        return places.sorted { $0.id < $1.id }
+        return locations.sorted { $0.id < $1.id }
     }
 
     /// The first row that is after a moment.
@@ -85,7 +85,7 @@ extension HistoryReader {
         let opening = try reader.rows.volumes?.openingLevel(key)
         guard end <= cut else { return opening }
         // It has moved before the cut, and nobody knows any more whether before `end`.
-        if opening != nil, try reader.shelf.dropped() > 0 { throw .dropped }
+        if opening != nil, try reader.archive.dropped() > 0 { throw .dropped }
         return nil
     }
 }

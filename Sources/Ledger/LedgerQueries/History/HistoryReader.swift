@@ -40,7 +40,7 @@ package struct HistoryReader {
                 : Self.range(max(known.lowerBound, number), known.upperBound)
         }
         guard let bounds else { return HistoryPage(entries: [], nextPageToken: nil) }
-        let range = try traceRange(query.subject)
+        let range = try termRange(query.subject)
         let sequences = try reader.sequences(
             range,
             in: bounds,
@@ -48,16 +48,16 @@ package struct HistoryReader {
             limit: query.pageSize + 1
         )
         var entries: [HistoryEntry] = []
-        var room = JournalPageBudget(rows: query.pageSize)
+        var budget = JournalPageBudget(rows: query.pageSize)
         for (index, sequence) in sequences.enumerated() {
-            guard index < query.pageSize, !room.isFull else {
+            guard index < query.pageSize, !budget.isFull else {
                 let token = PageToken(fingerprint: fingerprint, number: sequence)
                 return HistoryPage(entries: entries, nextPageToken: token.text)
             }
             let entry = try reader.entry(try reader.anyRow(sequence))
             // Two names may have one hash.
             guard entry.row.concerns(query.subject, entry.movements) else { continue }
-            room.take(entry.row)
+            budget.take(entry.row)
             entries.append(entry)
         }
         return HistoryPage(entries: entries, nextPageToken: nil)
@@ -67,7 +67,7 @@ package struct HistoryReader {
         first <= last ? first...last : nil
     }
 
-    private func traceRange(
+    private func termRange(
         _ subject: HistoryQuery.Subject
     ) throws -> IndexTermRange? {
         switch subject {

@@ -9,7 +9,7 @@ extension StoreLister {
 
     /// Levels by their keys, which begin with the location.
     func levels(
-        at place: LocationKey,
+        at location: LocationKey,
         from first: UInt64?,
         _ limit: Int
     ) throws(DatabaseError) -> ([LevelView], UInt64?) {
@@ -19,7 +19,7 @@ extension StoreLister {
             ORDER BY key LIMIT ?3
             """
         )
-        let range = StoreRecordKey.places(place)
+        let range = StoreRecordKey.keyRange(location)
         statement.bind(1, max(range.lowerBound, min(first ?? 0, range.upperBound)))
         statement.bind(2, range.upperBound)
         statement.bind(3, Int64(limit) + 1)
@@ -41,14 +41,14 @@ extension StoreLister {
 
     /// Offers by their keys, which begin with the location.
     func offers(
-        at place: LocationKey,
+        at location: LocationKey,
         from first: UInt64?,
         _ limit: Int
     ) throws(DatabaseError) -> ([Offer], UInt64?) {
         let statement = try reader.prepare(
             "SELECT key, body FROM offer WHERE key BETWEEN ?1 AND ?2 ORDER BY key LIMIT ?3"
         )
-        let range = StoreRecordKey.places(place)
+        let range = StoreRecordKey.keyRange(location)
         statement.bind(1, max(range.lowerBound, min(first ?? 0, range.upperBound)))
         statement.bind(2, range.upperBound)
         statement.bind(3, Int64(limit) + 1)
@@ -76,7 +76,7 @@ extension StoreLister {
         while try statement.step() {
             let chunk = statement.unsigned(0)
             for hold in try HoldChunk.unpack(statement.bytes(1)) {
-                let key = HoldChunk.key(chunk: chunk, place: hold.place)
+                let key = HoldChunk.key(chunk: chunk, slot: hold.slot)
                 guard key >= start else { continue }
                 guard !page.isFull, scanned < Self.scannedMax else { return (page.rows, key) }
                 scanned += 1

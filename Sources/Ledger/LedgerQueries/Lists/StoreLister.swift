@@ -29,12 +29,12 @@ package struct StoreLister {
         }
         return try reader.runQuery {
             let header = try reader.header().ledger
-            var place: LocationKey?
+            var location: LocationKey?
             if let id = table.location {
-                place = try reader.locationKey(id)
-                if place == nil { throw LedgerQueryError.locationNotFound(id) }
+                location = try reader.locationKey(id)
+                if location == nil { throw LedgerQueryError.locationNotFound(id) }
             }
-            let page = try rows(table, place, from: first, limit: pageSize, header)
+            let page = try rows(table, location, from: first, limit: pageSize, header)
             let token = page.next.map { PageToken(fingerprint: fingerprint, key: $0).text }
             let list = StoreList(rows: page.rows, nextPageToken: token, logTime: header.logTime)
             return (list, header.position)
@@ -47,9 +47,9 @@ package struct StoreLister {
     ) throws(LedgerQueryError) -> (fact: QuarantinedFact?, position: Position) {
         try reader.runQuery {
             let position = try reader.header().ledger.position
-            guard let place = try reader.locationKey(mark.location),
+            guard let location = try reader.locationKey(mark.location),
                 case .quarantined(let fact)? = try reader.rows.storeRecord(
-                    .quarantined(place, mark.epoch, mark.sequence)
+                    .quarantined(location, mark.epoch, mark.sequence)
                 )
             else { return (nil, position) }
             return (fact, position)
@@ -58,21 +58,21 @@ package struct StoreLister {
 
     private func rows(
         _ table: StoreTable,
-        _ place: LocationKey?,
+        _ location: LocationKey?,
         from first: StoreRecordKey?,
         limit: Int,
         _ header: LedgerHeader
     ) throws(DatabaseError) -> (rows: StoreRows, next: StoreRecordKey?) {
-        switch (table, place) {
-        case (.stores, _): return try stores(place, from: first, limit)
-        case (.conflicts, _): return try conflicts(place, from: first, limit)
-        case (.quarantined, _): return try quarantined(place, from: first, limit)
-        case (.allotments, let place?): return try allotments(place, from: first, limit)
-        case (.levels, let place?):
-            let (rows, next) = try levels(at: place, from: first?.place, limit)
+        switch (table, location) {
+        case (.stores, _): return try stores(location, from: first, limit)
+        case (.conflicts, _): return try conflicts(location, from: first, limit)
+        case (.quarantined, _): return try quarantined(location, from: first, limit)
+        case (.allotments, let location?): return try allotments(location, from: first, limit)
+        case (.levels, let location?):
+            let (rows, next) = try levels(at: location, from: first?.place, limit)
             return (.levels(rows), next.map(StoreRecordKey.init(number:)))
-        case (.offers, let place?):
-            let (rows, next) = try offers(at: place, from: first?.place, limit)
+        case (.offers, let location?):
+            let (rows, next) = try offers(at: location, from: first?.place, limit)
             return (.offers(rows), next.map(StoreRecordKey.init(number:)))
         case (.openReservations(let id), _):
             let (rows, next) = try openReservations(at: id, from: first?.place, limit)
@@ -86,12 +86,12 @@ package struct StoreLister {
     }
 
     private func stores(
-        _ place: LocationKey?,
+        _ location: LocationKey?,
         from first: StoreRecordKey?,
         _ limit: Int
     ) throws(DatabaseError) -> (rows: StoreRows, next: StoreRecordKey?) {
         var reports: [StoreReport] = []
-        let next = try records([.agent], place, from: first) {
+        let next = try records([.agent], location, from: first) {
             (key, record) throws(DatabaseError) in
             guard reports.count < limit else { return false }
             guard case .agent(let agent) = record else { return true }
@@ -108,13 +108,13 @@ package struct StoreLister {
     }
 
     private func conflicts(
-        _ place: LocationKey?,
+        _ location: LocationKey?,
         from first: StoreRecordKey?,
         _ limit: Int
     ) throws(DatabaseError) -> (rows: StoreRows, next: StoreRecordKey?) {
         var rows: [ConflictRow] = []
         let kinds = StoreRecordKey.Kind.conflicts
-        let next = try records(kinds, place, from: first) { (key, record) throws(DatabaseError) in
+        let next = try records(kinds, location, from: first) { (key, record) throws(DatabaseError) in
             guard rows.count < limit else { return false }
             if case .conflict(let conflict) = record {
                 rows.append(ConflictRow(key: key, conflict: conflict))
@@ -125,13 +125,13 @@ package struct StoreLister {
     }
 
     private func quarantined(
-        _ place: LocationKey?,
+        _ location: LocationKey?,
         from first: StoreRecordKey?,
         _ limit: Int
     ) throws(DatabaseError) -> (rows: StoreRows, next: StoreRecordKey?) {
         var rows: [QuarantinedFact] = []
         var bytes = 0
-        let next = try records([.quarantined], place, from: first) {
+        let next = try records([.quarantined], location, from: first) {
             (_, record) throws(DatabaseError) in
             guard rows.count < limit, bytes < Self.payloadBytesMax else { return false }
             guard case .quarantined(let aside) = record else { return true }
@@ -143,12 +143,12 @@ package struct StoreLister {
     }
 
     private func allotments(
-        _ place: LocationKey,
+        _ location: LocationKey,
         from first: StoreRecordKey?,
         _ limit: Int
     ) throws(DatabaseError) -> (rows: StoreRows, next: StoreRecordKey?) {
         var rows: [AllotmentView] = []
-        let next = try records([.allotment], place, from: first) {
+        let next = try records([.allotment], location, from: first) {
             (key, record) throws(DatabaseError) in
             guard rows.count < limit else { return false }
             guard case .allotment(let allotment) = record else { return true }
@@ -167,7 +167,7 @@ package struct StoreLister {
     /// gives the key of the first one that it didn't want.
     private func records(
         _ kinds: [StoreRecordKey.Kind],
-        _ place: LocationKey?,
+        _ location: LocationKey?,
         from first: StoreRecordKey?,
         _ show: (StoreRecordKey, StoreRecord) throws(DatabaseError) -> Bool
     ) throws(DatabaseError) -> StoreRecordKey? {
@@ -178,7 +178,7 @@ package struct StoreLister {
             ORDER BY place, sequence, line
             """
         )
-        let range = StoreRecordKey.places(place)
+        let range = StoreRecordKey.keyRange(location)
         for kind in kinds where first.map({ kind.rawValue >= $0.kind.rawValue }) ?? true {
             let isFirst = first?.kind == kind
             let start = isFirst ? first?.place ?? 0 : 0
@@ -211,7 +211,7 @@ package struct StoreLister {
     /// How many records of some kinds there are, of all stores or one, counted up to a bound.
     func count(
         _ kinds: [StoreRecordKey.Kind],
-        _ place: LocationKey?,
+        _ location: LocationKey?,
         limit: Int = StoreReport.countMax
     ) throws(DatabaseError) -> Int {
         let statement = try reader.prepare(
@@ -220,7 +220,7 @@ package struct StoreLister {
             WHERE kind = ?1 AND place BETWEEN ?2 AND ?3 LIMIT ?4)
             """
         )
-        let range = StoreRecordKey.places(place)
+        let range = StoreRecordKey.keyRange(location)
         var sum = 0
         for kind in kinds where sum < limit {
             statement.bind(1, Int64(kind.rawValue))
@@ -246,7 +246,7 @@ extension StoreRecordKey {
     init(number: UInt64) { self.init(kind: .agent, place: number, sequence: 0, line: 0) }
 
     /// Where the records of a store are, or of all stores.
-    static func places(_ location: LocationKey?) -> ClosedRange<UInt64> {
+    static func keyRange(_ location: LocationKey?) -> ClosedRange<UInt64> {
         guard let location else { return 0...UInt64(Int64.max) }
         let first = UInt64(location.rawValue) << 32
         return first...first | 0xFFFF_FFFF
@@ -256,11 +256,11 @@ extension StoreRecordKey {
 extension PageToken {
     /// A token whose place is a key.
     init(fingerprint: UInt64, key: StoreRecordKey) {
-        var place = [key.kind.rawValue]
+        var cursor = [key.kind.rawValue]
         for number in [key.place, key.sequence, UInt64(key.line)] {
-            withUnsafeBytes(of: number.littleEndian) { place += $0 }
+            withUnsafeBytes(of: number.littleEndian) { cursor += $0 }
         }
-        self.init(fingerprint: fingerprint, place: place)
+        self.init(fingerprint: fingerprint, cursor: cursor)
     }
 
     /// The key in a token of a question.
@@ -270,12 +270,12 @@ extension PageToken {
     ) throws(LedgerQueryError) -> StoreRecordKey {
         let flaw = "is no page token of this service"
         do throws(Flaw) {
-            let place = try PageToken(text, fingerprint: fingerprint).place
-            guard place.count == 25, let kind = StoreRecordKey.Kind(rawValue: place[0]) else {
+            let cursor = try PageToken(text, fingerprint: fingerprint).cursor
+            guard cursor.count == 25, let kind = StoreRecordKey.Kind(rawValue: cursor[0]) else {
                 throw Flaw(reason: flaw)
             }
             let numbers = [1, 9, 17].map { start in
-                place[start..<start + 8].reversed().reduce(0 as UInt64) { $0 << 8 | UInt64($1) }
+                cursor[start..<start + 8].reversed().reduce(0 as UInt64) { $0 << 8 | UInt64($1) }
             }
             guard let line = UInt16(exactly: numbers[2]) else { throw Flaw(reason: flaw) }
             return StoreRecordKey(

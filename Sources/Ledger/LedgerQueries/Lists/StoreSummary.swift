@@ -82,9 +82,9 @@ extension StoreSummary {
         if agent.state == .frozen { frozen += 1 }
         if agent.knownThrough < horizon { outdated += 1 }
         if agent.knownThrough.microseconds > 0 {
-            let age =
+            let staleness =
                 logTime.microseconds - min(logTime.microseconds, agent.knownThrough.microseconds)
-            ageMax = max(ageMax, Milliseconds(age / 1_000))
+            ageMax = max(ageMax, Milliseconds(staleness / 1_000))
         }
         facts += agent.factCount
         conflicted += agent.conflictCount

@@ -12,22 +12,22 @@ extension TableLister {
     /// Where a list goes on, in one number.
     private enum Bookmark {
         /// A document of a block of the volume that has a row; the two make one number, since a block has a row's worth.
-        case shelf(row: UInt64, document: Int)
+        case archive(row: UInt64, document: Int)
         /// From a row on, while the volumes end where this stamp says.
         case database(key: UInt64, stamp: UInt64)
 
-        static let shelfBit: UInt64 = 1 << 63
+        static let archiveBit: UInt64 = 1 << 63
 
         init(_ number: UInt64) {
             let (low, high) = (number & (1 << 48 - 1), number >> 48 & 0x7FFF)
             self =
-                number == 0 || number & Self.shelfBit != 0
-                ? .shelf(row: low, document: Int(high)) : .database(key: low, stamp: high)
+                number == 0 || number & Self.archiveBit != 0
+                ? .archive(row: low, document: Int(high)) : .database(key: low, stamp: high)
         }
 
         var number: UInt64 {
             switch self {
-            case .shelf(let row, let document): Self.shelfBit | UInt64(document) << 48 | row
+            case .archive(let row, let document): Self.archiveBit | UInt64(document) << 48 | row
             case .database(let key, let stamp): stamp << 48 | key
             }
         }
@@ -44,10 +44,10 @@ extension TableLister {
         let sealed = try reader.rows.volumes?.last()?.end.sequence ?? 0
         var first: UInt64 = 1
         switch Bookmark(number) {
-        case .shelf(let row, let document):
-            let row = sealed == 0 ? 1 : max(row, try reader.shelf.dropped() + 1)
+        case .archive(let row, let document):
+            let row = sealed == 0 ? 1 : max(row, try reader.archive.dropped() + 1)
             if row <= sealed {
-                let (found, next) = try shelved(section, from: row, document, limit, sealed)
+                let (found, next) = try archived(section, from: row, document, limit, sealed)
                 return (found, next.number)
             }
         case .database(let key, let stamp):
@@ -67,7 +67,7 @@ extension TableLister {
     }
 
     /// A volume's n-th block is named by its n-th row.
-    private func shelved(
+    private func archived(
         _ section: VolumeFormat.Section,
         from row: UInt64,
         _ document: Int,
@@ -81,12 +81,12 @@ extension TableLister {
             let end = file.volume.rows.upperBound
             let block = try file.documents(section, block: row - file.volume.rows.lowerBound)
             for (index, document) in (block ?? []).enumerated().dropFirst(skipped) {
-                guard !page.isFull else { return (page.rows, .shelf(row: row, document: index)) }
+                guard !page.isFull else { return (page.rows, .archive(row: row, document: index)) }
                 if try !isReopened(document, after: end) { page.append(document) }
             }
             (row, skipped) = (block == nil ? end + 1 : row + 1, 0)
         }
-        return (page.rows, .shelf(row: row, document: 0))
+        return (page.rows, .archive(row: row, document: 0))
     }
 
     /// Those that rows of the database have made, but for what a volume has.

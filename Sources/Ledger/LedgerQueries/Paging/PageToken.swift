@@ -23,11 +23,11 @@ package struct PageToken: Equatable {
     private static let checksumBytes = 4
 
     package var fingerprint: UInt64
-    package var place: [UInt8]
+    package var cursor: [UInt8]
 
-    package init(fingerprint: UInt64, place: [UInt8]) {
+    package init(fingerprint: UInt64, cursor: [UInt8]) {
         self.fingerprint = fingerprint
-        self.place = place
+        self.cursor = cursor
     }
 
     /// The token that a text is, if it belongs to the question with this fingerprint.
@@ -48,13 +48,13 @@ package struct PageToken: Equatable {
         guard found == fingerprint else {
             throw Flaw(reason: "belongs to another question: only the page size may change")
         }
-        self.init(fingerprint: fingerprint, place: Array(content.dropFirst(Self.headBytes)))
+        self.init(fingerprint: fingerprint, cursor: Array(content.dropFirst(Self.headBytes)))
     }
 
     package var text: String {
         var bytes = [Self.version]
         withUnsafeBytes(of: fingerprint.littleEndian) { bytes += $0 }
-        bytes += place
+        bytes += cursor
         bytes += Self.checksum(bytes)
         return Base64URL.encode(bytes)
     }
@@ -70,15 +70,15 @@ extension PageToken {
     init(fingerprint: UInt64, number: UInt64) {
         self.init(
             fingerprint: fingerprint,
-            place: withUnsafeBytes(of: number.littleEndian) { Array($0) }
+            cursor: withUnsafeBytes(of: number.littleEndian) { Array($0) }
         )
     }
 
     /// The number that the place is.
     var number: UInt64 {
         get throws(Flaw) {
-            guard place.count == 8 else { throw Flaw(reason: "is no page token of this service") }
-            return place.reversed().reduce(0) { $0 << 8 | UInt64($1) }
+            guard cursor.count == 8 else { throw Flaw(reason: "is no page token of this service") }
+            return cursor.reversed().reduce(0) { $0 << 8 | UInt64($1) }
         }
     }
 }

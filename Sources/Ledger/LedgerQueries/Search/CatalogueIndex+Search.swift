@@ -1,8 +1,8 @@
 extension CatalogueIndex {
     /// The page behind an item, 0 for none, among `candidates`: those that the question's texts find, in their order.
-    func find(_ query: ItemSearch, among candidates: [Int], after: Int) -> Finding {
+    func find(_ query: ItemSearch, among candidates: [Int], after: Int) -> SearchResult {
         let found = fitting(query, among: candidates)
-        return Finding(
+        return SearchResult(
             keys: first(query.pageSize + 1, of: found, after: after, by: query.sort ?? .oldest),
             facets: query.wantsFacets ? facets(of: found) : []
         )
@@ -20,7 +20,7 @@ extension CatalogueIndex {
     private func facets(of found: [Int]) -> [UInt32] {
         var isMarked = [Bool](repeating: false, count: numbers.count)
         for key in found {
-            for place in attributes.places[key] { isMarked[Int(attributes.elements[place])] = true }
+            for index in attributes.ranges[key] { isMarked[Int(attributes.elements[index])] = true }
         }
         return numbers.choices(among: isMarked)
     }

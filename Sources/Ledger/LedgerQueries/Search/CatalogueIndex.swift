@@ -21,7 +21,7 @@ final class CatalogueIndex {
     private(set) var attributes = Runs<UInt32>()
     private(set) var numbers = AttributeNumbers()
     /// What was found since the last edit.
-    var findings = SearchResultCache()
+    var cache = SearchResultCache()
     private var position: Position
     private let itemRows: Statement
     private let attributeRows: Statement
@@ -42,13 +42,13 @@ final class CatalogueIndex {
     }
 
     /// Nothing is ever taken out, so one that edits have filled is better read anew.
-    var isWorn: Bool { titles.isMostlyWasted || attributes.isMostlyWasted }
+    var needsRebuild: Bool { titles.isMostlyWasted || attributes.isMostlyWasted }
 
     /// Reads the items that were edited on the way to the read transaction under way.
     func advance(to position: Position, by edits: ItemEdits) throws(DatabaseError) {
         guard position != self.position else { return }
         let edited = edits.keys(after: self.position)
-        if !edited.isEmpty { findings = SearchResultCache() }
+        if !edited.isEmpty { cache = SearchResultCache() }
         for key in edited { try read(key...key) }
         self.position = position
     }

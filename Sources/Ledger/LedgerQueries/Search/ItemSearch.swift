@@ -53,10 +53,10 @@ package struct ItemSearch: Equatable, Sendable {
     var fingerprint: UInt64 { selection.value }
 
     /// All that decides what the page behind an item is.
-    func question(after key: Int) -> QueryFingerprint {
-        var question = selection
-        question.add("\(key) \(pageSize) \(wantsFacets)")
-        return question
+    func cacheKey(after key: Int) -> QueryFingerprint {
+        var cacheKey = selection
+        cacheKey.add("\(key) \(pageSize) \(wantsFacets)")
+        return cacheKey
     }
 
     private var selection: QueryFingerprint {

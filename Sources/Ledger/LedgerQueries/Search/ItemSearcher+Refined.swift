@@ -43,25 +43,25 @@ extension ItemSearcher {
         at position: Position
     ) throws(DatabaseError) -> (keys: [Int], facets: [Attribute]) {
         let index = try catalogueIndex(at: position)
-        let question = query.question(after: after)
-        let finding: Finding
-        if let kept = index.findings[question] {
-            finding = kept
+        let fingerprint = query.cacheKey(after: after)
+        let result: SearchResult
+        if let cached = index.cache[fingerprint] {
+            result = cached
         } else {
             // Damage may leave a title without its item.
             let candidates =
                 try candidates(query, words)?.filter(index.rows.indices.contains) ?? index.keys
-            finding = index.find(query, among: candidates, after: after)
-            index.findings.keep(finding, for: question)
+            result = index.find(query, among: candidates, after: after)
+            index.cache.insert(result, for: fingerprint)
         }
-        return (finding.keys, finding.facets.map(index.numbers.attribute))
+        return (result.keys, result.facets.map(index.numbers.attribute))
     }
 
     /// Returns the reader's index, brought up to date or rebuilt.
     private func catalogueIndex(at position: Position) throws(DatabaseError) -> CatalogueIndex {
         // The index is detached while it changes, so that one that an error leaves half updated is dropped.
         var cached = reader.searchIndex.take() as? CatalogueIndex
-        if cached?.isWorn == true { cached = nil }
+        if cached?.needsRebuild == true { cached = nil }
         try cached?.advance(to: position, by: reader.itemEdits)
         let index = if let cached { cached } else { try CatalogueIndex(reader, at: position) }
         reader.searchIndex = index

@@ -94,7 +94,7 @@ package struct ItemSearcher {
         if let text = query.pageToken {
             do throws(PageToken.Flaw) {
                 let token = try PageToken(text, fingerprint: fingerprint)
-                after = String(decoding: token.place, as: UTF8.self)
+                after = String(decoding: token.cursor, as: UTF8.self)
             } catch {
                 throw LedgerQueryError.malformed(field: "page_token", reason: error.reason)
             }
@@ -112,8 +112,8 @@ package struct ItemSearcher {
         var page = PageRows<Item>(query.pageSize, reader.limits)
         while try statement.step() {
             if page.isFull, let last = page.rows.last {
-                let place = Array(last.sku.text.utf8)
-                let token = PageToken(fingerprint: fingerprint, place: place)
+                let cursor = Array(last.sku.text.utf8)
+                let token = PageToken(fingerprint: fingerprint, cursor: cursor)
                 return ItemPage(items: page.rows, nextPageToken: token.text)
             }
             page.append(try item(statement))

@@ -4,36 +4,36 @@ import LedgerDatabase
 struct Runs<Element: Equatable> {
     private(set) var elements: [Element] = []
     /// Where each number's are.
-    private(set) var places: [Range<Int>] = []
+    private(set) var ranges: [Range<Int>] = []
     /// Elements that were replaced, and still take their room.
     private(set) var wasted = 0
 
     mutating func set(_ run: [Element], at number: Int) {
-        places.lengthen(through: number, with: 0..<0)
-        guard !elements[places[number]].elementsEqual(run) else { return }
-        wasted += places[number].count
-        places[number] = elements.count..<elements.count + run.count
+        ranges.lengthen(through: number, with: 0..<0)
+        guard !elements[ranges[number]].elementsEqual(run) else { return }
+        wasted += ranges[number].count
+        ranges[number] = elements.count..<elements.count + run.count
         elements += run
     }
 
     var isMostlyWasted: Bool { 2 * wasted > elements.count }
 
     func contains(_ element: Element, at number: Int) -> Bool {
-        places[number].contains { elements[$0] == element }
+        ranges[number].contains { elements[$0] == element }
     }
 }
 
 extension Runs<UInt8> {
     func text(at number: Int) -> String {
-        String(decoding: elements[places[number]], as: UTF8.self)
+        String(decoding: elements[ranges[number]], as: UTF8.self)
     }
 
     /// By their bytes, and equal ones by their numbers.
     func precedes(_ first: Int, _ second: Int) -> Bool {
-        for (one, other) in zip(places[first], places[second])
+        for (one, other) in zip(ranges[first], ranges[second])
         where elements[one] != elements[other] {
             return elements[one] < elements[other]
         }
-        return (places[first].count, first) < (places[second].count, second)
+        return (ranges[first].count, first) < (ranges[second].count, second)
     }
 }

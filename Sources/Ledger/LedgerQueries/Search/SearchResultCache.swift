@@ -1,5 +1,5 @@
 /// What a ``CatalogueIndex`` answers.
-struct Finding {
+struct SearchResult {
     /// Of a page's items, and of one more if there is a next page.
     var keys: [Int]
     /// See ``AttributeNumbers``.
@@ -10,16 +10,16 @@ struct Finding {
 struct SearchResultCache {
     static let bytesMax = 8 << 20
 
-    private var findings: [QueryFingerprint: Finding] = [:]
+    private var cache: [QueryFingerprint: SearchResult] = [:]
     private var bytes = 0
 
-    subscript(question: QueryFingerprint) -> Finding? { findings[question] }
+    subscript(fingerprint: QueryFingerprint) -> SearchResult? { cache[fingerprint] }
 
     /// A full memory begins anew: what is asked for often is back at once.
-    mutating func keep(_ finding: Finding, for question: QueryFingerprint) {
-        let more = 256 + 2 * question.count + 8 * (finding.keys.count + finding.facets.count)
+    mutating func insert(_ result: SearchResult, for fingerprint: QueryFingerprint) {
+        let more = 256 + 2 * fingerprint.count + 8 * (result.keys.count + result.facets.count)
         if bytes + more > Self.bytesMax { self = SearchResultCache() }
-        findings[question] = finding
+        cache[fingerprint] = result
         bytes += more
     }
 }

@@ -38,7 +38,7 @@ final class BackupSender: BackupRun {
         PlatformThread(name: "store-backup", priority: .background) { [self] in
             do {
                 let file = try fileSystem.open(copy.path, create: false)
-                let digest = try copy.openWholeReader().digest { [self] in
+                let digest = try copy.openSnapshotReader().digest { [self] in
                     state.current.isCancelled
                 }
                 tell(

@@ -23,7 +23,7 @@ extension ReplicaNode {
         onReader(
             deadline,
             then: { [shelf = store.shelf] _ in
-                let chunk = shelf.piece(of: volume, at: offset, count: VolumeFrame.pieceBytes)
+                let chunk = shelf.chunk(of: volume, at: offset, count: VolumeFrame.pieceBytes)
                 completion(.success(chunk))
             },
             orFail: { completion(.failure($0)) }

@@ -111,7 +111,7 @@ package final class Survivor {
         let checksum = try SnapshotDescription.checksum(of: file, byteCount: byteCount)
         return BackupDescription(
             position: lastPosition,
-            digest: try DatabaseFile(path: path, cluster: cluster).openWholeReader().digest {
+            digest: try DatabaseFile(path: path, cluster: cluster).openSnapshotReader().digest {
                 false
             },
             byteCount: byteCount,

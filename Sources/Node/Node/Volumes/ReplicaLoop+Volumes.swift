@@ -13,7 +13,7 @@ struct VolumeWatch {
     var failure: DatabaseError?
     /// The keeper asks for one piece at a time.
     var asked:
-        (question: VolumeFrame, peer: NodeID, answer: @Sendable (VolumeManager.Piece) -> Void)?
+        (question: VolumeFrame, peer: NodeID, answer: @Sendable (VolumeManager.Chunk) -> Void)?
 
     var samples: [NodeMetrics.Sample] {
         [
@@ -61,7 +61,7 @@ extension ReplicaLoop {
         of volume: Volume,
         at offset: Int,
         node: Int,
-        _ answer: @escaping @Sendable (VolumeManager.Piece) -> Void
+        _ answer: @escaping @Sendable (VolumeManager.Chunk) -> Void
     ) {
         let raft = core.raftStatus
         let others = raft.configuration.configuration.members.filter { $0 != raft.id }.sorted()

@@ -15,8 +15,8 @@ struct LocationPage: Equatable, Sendable {
         self.size = size
         guard let token else { return }
         do throws(PageToken.Flaw) {
-            let place = try PageToken(token, fingerprint: Self.fingerprint(sku)).place
-            after = LocationID(String(decoding: place, as: UTF8.self))
+            let cursor = try PageToken(token, fingerprint: Self.fingerprint(sku)).cursor
+            after = LocationID(String(decoding: cursor, as: UTF8.self))
         } catch {
             throw .invalid("page_token", error.reason)
         }
@@ -24,7 +24,7 @@ struct LocationPage: Equatable, Sendable {
 
     /// The token of the page behind `last`.
     static func token(after last: LocationID, of sku: SKU) -> String {
-        PageToken(fingerprint: fingerprint(sku), place: Array(last.text.utf8)).text
+        PageToken(fingerprint: fingerprint(sku), cursor: Array(last.text.utf8)).text
     }
 
     private static func fingerprint(_ sku: SKU) -> UInt64 {

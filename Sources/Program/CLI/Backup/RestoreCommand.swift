@@ -125,7 +125,7 @@ struct RestoreCommand: AsyncParsableCommand {
         let position = try cluster.found(in: directory)
 
         let reader = try DatabaseFile(path: directory.database, cluster: cluster.id.description)
-            .openWholeReader()
+            .openSnapshotReader()
         let time = try reader.header().ledger.logTime.text
         let source = BackupVolumes(
             try reader.sealedVolumes(),

@@ -69,7 +69,7 @@ struct NodeRecover: AsyncParsableCommand {
     private func report(_ cluster: NewCluster, json: JSONValue, _ note: String) throws {
         let directory = DataDirectory(path: data)
         let reader = try DatabaseFile(path: directory.database, cluster: cluster.id.description)
-            .openWholeReader()
+            .openSnapshotReader()
         let time = try reader.header().ledger.logTime.text
         let settings = StartSettings(
             hasRoles: try reader.hasGrants(),

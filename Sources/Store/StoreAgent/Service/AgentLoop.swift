@@ -46,7 +46,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
 
     /// Begins with a core that nobody else has.
     func start(_ core: sending Core) {
-        let box = HandedOver(core)
+        let box = Handoff(core)
         PlatformThread(name: "agent") { [self] in
             let (end, queries) = run(box)
             // The core has gone by now, and its file is closed: whoever waits may do with it as they like.
@@ -93,7 +93,7 @@ final class AgentLoop<Codec: FactCodec>: Sendable {
     }
 
     /// Works until it is to stop, or the disk fails; gives why, and who has seen nothing.
-    private func run(_ box: HandedOver<Core>) -> (end: AgentExit, queries: [Query]) {
+    private func run(_ box: Handoff<Core>) -> (end: AgentExit, queries: [Query]) {
         guard var core = box.take() else { return (.stopped, []) }
         var wake: Milliseconds?
         var queries: [Query] = []

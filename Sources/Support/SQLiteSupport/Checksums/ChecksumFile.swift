@@ -10,14 +10,14 @@ final class ChecksumFile: Sendable {
         var first = 0
         var numbers: [UInt64] = []
 
-        var places: Range<Int> { first..<first + numbers.count }
+        var indices: Range<Int> { first..<first + numbers.count }
     }
 
     private static let runMax = 512
 
     private let descriptor: Int32
     private let path: String
-    private let noted = Mutex(Run())
+    private let buffered = Mutex(Run())
 
     init(_ path: String) throws(DatabaseError) {
         let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o640)
@@ -31,10 +31,10 @@ final class ChecksumFile: Sendable {
     /// Whether nothing was ever stored in the file.
     var isEmpty: Bool { lseek(descriptor, 0, SEEK_END) == 0 }
 
-    subscript(place: Int) -> UInt32? {
-        let known = noted.withLock { $0.places ~= place ? $0.numbers[place - $0.first] : nil }
+    subscript(index: Int) -> UInt32? {
+        let known = buffered.withLock { $0.indices ~= index ? $0.numbers[index - $0.first] : nil }
         var stored = known ?? 0
-        guard known != nil || pread(descriptor, &stored, 8, 8 * place) == 8 else { return nil }
+        guard known != nil || pread(descriptor, &stored, 8, 8 * index) == 8 else { return nil }
         let number = UInt32(truncatingIfNeeded: UInt64(littleEndian: stored))
         return stored == Self.stored(number) ? number : nil
     }
@@ -42,33 +42,33 @@ final class ChecksumFile: Sendable {
     /// The number is read from here on, and written with its neighbours: at the latest by the next `set`.
     ///
     /// It can't fail for the place that was noted last.
-    func note(_ place: Int, as number: UInt32?) throws(DatabaseError) {
+    func buffer(_ index: Int, as number: UInt32?) throws(DatabaseError) {
         let stored = number.map(Self.stored) ?? 0
-        let isTaken = noted.withLock { run in
-            if run.places ~= place {
-                run.numbers[place - run.first] = stored
+        let isTaken = buffered.withLock { run in
+            if run.indices ~= index {
+                run.numbers[index - run.first] = stored
             } else {
-                guard place == run.places.upperBound, run.numbers.count < Self.runMax
+                guard index == run.indices.upperBound, run.numbers.count < Self.runMax
                 else { return false }
                 run.numbers.append(stored)
             }
             return true
         }
         guard !isTaken else { return }
-        try writeNoted()
-        noted.withLock { $0 = Run(first: place, numbers: [stored]) }
+        try flush()
+        buffered.withLock { $0 = Run(first: index, numbers: [stored]) }
     }
 
     /// Writes a number, after all that were noted.
-    func set(_ place: Int, to number: UInt32?) throws(DatabaseError) {
-        try writeNoted()
-        try write(Run(first: place, numbers: [number.map(Self.stored) ?? 0]))
+    func set(_ index: Int, to number: UInt32?) throws(DatabaseError) {
+        try flush()
+        try write(Run(first: index, numbers: [number.map(Self.stored) ?? 0]))
     }
 
     /// Outside of the lock, so that no reader waits for it.
-    private func writeNoted() throws(DatabaseError) {
-        try write(noted.withLock { $0 })
-        noted.withLock { $0.numbers = [] }
+    private func flush() throws(DatabaseError) {
+        try write(buffered.withLock { $0 })
+        buffered.withLock { $0.numbers = [] }
     }
 
     private func write(_ run: Run) throws(DatabaseError) {
@@ -89,7 +89,7 @@ final class ChecksumFile: Sendable {
     }
 
     func removeAll() throws(DatabaseError) {
-        noted.withLock { $0.numbers = [] }
+        buffered.withLock { $0.numbers = [] }
         guard ftruncate(descriptor, 0) == 0 else { throw FileOperations.failure("truncate", path) }
         try sync()
     }

@@ -14,7 +14,7 @@ package final class ChecksumVFS: @unchecked Sendable {
     var name: UnsafePointer<CChar> { vfs.pointee.zName }
 
     /// Those of the file that is the database now; a connection keeps the ones that it began with.
-    var sums: PageChecksums? {
+    var checksums: PageChecksums? {
         get { current.withLock { $0 } }
         set { current.withLock { $0 = newValue } }
     }
@@ -25,13 +25,13 @@ package final class ChecksumVFS: @unchecked Sendable {
         vfs.pointee.zName = UnsafePointer(strdup("estoque-\(vfs)"))
         vfs.pointee.pAppData = Unmanaged.passUnretained(self).toOpaque()
         vfs.pointee.xOpen = { vfs, name, file, flags, granted in
-            guard let vfs, let file, let plain = sqlite3_vfs_find(nil) else { return SQLITE_MISUSE }
-            let code = plain.pointee.xOpen(plain, name, file, flags, granted)
+            guard let vfs, let file, let base = sqlite3_vfs_find(nil) else { return SQLITE_MISUSE }
+            let code = base.pointee.xOpen(base, name, file, flags, granted)
             let owner = Unmanaged<ChecksumVFS>.fromOpaque(vfs.pointee.pAppData)
                 .takeUnretainedValue()
             let hasPages = flags & (SQLITE_OPEN_MAIN_DB | SQLITE_OPEN_WAL) != 0
-            if code == SQLITE_OK, hasPages, let sums = owner.sums {
-                ChecksummedFile.wrap(file, sums, isLog: flags & SQLITE_OPEN_WAL != 0)
+            if code == SQLITE_OK, hasPages, let checksums = owner.checksums {
+                ChecksummedFile.wrap(file, checksums, isLog: flags & SQLITE_OPEN_WAL != 0)
             }
             return code
         }
@@ -53,7 +53,7 @@ package final class ChecksumVFS: @unchecked Sendable {
         newFilePageBytes: Int,
         report: (ChecksumGap) -> Void
     ) throws(DatabaseError) {
-        sums = nil
+        checksums = nil
         let file: ChecksumFile
         do throws(DatabaseError) {
             file = try ChecksumFile(checksumsPath)
@@ -62,7 +62,7 @@ package final class ChecksumVFS: @unchecked Sendable {
             // The database must open on a full disk too. The next start computes its checksums.
             return report(.noSpace)
         }
-        sums = try PageChecksums(
+        checksums = try PageChecksums(
             of: path,
             newFilePageBytes: newFilePageBytes,
             in: file,
@@ -71,10 +71,10 @@ package final class ChecksumVFS: @unchecked Sendable {
     }
 
     /// The first damaged page that any connection has found.
-    package var damage: DatabaseError? { sums?.damage.current }
+    package var damage: DatabaseError? { checksums?.damage.current }
 
     /// The number of writes to the database and its write-ahead log since checking began.
-    package var writes: Int { sums?.writes.load(ordering: .relaxed) ?? 0 }
+    package var writes: Int { checksums?.writes.load(ordering: .relaxed) ?? 0 }
 }
 
 /// Why the pages of a database are accepted as they are, without checksums to verify them.

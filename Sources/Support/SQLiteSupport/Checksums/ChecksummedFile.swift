@@ -9,19 +9,19 @@ struct ChecksummedFile {
 
     /// What a write-ahead log can be told; SQLite leaves the numbers above 100 to others.
     enum Control: Int32 {
-        case beginGathering = 1_000
-        case endGathering
+        case beginBuffering = 1_000
+        case endBuffering
     }
 
     /// The file points at these, and so leads to the rest.
     private var methods: sqlite3_io_methods
-    private let plain: UnsafePointer<sqlite3_io_methods>
+    private let base: UnsafePointer<sqlite3_io_methods>
     private let file: Handle
-    private let sums: PageChecksums
+    private let checksums: PageChecksums
     private let isLog: Bool
     private var unsyncedBytes = 0
     /// During a commit.
-    private var gathered: FrameBuffer?
+    private var frameBuffer: FrameBuffer?
 
     /// A disk takes writes in turn, so each sync of Raft's log would wait for a whole checkpoint, tens of
     /// milliseconds, were that left to the sync at its end.
@@ -31,10 +31,10 @@ struct ChecksummedFile {
     private static let firstReadMarkSlot: Int32 = 3
     private static let indexRegionBytes: Int32 = 32 << 10
 
-    static func wrap(_ file: Handle, _ sums: PageChecksums, isLog: Bool) {
+    static func wrap(_ file: Handle, _ checksums: PageChecksums, isLog: Bool) {
         precondition(MemoryLayout<Self>.offset(of: \.methods) == 0, "the methods come first")
-        let plain: UnsafePointer<sqlite3_io_methods> = file.pointee.pMethods
-        var methods = plain.pointee
+        let base: UnsafePointer<sqlite3_io_methods> = file.pointee.pMethods
+        var methods = base.pointee
         methods.xRead = {
             ChecksummedFile.of($0).pointee.read(.init(start: $1, count: Int($2)), at: Int($3))
         }
@@ -50,15 +50,15 @@ struct ChecksummedFile {
             return SQLITE_OK
         }
         methods.xClose = {
-            let guarded = ChecksummedFile.of($0)
-            defer { guarded.deinitialize(count: 1).deallocate() }
-            return guarded.pointee.plain.pointee.xClose($0)
+            let wrapper = ChecksummedFile.of($0)
+            defer { wrapper.deinitialize(count: 1).deallocate() }
+            return wrapper.pointee.base.pointee.xClose($0)
         }
-        let guarded = UnsafeMutablePointer<Self>.allocate(capacity: 1)
-        guarded.initialize(
-            to: Self(methods: methods, plain: plain, file: file, sums: sums, isLog: isLog)
+        let wrapper = UnsafeMutablePointer<Self>.allocate(capacity: 1)
+        wrapper.initialize(
+            to: Self(methods: methods, base: base, file: file, checksums: checksums, isLog: isLog)
         )
-        file.pointee.pMethods = UnsafePointer(guarded).pointer(to: \.methods)
+        file.pointee.pMethods = UnsafePointer(wrapper).pointer(to: \.methods)
     }
 
     static func of(_ file: Handle?) -> UnsafeMutablePointer<ChecksummedFile> {
@@ -68,31 +68,31 @@ struct ChecksummedFile {
 
     var byteCount: Int {
         var count: sqlite3_int64 = 0
-        return plain.pointee.xFileSize(file, &count) == SQLITE_OK ? Int(count) : 0
+        return base.pointee.xFileSize(file, &count) == SQLITE_OK ? Int(count) : 0
     }
 
     func readUnchecked(_ bytes: UnsafeMutableRawBufferPointer, at offset: Int) -> Int32 {
-        plain.pointee.xRead(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))
+        base.pointee.xRead(file, bytes.baseAddress, Int32(bytes.count), Int64(offset))
     }
 
     mutating func read(_ bytes: UnsafeMutableRawBufferPointer, at offset: Int) -> Int32 {
-        if gathered?.extent.overlaps(offset..<offset + bytes.count) == true {
+        if frameBuffer?.extent.overlaps(offset..<offset + bytes.count) == true {
             let code = flush()
             guard code == SQLITE_OK else { return code }
         }
         // SQLite reads the database's header before it knows the page size, and reads page 1 whole afterwards.
-        if !isLog, bytes.count != sums.pageBytes, offset >= sums.pageBytes {
+        if !isLog, bytes.count != checksums.pageBytes, offset >= checksums.pageBytes {
             return readFromWholePages(bytes, at: offset)
         }
         var code = readUnchecked(bytes, at: offset)
         // All else is a header. A page that can't be read is no more sound than one that has changed.
-        guard bytes.count == sums.pageBytes else { return code }
+        guard bytes.count == checksums.pageBytes else { return code }
         let page = UnsafeRawBufferPointer(bytes)
-        let isSound =
+        let isValid =
             isLog
-            ? sums.isSoundFrame(page, at: offset)
-            : sums.isSound(page, at: offset) { code = readUnchecked(bytes, at: offset) }
-        return isSound ? code : SQLITE_CORRUPT
+            ? checksums.isValidFrame(page, at: offset)
+            : checksums.isValid(page, at: offset) { code = readUnchecked(bytes, at: offset) }
+        return isValid ? code : SQLITE_CORRUPT
     }
 
     /// Serves a read of part of a page from the whole page, which is verified.
@@ -102,7 +102,7 @@ struct ChecksummedFile {
         _ bytes: UnsafeMutableRawBufferPointer,
         at offset: Int
     ) -> Int32 {
-        withUnsafeTemporaryAllocation(byteCount: sums.pageBytes, alignment: 8) { page in
+        withUnsafeTemporaryAllocation(byteCount: checksums.pageBytes, alignment: 8) { page in
             var (done, result) = (0, SQLITE_OK)
             while done < bytes.count {
                 let start = (offset + done) % page.count
@@ -125,40 +125,40 @@ struct ChecksummedFile {
     private func lockIndex(_ slot: Int32, count: Int32, flags: Int32) -> Int32 {
         if slot >= Self.firstReadMarkSlot, flags == SQLITE_SHM_LOCK | SQLITE_SHM_EXCLUSIVE {
             var header: UnsafeMutableRawPointer?
-            _ = plain.pointee.xShmMap(file, 0, Self.indexRegionBytes, 0, &header)
+            _ = base.pointee.xShmMap(file, 0, Self.indexRegionBytes, 0, &header)
             if let header, !estoque_can_write_mapped_page(header) { return SQLITE_BUSY }
         }
-        return plain.pointee.xShmLock(file, slot, count, flags)
+        return base.pointee.xShmLock(file, slot, count, flags)
     }
 
     private mutating func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
         let code = isLog ? writeToLog(bytes, at: offset) : writePage(bytes, at: offset)
         guard code == SQLITE_OK else { return code }
-        sums.writes.wrappingAdd(1, ordering: .relaxed)
+        checksums.writes.wrappingAdd(1, ordering: .relaxed)
         unsyncedBytes += bytes.count
         guard unsyncedBytes >= Self.unsyncedBytesMax else { return code }
         unsyncedBytes = 0
         // No more than the kernel may do at any time: for the sums the checkpoint goes on.
-        return plain.pointee.xSync(file, SQLITE_SYNC_NORMAL | SQLITE_SYNC_DATAONLY)
+        return base.pointee.xSync(file, SQLITE_SYNC_NORMAL | SQLITE_SYNC_DATAONLY)
     }
 
     private mutating func writeToLog(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
         let code =
-            gathered?.take(bytes, at: offset) { [plain, file] in plain.write($0, to: file, at: $1) }
-            ?? plain.write(bytes, to: file, at: offset)
-        if code == SQLITE_OK, bytes.count == sums.pageBytes { sums.wroteFrame(bytes, at: offset) }
+            frameBuffer?.take(bytes, at: offset) { [base, file] in base.write($0, to: file, at: $1) }
+            ?? base.write(bytes, to: file, at: offset)
+        if code == SQLITE_OK, bytes.count == checksums.pageBytes { checksums.wroteFrame(bytes, at: offset) }
         return code
     }
 
     private mutating func flush() -> Int32 {
-        gathered?.flush { [plain, file] in plain.write($0, to: file, at: $1) } ?? SQLITE_OK
+        frameBuffer?.flush { [base, file] in base.write($0, to: file, at: $1) } ?? SQLITE_OK
     }
 
     private func writePage(_ page: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
         var code = SQLITE_OK
         do throws(DatabaseError) {
-            try sums.writing(page, at: offset) {
-                code = plain.write(page, to: file, at: offset)
+            try checksums.writing(page, at: offset) {
+                code = base.write(page, to: file, at: offset)
                 return code == SQLITE_OK
             }
             return code
@@ -174,19 +174,19 @@ struct ChecksummedFile {
 
     private mutating func control(_ number: Int32, _ argument: UnsafeMutableRawPointer?) -> Int32 {
         switch Control(rawValue: number) {
-        case .beginGathering: gathered = FrameBuffer(pageBytes: sums.pageBytes)
-        case .endGathering: gathered = nil
-        case nil: return plain.pointee.xFileControl(file, number, argument)
+        case .beginBuffering: frameBuffer = FrameBuffer(pageBytes: checksums.pageBytes)
+        case .endBuffering: frameBuffer = nil
+        case nil: return base.pointee.xFileControl(file, number, argument)
         }
         return SQLITE_OK
     }
 
     private mutating func sync(_ flags: Int32) -> Int32 {
         var code = flush()
-        if code == SQLITE_OK { code = plain.pointee.xSync(file, flags) }
+        if code == SQLITE_OK { code = base.pointee.xSync(file, flags) }
         guard code == SQLITE_OK, !isLog else { return code }
         do throws(DatabaseError) {
-            try sums.synced()
+            try checksums.synced()
             return code
         } catch {
             return error.code == .full ? SQLITE_FULL : DatabaseError.syncCodes[0]

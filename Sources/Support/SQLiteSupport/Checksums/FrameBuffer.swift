@@ -53,13 +53,13 @@ extension Connection {
     /// Runs a COMMIT whose frames are gathered, if the file is guarded; one that fails must be rolled back.
     ///
     /// At no other time may frames wait: those of a transaction that was given up would be written over a later one's.
-    package func gatheringFrames(_ commit: () throws(DatabaseError) -> Void) throws(DatabaseError) {
-        tellLog(.beginGathering)
-        defer { tellLog(.endGathering) }
+    package func bufferingFrames(_ commit: () throws(DatabaseError) -> Void) throws(DatabaseError) {
+        controlLog(.beginBuffering)
+        defer { controlLog(.endBuffering) }
         try commit()
     }
 
-    private func tellLog(_ control: ChecksummedFile.Control) {
+    private func controlLog(_ control: ChecksummedFile.Control) {
         var log: ChecksummedFile.Handle?
         sqlite3_file_control(handle, "main", SQLITE_FCNTL_JOURNAL_POINTER, &log)
         _ = log?.pointee.pMethods?.pointee.xFileControl?(log, control.rawValue, nil)

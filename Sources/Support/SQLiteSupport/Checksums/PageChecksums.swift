@@ -15,9 +15,9 @@ final class PageChecksums: Sendable {
     let writes = Atomic(0)
 
     private let path: String
-    private let sums: ChecksumFile
+    private let checksums: ChecksumFile
     /// Whether a checkpoint has begun to write; locked while a page and its sum may differ.
-    private let isCopying = Mutex(false)
+    private let isCheckpointing = Mutex(false)
     /// By the offset of the page in the log.
     private let frames = Mutex<[Int: UInt32]>([:])
 
@@ -30,19 +30,19 @@ final class PageChecksums: Sendable {
     init(
         of path: String,
         newFilePageBytes: Int,
-        in sums: ChecksumFile,
+        in checksums: ChecksumFile,
         report: (ChecksumGap) -> Void
     ) throws(DatabaseError) {
         self.path = path
-        self.sums = sums
+        self.checksums = checksums
         let storedPageBytes = try Self.pageBytes(of: path)
         pageBytes = storedPageBytes ?? newFilePageBytes
         let log = try WALPrefix(of: path + "-wal")
-        if sums.isEmpty {
+        if checksums.isEmpty {
             if storedPageBytes != nil { report(.missing) }
-        } else if try !areOfThisFile(beside: log) {
+        } else if try !matchDatabase(beside: log) {
             report(.dropped)
-            try sums.removeAll()
+            try checksums.removeAll()
         }
         var hidden = Set<Int>()
         try log?.forEachPage { number, offset, bytes in
@@ -51,9 +51,9 @@ final class PageChecksums: Sendable {
         }
         // A checkpoint may have been cut off at any of these; the next one writes them again.
         for page in hidden {
-            guard let known = sums[page], case let actual = try storedSum(page), actual != known
+            guard let known = checksums[page], case let actual = try storedChecksum(page), actual != known
             else { continue }
-            try sums.set(page, to: actual)
+            try checksums.set(page, to: actual)
         }
     }
 
@@ -65,9 +65,9 @@ final class PageChecksums: Sendable {
         return (512...65_536).contains(bytes) && bytes.nonzeroBitCount == 1 ? bytes : nil
     }
 
-    private func areOfThisFile(beside log: WALPrefix?) throws(DatabaseError) -> Bool {
-        guard let header = try storedSum(Self.headerPage) else { return false }
-        guard let copied = sums[Self.unfinished] else { return header == sums[Self.headerPage] }
+    private func matchDatabase(beside log: WALPrefix?) throws(DatabaseError) -> Bool {
+        guard let header = try storedChecksum(Self.headerPage) else { return false }
+        guard let copied = checksums[Self.unfinished] else { return header == checksums[Self.headerPage] }
         return copied == Self.name(of: log)
     }
 
@@ -75,29 +75,29 @@ final class PageChecksums: Sendable {
         log?.salts.map { UInt32(truncatingIfNeeded: $0) }
     }
 
-    private func storedSum(_ page: Int) throws(DatabaseError) -> UInt32? {
+    private func storedChecksum(_ page: Int) throws(DatabaseError) -> UInt32? {
         let bytes = try FileOperations.read(path, at: (page - 1) * pageBytes, count: pageBytes)
-        return bytes?.count == pageBytes ? bytes?.withUnsafeBytes(Self.sum) : nil
+        return bytes?.count == pageBytes ? bytes?.withUnsafeBytes(Self.checksum) : nil
     }
 
-    private static func sum(_ page: UnsafeRawBufferPointer) -> UInt32 {
+    private static func checksum(_ page: UnsafeRawBufferPointer) -> UInt32 {
         estoque_crc32c(0, page.baseAddress, page.count)
     }
 
     // MARK: - The database
 
     /// Whether a page is what was written; `reread` fills it anew.
-    func isSound(_ page: UnsafeRawBufferPointer, at offset: Int, reread: () -> Void) -> Bool {
+    func isValid(_ page: UnsafeRawBufferPointer, at offset: Int, reread: () -> Void) -> Bool {
         let number = offset / pageBytes + 1
-        func matches() -> Bool { sums[number].map { $0 == Self.sum(page) } ?? true }
+        func matches() -> Bool { checksums[number].map { $0 == Self.checksum(page) } ?? true }
         if matches() { return true }
         // A checkpoint may have been at it.
-        let isSound = isCopying.withLock { _ in
+        let isValid = isCheckpointing.withLock { _ in
             reread()
             return matches()
         }
-        if !isSound { found("page \(number) of \(path)") }
-        return isSound
+        if !isValid { found("page \(number) of \(path)") }
+        return isValid
     }
 
     /// Gives a page that has no sum the one of what `read` finds there; false if it has one.
@@ -107,9 +107,9 @@ final class PageChecksums: Sendable {
         read: () -> Bool
     ) throws(DatabaseError) -> Bool {
         let number = offset / pageBytes + 1
-        guard sums[number] == nil else { return false }
-        try isCopying.withLock { (_) throws(DatabaseError) in
-            if read() { try sums.set(number, to: Self.sum(page)) }
+        guard checksums[number] == nil else { return false }
+        try isCheckpointing.withLock { (_) throws(DatabaseError) in
+            if read() { try checksums.set(number, to: Self.checksum(page)) }
         }
         return true
     }
@@ -121,38 +121,38 @@ final class PageChecksums: Sendable {
         write: () -> Bool
     ) throws(DatabaseError) {
         let number = offset / pageBytes + 1
-        try isCopying.withLock { (isCopying) throws(DatabaseError) in
-            if !isCopying {
-                try sums.set(Self.unfinished, to: Self.name(of: WALPrefix(of: path + "-wal")))
+        try isCheckpointing.withLock { (isCheckpointing) throws(DatabaseError) in
+            if !isCheckpointing {
+                try checksums.set(Self.unfinished, to: Self.name(of: WALPrefix(of: path + "-wal")))
                 // If a page reached the disk before this mark, the start after a power cut would take the file for
                 // another program's, and drop all checksums.
-                try sums.sync()
-                isCopying = true
+                try checksums.sync()
+                isCheckpointing = true
             }
-            try sums.note(number, as: Self.sum(page))
-            if !write() { try sums.note(number, as: nil) }
+            try checksums.buffer(number, as: Self.checksum(page))
+            if !write() { try checksums.buffer(number, as: nil) }
         }
     }
 
     /// SQLite has synced the database, as it does once all of the log is in it.
     func synced() throws(DatabaseError) {
-        try isCopying.withLock { (isCopying) throws(DatabaseError) in
-            try sums.set(Self.unfinished, to: nil)
-            isCopying = false
+        try isCheckpointing.withLock { (isCheckpointing) throws(DatabaseError) in
+            try checksums.set(Self.unfinished, to: nil)
+            isCheckpointing = false
         }
-        try sums.sync()
+        try checksums.sync()
     }
 
     // MARK: - Its log
 
     /// SQLite checks its own sums of the log only after a crash.
     func wroteFrame(_ page: UnsafeRawBufferPointer, at offset: Int) {
-        let sum = Self.sum(page)
-        frames.withLock { $0[offset] = sum }
+        let checksum = Self.checksum(page)
+        frames.withLock { $0[offset] = checksum }
     }
 
-    func isSoundFrame(_ page: UnsafeRawBufferPointer, at offset: Int) -> Bool {
-        guard let sum = frames.withLock({ $0[offset] }), sum != Self.sum(page) else { return true }
+    func isValidFrame(_ page: UnsafeRawBufferPointer, at offset: Int) -> Bool {
+        guard let checksum = frames.withLock({ $0[offset] }), checksum != Self.checksum(page) else { return true }
         found("the page at byte \(offset) of \(path)-wal")
         return false
     }

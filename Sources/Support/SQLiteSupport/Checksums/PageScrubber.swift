@@ -4,7 +4,7 @@ import Threads
 /// The thread that reads all pages, slowly and again and again, so that damage is found before anybody needs the page.
 package final class PageScrubber: Sendable {
     private let isStopping = Monitor(false)
-    private let sums: PageChecksums
+    private let checksums: PageChecksums
     private let thread: PlatformThread
 
     /// How fast the scrubber reads.
@@ -32,28 +32,28 @@ package final class PageScrubber: Sendable {
         connect: @escaping @Sendable () throws(DatabaseError) -> Connection,
         report: @escaping @Sendable (DatabaseError?) -> Void
     ) {
-        guard let sums = vfs.sums else { return nil }
-        self.sums = sums
-        let walk = Walk(connect: connect, pace: pace, sums: sums, isStopping: isStopping)
+        guard let checksums = vfs.checksums else { return nil }
+        self.checksums = checksums
+        let walk = Walk(connect: connect, pace: pace, checksums: checksums, isStopping: isStopping)
         thread = PlatformThread(name: "store-patrol", priority: .background) {
             repeat {
                 // For want of room or of a descriptor: the next round may have it.
                 if (try? walk.round()) == true { report(nil) }
-            } while walk.rest(pace.pause)
-            if let damage = sums.damage.current { report(damage) }
+            } while walk.sleep(pace.pause)
+            if let damage = checksums.damage.current { report(damage) }
         }
     }
 
     package func stop() {
         isStopping.update { $0 = true }
-        sums.damage.update { _ in }
+        checksums.damage.update { _ in }
         thread.join()
     }
 
     private struct Walk {
         let connect: @Sendable () throws(DatabaseError) -> Connection
         let pace: Pace
-        let sums: PageChecksums
+        let checksums: PageChecksums
         let isStopping: Monitor<Bool>
 
         /// False when it has ended early.
@@ -65,13 +65,13 @@ package final class PageScrubber: Sendable {
             sqlite3_file_control(connection.handle, "main", SQLITE_FCNTL_FILE_POINTER, &handle)
             var pages = ChecksummedFile.of(handle).pointee
             let page = UnsafeMutableRawBufferPointer.allocate(
-                byteCount: sums.pageBytes,
+                byteCount: checksums.pageBytes,
                 alignment: 8
             )
             defer { page.deallocate() }
             var owedSeconds = 0.0
             for offset in stride(from: 0, to: pages.byteCount, by: page.count) {
-                let isNew = try sums.adopt(UnsafeRawBufferPointer(page), at: offset) {
+                let isNew = try checksums.adopt(UnsafeRawBufferPointer(page), at: offset) {
                     pages.readUnchecked(page, at: offset) == SQLITE_OK
                 }
                 guard isNew || pages.read(page, at: offset) == SQLITE_OK else { return false }
@@ -80,15 +80,15 @@ package final class PageScrubber: Sendable {
                     isNew ? pace.unprotectedBytesPerSecond : pace.bytesPerSecond
                 owedSeconds += Double(page.count) / Double(rate)
                 guard owedSeconds >= 0.05 else { continue }
-                guard rest(.seconds(owedSeconds)) else { return false }
+                guard sleep(.seconds(owedSeconds)) else { return false }
                 owedSeconds = 0
             }
             return true
         }
 
         /// False when there is no more to do.
-        func rest(_ time: Duration) -> Bool {
-            sums.damage.wait(timeout: time) { $0 != nil || isStopping.current ? true : nil } == nil
+        func sleep(_ time: Duration) -> Bool {
+            checksums.damage.wait(timeout: time) { $0 != nil || isStopping.current ? true : nil } == nil
         }
     }
 }

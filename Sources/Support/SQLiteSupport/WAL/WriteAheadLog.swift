@@ -12,7 +12,7 @@ package struct WriteAheadLog: ~Copyable {
 
     private let descriptor: Int32
     private let path: String
-    private var sum = Checksum()
+    private var checksum = Checksum()
 
     private init?(_ path: String) throws(DatabaseError) {
         descriptor = open(path, O_RDONLY | O_CLOEXEC)
@@ -40,10 +40,10 @@ package struct WriteAheadLog: ~Copyable {
         guard header.count == Self.headerBytes, header.contains(where: { $0 != 0 }) else {
             return false
         }
-        sum.isBigEndian = header[3] & 1 == 1
-        sum.add(header[..<24])
+        checksum.isBigEndian = header[3] & 1 == 1
+        checksum.add(header[..<24])
         // It is written alone, and synced before anything follows it.
-        guard sum.matches(header[24...]) else { return true }
+        guard checksum.matches(header[24...]) else { return true }
         let pageBytes = header[8..<12].reduce(0) { $0 << 8 | Int($1) }
         guard (512...65_536).contains(pageBytes) else { return true }
         let salts = header[16..<24]
@@ -57,12 +57,12 @@ package struct WriteAheadLog: ~Copyable {
             offset += frame.count
             let isOfThisLog = frame[8..<16].elementsEqual(salts)
             if isWhole {
-                var next = sum
+                var next = checksum
                 next.add(frame[..<8])
                 next.add(frame[Self.frameHeaderBytes...])
                 isWhole = isOfThisLog && next.matches(frame[16..<24])
                 if isWhole {
-                    sum = next
+                    checksum = next
                     continue
                 }
             }

@@ -1,7 +1,7 @@
 import Synchronization
 
 /// A value on its way from one thread to another, taken once.
-package final class HandedOver<Value>: Sendable {
+package final class Handoff<Value>: Sendable {
     private let value: Mutex<Value?>
 
     /// Nobody else may have the value any more.
