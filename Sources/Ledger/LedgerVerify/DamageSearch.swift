@@ -130,7 +130,8 @@ struct DamageSearch: VerifyVisitor {
         }
         visit(retained: row)
         guard !indexEntries.chosen.isEmpty else { return }
-        for term in try extractor.terms(of: row) where indexEntries.contains(SlotHash.of(term.rawValue)) {
+        for term in try extractor.terms(of: row)
+        where indexEntries.contains(SlotHash.of(term.rawValue)) {
             expectedIndexEntries.insert(IndexKey(term: term, sequence: row.sequence))
         }
     }
@@ -267,7 +268,8 @@ struct DamageSearch: VerifyVisitor {
 
     mutating func visit(_ entry: JournalIndexEntry) {
         guard indexEntries.contains(SlotHash.of(entry.term.rawValue)) else { return }
-        if expectedIndexEntries.remove(IndexKey(term: entry.term, sequence: entry.sequence)) == nil {
+        if expectedIndexEntries.remove(IndexKey(term: entry.term, sequence: entry.sequence)) == nil
+        {
             report(10, "the journal's index names row \(entry.sequence) for what it is not about")
         }
     }

@@ -190,7 +190,10 @@ struct LedgerCheck: VerifyVisitor {
         if row.outcome?.isRefusal != true { followDocuments(row) }
         noteIdentities(of: row)
         for term in try extractor.terms(of: row) {
-            indexEntries.add(BalanceHash.of(term.rawValue, row.sequence), SlotHash.of(term.rawValue))
+            indexEntries.add(
+                BalanceHash.of(term.rawValue, row.sequence),
+                SlotHash.of(term.rawValue)
+            )
         }
     }
 

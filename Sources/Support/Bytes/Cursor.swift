@@ -25,7 +25,9 @@ public struct Cursor<Failure: ReadingError>: Sendable {
     }
 
     @inlinable public func expectEnd(_ bytes: RawSpan) throws(Failure) {
-        guard remaining(in: bytes) == 0 else { throw .goesOn(at: current, by: remaining(in: bytes)) }
+        guard remaining(in: bytes) == 0 else {
+            throw .goesOn(at: current, by: remaining(in: bytes))
+        }
     }
 
     /// Moves past `count` bytes and gives where they began.

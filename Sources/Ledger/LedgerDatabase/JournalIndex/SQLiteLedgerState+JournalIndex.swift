@@ -8,7 +8,9 @@ extension SQLiteLedgerState {
     mutating func index(_ row: borrowing JournalRow) throws(DatabaseError) {
         let sequence = row.sequence
         for movement in row.movements {
-            open.indexEntries.append(JournalIndexEntry(term: IndexTerm(movement.key), sequence: sequence))
+            open.indexEntries.append(
+                JournalIndexEntry(term: IndexTerm(movement.key), sequence: sequence)
+            )
         }
         // A reservation's first row is its identity's, too.
         if row.kind != .reserve, let reservation = row.reservation {
@@ -26,7 +28,9 @@ extension SQLiteLedgerState {
         try indexStore(of: row)
         switch row.kind {
         case .returnGoods:
-            if let sale = row.changedSale { addTerm(IndexTerm(hash: hasher.hash(sale.id)), sequence) }
+            if let sale = row.changedSale {
+                addTerm(IndexTerm(hash: hasher.hash(sale.id)), sequence)
+            }
         case .shipTransfer, .receiveTransfer, .cancelTransfer:
             guard let transfer = row.transfer else { break }
             addTerm(IndexTerm(hash: hasher.hash(transfer.id)), sequence)

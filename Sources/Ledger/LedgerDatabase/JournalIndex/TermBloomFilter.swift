@@ -26,7 +26,10 @@ struct TermBloomFilter {
     }
 
     /// Four bits of one word, so that a question touches memory once.
-    private static func bitPosition(of term: IndexTerm, among count: Int) -> (word: Int, bits: UInt64) {
+    private static func bitPosition(
+        of term: IndexTerm,
+        among count: Int
+    ) -> (word: Int, bits: UInt64) {
         let product = term.rawValue.multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
         let hash = product.high ^ product.low
         func bit(_ shift: UInt64) -> UInt64 { 1 &<< (hash &>> shift) }

@@ -13,7 +13,8 @@ package final class VolumeDraft {
     package init(on archive: VolumeArchive) throws(DatabaseError) {
         try archive.prepare()
         file = try archive.writing.call { [path = archive.draft] () throws(DatabaseError) in
-            guard let file = VolumeDescriptor(path, O_WRONLY | O_CREAT | O_TRUNC, by: archive.writing)
+            guard
+                let file = VolumeDescriptor(path, O_WRONLY | O_CREAT | O_TRUNC, by: archive.writing)
             else { throw FileOperations.failure("open", path) }
             return file
         }

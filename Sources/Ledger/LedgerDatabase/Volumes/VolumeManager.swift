@@ -69,7 +69,9 @@ package final class VolumeManager: Sendable {
             guard let reader = try? file.openReader() else { return }
             var failure: DatabaseError?
             do throws(DatabaseError) {
-                if !file.archive.isReadOnly, file.archive.isLedgerKnown { try maintain(reader, report) }
+                if !file.archive.isReadOnly, file.archive.isLedgerKnown {
+                    try maintain(reader, report)
+                }
             } catch {
                 if error.code == .cancelled { return }
                 failure = error
@@ -77,8 +79,10 @@ package final class VolumeManager: Sendable {
             report(try? reader.retentionReport().report, failure)
         }
 
-        private mutating func maintain(_ reader: DatabaseReader, _ report: Report) throws(DatabaseError)
-        {
+        private mutating func maintain(
+            _ reader: DatabaseReader,
+            _ report: Report
+        ) throws(DatabaseError) {
             let horizon = try reader.rows.retention().horizon
             guard horizon.microseconds > 0 else { return }
             let sealed = try reader.rows.volumes?.all() ?? []

@@ -114,7 +114,8 @@ package struct StoreLister {
     ) throws(DatabaseError) -> (rows: StoreRows, next: StoreRecordKey?) {
         var rows: [ConflictRow] = []
         let kinds = StoreRecordKey.Kind.conflicts
-        let next = try records(kinds, location, from: first) { (key, record) throws(DatabaseError) in
+        let next = try records(kinds, location, from: first) {
+            (key, record) throws(DatabaseError) in
             guard rows.count < limit else { return false }
             if case .conflict(let conflict) = record {
                 rows.append(ConflictRow(key: key, conflict: conflict))

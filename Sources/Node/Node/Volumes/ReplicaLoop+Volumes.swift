@@ -89,7 +89,7 @@ extension ReplicaLoop {
     private func answer(_ question: VolumeFrame, of peer: NodeID) {
         let bound = NIOLoopBound(self, eventLoop: eventLoop)
         _ = store.books.run { [shelf = store.shelf, eventLoop] _ in
-            let piece = shelf.piece(
+            let piece = shelf.chunk(
                 of: question.volume,
                 at: question.offset,
                 count: VolumeFrame.pieceBytes

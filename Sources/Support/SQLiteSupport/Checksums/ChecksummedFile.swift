@@ -144,9 +144,12 @@ struct ChecksummedFile {
 
     private mutating func writeToLog(_ bytes: UnsafeRawBufferPointer, at offset: Int) -> Int32 {
         let code =
-            frameBuffer?.take(bytes, at: offset) { [base, file] in base.write($0, to: file, at: $1) }
+            frameBuffer?.take(bytes, at: offset) { [base, file] in base.write($0, to: file, at: $1)
+            }
             ?? base.write(bytes, to: file, at: offset)
-        if code == SQLITE_OK, bytes.count == checksums.pageBytes { checksums.wroteFrame(bytes, at: offset) }
+        if code == SQLITE_OK, bytes.count == checksums.pageBytes {
+            checksums.wroteFrame(bytes, at: offset)
+        }
         return code
     }
 

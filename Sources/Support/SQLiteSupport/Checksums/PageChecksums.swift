@@ -51,7 +51,8 @@ final class PageChecksums: Sendable {
         }
         // A checkpoint may have been cut off at any of these; the next one writes them again.
         for page in hidden {
-            guard let known = checksums[page], case let actual = try storedChecksum(page), actual != known
+            guard let known = checksums[page], case let actual = try storedChecksum(page),
+                actual != known
             else { continue }
             try checksums.set(page, to: actual)
         }
@@ -67,7 +68,9 @@ final class PageChecksums: Sendable {
 
     private func matchDatabase(beside log: WALPrefix?) throws(DatabaseError) -> Bool {
         guard let header = try storedChecksum(Self.headerPage) else { return false }
-        guard let copied = checksums[Self.unfinished] else { return header == checksums[Self.headerPage] }
+        guard let copied = checksums[Self.unfinished] else {
+            return header == checksums[Self.headerPage]
+        }
         return copied == Self.name(of: log)
     }
 
@@ -152,7 +155,9 @@ final class PageChecksums: Sendable {
     }
 
     func isValidFrame(_ page: UnsafeRawBufferPointer, at offset: Int) -> Bool {
-        guard let checksum = frames.withLock({ $0[offset] }), checksum != Self.checksum(page) else { return true }
+        guard let checksum = frames.withLock({ $0[offset] }), checksum != Self.checksum(page) else {
+            return true
+        }
         found("the page at byte \(offset) of \(path)-wal")
         return false
     }

@@ -88,7 +88,8 @@ package final class PageScrubber: Sendable {
 
         /// False when there is no more to do.
         func sleep(_ time: Duration) -> Bool {
-            checksums.damage.wait(timeout: time) { $0 != nil || isStopping.current ? true : nil } == nil
+            checksums.damage.wait(timeout: time) { $0 != nil || isStopping.current ? true : nil }
+                == nil
         }
     }
 }

@@ -139,7 +139,10 @@ struct FullDiskTests {
             limits: Self.limits
         )
         for name in ["", "-wal"] {
-            try FileManager.default.copyItem(atPath: unlimited.path + name, toPath: file.path + name)
+            try FileManager.default.copyItem(
+                atPath: unlimited.path + name,
+                toPath: file.path + name
+            )
         }
         try disk.fill(leaving: 40 << 10)
         let error = #expect(throws: DatabaseError.self) { try file.prepare() }

@@ -360,7 +360,9 @@ struct VolumeTests {
         var shop = try Shop(patience: .seconds(1))
         try shop.pass(days: 12, keeping: false)
         let nobody: VolumeManager.Source = { _, _, _, answer in answer(.nobody) }
-        let isRetained = { try shop.reader.rows.cut().sequence + 9 == shop.twin.memory.journal.count }
+        let isRetained = {
+            try shop.reader.rows.cut().sequence + 9 == shop.twin.memory.journal.count
+        }
         try await Self.keeping(shop.twin.file, source: nobody, until: isRetained)
         try shop.pass(days: 1, keeping: false)
 
