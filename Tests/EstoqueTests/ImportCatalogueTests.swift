@@ -124,7 +124,7 @@ import Testing
             limits: .small(entriesPerBatch: 100)
         )
         #expect(told.tally.imported == 20)
-        #expect((cluster.calls > 1) == (length == 1_000))
+        #expect((cluster.callSizes.count > 1) == (length == 1_000))
     }
 
     @Test func `empties a field only when that is said`() async throws {

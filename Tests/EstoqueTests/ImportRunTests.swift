@@ -29,48 +29,21 @@ import Testing
         #expect(1...4 ~= cluster.inFlightMax)
     }
 
-    @Test func `a gentle import sends little at a time, and brings all once`() async throws {
-        let cluster = FakeCluster { $0 == 2 ? .lostAnswer : .answered }.stocked()
-        var limits = ImportLimits.small(entriesPerBatch: 150)
-        limits.courtesy = .seconds(3_600)
-        let text = Self.receipts(300)
+    @Test func `calls start small and grow to a whole batch while replies are fast`() async throws {
+        let cluster = FakeCluster().stocked()
+        var limits = ImportLimits.small(entriesPerBatch: 200)
+        limits.batchesInFlightMax = 1
+        let text = Self.receipts(1_000)
         let told = try await runImport(text, as: StockRows.self, into: cluster, limits: limits)
-        #expect(told.tally.imported == 300)
-        #expect(Self.total(cluster) == 900)
-        #expect(cluster.calls == 13)
-        #expect(cluster.inFlightMax == 1)
+        #expect(told.tally.imported == 1_000)
+        #expect(cluster.callSizes.first == ImportLimits.initialCallSize)
+        #expect(cluster.callSizes.max() == 200)
     }
 
-    @Test func `a gentle import asks for few items at a time`() async throws {
-        let cluster = FakeCluster()
-        var limits = ImportLimits.small(entriesPerBatch: 150)
-        limits.courtesy = .seconds(3_600)
-        for title in ["Tea", "Coffee"] {
-            let text = "sku,title\n" + (0..<300).map { "good-\($0),\(title)\n" }.joined()
-            let told = try await runImport(text, as: ItemRows.self, into: cluster, limits: limits)
-            #expect(told.tally.imported == 300)
-        }
-        #expect(1...4 ~= cluster.readsMax)
-    }
-
-    @Test func `a gentle dry run asks for few items at a time`() async throws {
+    @Test func `an import and a dry run bound their reads in flight`() async throws {
+        let limits = ImportLimits.small(entriesPerBatch: 300)
         let cluster = FakeCluster().stocked()
-        var limits = ImportLimits.small(entriesPerBatch: 150)
-        limits.courtesy = .seconds(3_600)
-        let items = "sku,title\n" + (0..<300).map { "good-\($0),Tea\n" }.joined()
-        _ = try await dryRun(items, as: ItemRows.self, at: cluster, limits: limits)
-        _ = try await runImport(items, as: ItemRows.self, into: cluster, limits: limits)
-        let stock = Self.receipts + (0..<300).map { "good-\($0),s1,1,d\n" }.joined()
-        let tried = try await dryRun(stock, as: StockRows.self, at: cluster, limits: limits)
-        #expect(tried.told.tally.imported == 300)
-        #expect(1...4 ~= cluster.readsMax)
-    }
-
-    @Test func `whatever is imported gently, few questions are under way`() async throws {
-        var limits = ImportLimits.small(entriesPerBatch: 150)
-        limits.courtesy = .seconds(3_600)
-        let cluster = FakeCluster().stocked()
-        // Each document is asked for by itself then.
+        // A long journal makes the import query each document separately.
         cluster.journalOffset = 1_000_000
         func bring<Rows: RowMapping>(
             _ rows: Rows.Type,
@@ -81,7 +54,7 @@ import Testing
             let tried = try await dryRun(text, as: rows, at: cluster, limits: limits).told
             let told = try await runImport(text, as: rows, into: cluster, limits: limits)
             #expect([tried.tally.imported, told.tally.imported] == [300, 300], "\(header)")
-            #expect(1...4 ~= cluster.readsMax, "\(header)")
+            #expect(1...ImportLimits.readsInFlightMax ~= cluster.readsMax, "\(header)")
         }
         try await bring(LocationRows.self, "id,name") { "shop-\($0),Shop" }
         try await bring(OfferRows.self, "sku,location,price,currency") { "a,shop-\($0),1.50,EUR" }
@@ -114,30 +87,11 @@ import Testing
         #expect(cluster.stockedItemReads == 3)
     }
 
-    @Test func `a dry run in a hurry doesn't ask whether others write`() async throws {
-        let cluster = FakeCluster().stocked()
-        var limits = ImportLimits.small(entriesPerBatch: 2)
-        limits.courtesy = .zero
-        cluster.failPosition(after: 3)
-        let text = Self.receipts(50)
-        let tried = try await dryRun(text, as: StockRows.self, at: cluster, limits: limits)
-        #expect(tried.told.tally.imported == 50)
-    }
-
-    /// In a hurry there is no such question.
-    @Test(arguments: [Duration.zero, .seconds(2)])
-    func `old lines stay old though a question for the position fails`(
-        courtesy: Duration
-    ) async throws {
-        var limits = ImportLimits.small()
-        limits.courtesy = courtesy
+    @Test func `lines that came in under a named delivery are recognized without the name`() async throws {
         let cluster = FakeCluster().stocked()
         let text = Self.receipts(50)
-        // Under other names, so that they are known only by how often they came.
         _ = try await runImport(text, as: StockRows.self, into: cluster, importID: "monday")
-        cluster.failPosition(after: 3)
-        let again = try await runImport(text, as: StockRows.self, into: cluster, limits: limits)
-        #expect(cluster.hasFailedPosition == (courtesy > .zero))
+        let again = try await runImport(text, as: StockRows.self, into: cluster)
         #expect(again.tally.alreadyThere == 50)
         #expect(Self.total(cluster) == 150)
     }

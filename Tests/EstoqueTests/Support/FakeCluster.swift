@@ -20,7 +20,7 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     private struct State {
         var ledger = InMemoryLedgerState()
-        var calls = 0
+        var callSizes: [Int] = []
         var inFlight = 0
         var inFlightMax = 0
         var reads = 0
@@ -28,7 +28,6 @@ final class FakeCluster: BatchSender, LedgerReader {
         var stockedItemReads = 0
         var isEarlierVersion = false
         var isMended = false
-        var positionsUntilFailure = Int.max
         /// How much later than its position says it is.
         var delay: UInt64 = 0
         var journalOffset: UInt64 = 0
@@ -55,11 +54,6 @@ final class FakeCluster: BatchSender, LedgerReader {
     /// From now on every call is answered.
     func mend() { state.withLock { $0.isMended = true } }
 
-    /// One question for the position fails, after so many more that are answered.
-    func failPosition(after count: Int) { state.withLock { $0.positionsUntilFailure = count } }
-
-    var hasFailedPosition: Bool { state.withLock { $0.positionsUntilFailure < 0 } }
-
     /// Answers are forgotten after one.
     func passDays(_ days: UInt64) {
         state.withLock { $0.delay += days * 86_400_000_000 }
@@ -70,7 +64,8 @@ final class FakeCluster: BatchSender, LedgerReader {
     func dropJournal() { state.withLock { $0.droppedRows = $0.ledger.journal.count } }
 
     var journalCount: Int { state.withLock { $0.ledger.journal.count } }
-    var calls: Int { state.withLock { $0.calls } }
+    /// The number of commands in each call so far.
+    var callSizes: [Int] { state.withLock { $0.callSizes } }
     var inFlightMax: Int { state.withLock { $0.inFlightMax } }
     var readsMax: Int { state.withLock { $0.readsMax } }
     /// How often an item was asked for with its levels at all locations.
@@ -119,23 +114,17 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     // MARK: - BatchSender
 
-    func position() async throws(EstoqueError) -> Position {
-        try state.withLock { state throws(EstoqueError) in
-            defer { state.positionsUntilFailure -= 1 }
-            guard state.positionsUntilFailure != 0 else { throw Self.unreachable }
-            return state.ledger.header.position
-        }
-    }
+    func position() async throws(EstoqueError) -> Position { state.withLock { $0.ledger.header.position } }
 
     func batch(
         _ requests: [Request],
         timeout: Duration?
     ) async throws(EstoqueError) -> [Result<Answer, EstoqueError>] {
         let call = state.withLock { state in
-            state.calls += 1
+            state.callSizes.append(requests.count)
             state.inFlight += 1
             state.inFlightMax = max(state.inFlightMax, state.inFlight)
-            return state.calls
+            return state.callSizes.count
         }
         // Others get their turn, so that batches overlap and end out of order.
         for _ in 0..<(call % 3) { await Task.yield() }

@@ -53,7 +53,6 @@ extension ImportLimits {
         var limits = ImportLimits()
         limits.entriesPerBatchMax = entriesPerBatch
         limits.patience = patience
-        limits.courtesy = .zero
         limits.pauseMin = .milliseconds(1)
         limits.pauseMax = .milliseconds(2)
         return limits
@@ -176,7 +175,7 @@ func dryRun<Rows: RowMapping>(
         importID: importID,
         limits
     )
-    var dryRun = try await DryRun(cluster, DeliveryName(importID: importID), limits: limits)
+    var dryRun = try await DryRun(cluster, DeliveryName(importID: importID))
     var told = Told()
     try await dryRun.run(file.entries) { batch, outcomes in told.take(batch, outcomes) }
     told.read = file.entries.recordsRead

@@ -130,7 +130,7 @@ struct ImportJob {
         _ entries: some EntrySource,
         at client: EstoqueClient
     ) async throws {
-        var dryRun = try await DryRun(client, options.delivery, limits: options.limits)
+        var dryRun = try await DryRun(client, options.delivery)
         if let commands {
             var tally = ImportTally()
             try await dryRun.run(commands) { _, outcomes in

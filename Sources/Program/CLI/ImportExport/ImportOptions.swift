@@ -54,6 +54,7 @@ struct ImportOptions: ParsableArguments {
     )
     var progress: String?
 
+    /// Every import runs at full speed, since the node keeps sales ahead of it; scripts still pass this flag.
     @Flag(name: .long, help: "Go at full speed also while others write, who then wait longer.")
     var hurry = false
 
@@ -188,7 +189,6 @@ struct ImportOptions: ParsableArguments {
     var limits: ImportLimits {
         var limits = ImportLimits()
         if let timeout = connection.chosenTimeout { limits.patience = timeout }
-        if hurry { limits.courtesy = .zero }
         return limits
     }
 }

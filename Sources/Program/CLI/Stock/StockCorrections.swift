@@ -45,8 +45,7 @@ struct StockCount: AsyncParsableCommand {
                 of: [count],
                 client,
                 from: try await client.position(),
-                exactly: false,
-                .gentle
+                exactly: false
             )
             do throws(Rejection) {
                 _ = try present.rest(of: count)

@@ -80,18 +80,18 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     ///
     /// - Returns: What is to be said of it, where this very file or delivery has.
     /// - Throws: `FileError` if others like them have, and nobody has said which delivery this is.
-    func begin(_ batch: ImportBatch, _ step: ImportPace.Step) async throws -> String? {
-        try await checkZeros(batch, step)
+    func begin(_ batch: ImportBatch) async throws -> String? {
+        try await checkZeros(batch)
         if let gap = try await gap(for: batch) {
             throw FileError(gap.message + ". Nothing was imported")
         }
         // Before several batches ask for the same at once.
-        try await learn(of: batch.entries, checksEach: false, step)
+        try await learn(of: batch.entries, checksEach: false)
         let lines = batch.entries.filter { $0.pastKey?.isLevel == true }
         guard !lines.isEmpty else { return nil }
         let gap = (lines.count + Self.samplesMax - 1) / Self.samplesMax
         let sample = stride(from: 0, to: lines.count, by: gap).map { lines[$0] }
-        try await learn(of: sample, checksEach: true, step)
+        try await learn(of: sample, checksEach: true)
         let own = known(sample, byAnyone: false)
         let alike = own.isEmpty && delivery.importID == nil ? known(sample, byAnyone: true) : []
         guard let example = own.first ?? alike.first else { return nil }
@@ -119,7 +119,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     }
 
     /// Stops where a spreadsheet has taken the zeros off that codes begin with.
-    private func checkZeros(_ batch: ImportBatch, _ step: ImportPace.Step) async throws {
+    private func checkZeros(_ batch: ImportBatch) async throws {
         guard !delivery.hasNewCodes else { return }
         var whole: [SKU: [SKU]] = [:]
         for entry in batch.entries where whole.count < Self.samplesMax {
@@ -129,7 +129,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
         guard !whole.isEmpty else { return }
         let codes = Set(whole.keys).union(whole.values.joined())
-        let found = try await reader.items(codes, from: position, step)
+        let found = try await reader.items(codes, from: position)
         let there = Set(found.values.filter { $0.state == .active }.map(\.sku))
         for (code, others) in whole.sorted(by: { $0.key < $1.key }) where !there.contains(code) {
             guard let other = others.first(where: there.contains) else { continue }
@@ -161,7 +161,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     func compare(
         _ batch: ImportBatch,
         exactly: Bool,
-        _ step: ImportPace.Step
+        callSize: Int = ImportLimits.initialCallSize
     ) async throws -> (rest: ImportBatch, read: PresentState?) {
         var batch = batch
         // `begin` sees only the first batch, which may have no movements.
@@ -173,7 +173,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             }
         }
         let checksEach = state.withLock(\.checksEach)
-        try await learn(of: batch.entries, checksEach: checksEach, step)
+        try await learn(of: batch.entries, checksEach: checksEach)
         // Of movements only that matters, and mostly nothing has come in before.
         if state.withLock(\.past.isEmpty), batch.entries.allSatisfy(\.isMovement) {
             return (batch, nil)
@@ -183,7 +183,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             reader,
             from: position,
             exactly: exactly,
-            step
+            callSize: callSize
         )
         return state.withLock { state in
             for (index, entry) in batch.entries.enumerated() {
@@ -210,8 +210,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     /// Says of items that aren't there what they may be called.
     func explained(
         _ batch: ImportBatch,
-        _ outcomes: [EntryOutcome],
-        _ step: ImportPace.Step
+        _ outcomes: [EntryOutcome]
     ) async -> [EntryOutcome] {
         var names: [Int: SKU] = [:]
         for (index, outcome) in outcomes.enumerated() {
@@ -228,7 +227,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
                 .map(SKU.init(unchecked:)) + sku.withZeros
         }
         // It is only a hint, so nothing is lost when nobody answers.
-        let found = try? await reader.items(Set(others.values.joined()), from: position, step)
+        let found = try? await reader.items(Set(others.values.joined()), from: position)
         var outcomes = outcomes
         for (index, alike) in others {
             guard case .refused(var rejection) = outcomes[index],
@@ -252,8 +251,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
 
     private func learn(
         of entries: [ImportEntry],
-        checksEach: Bool,
-        _ step: ImportPace.Step
+        checksEach: Bool
     ) async throws {
         var keys: Set<PastKey> = []
         // Neighbours mostly have one document.
@@ -270,7 +268,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         guard !keys.isEmpty, let end = try await end(), delivery.since <= end.time else { return }
         let (times, position) = (delivery.since...end.time, position)
         guard end.sequence > Self.rowsReadMax else { return try await learnAll(in: times) }
-        let found = try await reader.read(keys, step) { reader, key in
+        let found = try await reader.read(keys) { reader, key in
             let requests = try await reader.requests(key.subject, in: times, from: position)
                 .filter { $0.position <= position && key.takes($0) }
             return requests.isEmpty ? nil : PastLines(requests)

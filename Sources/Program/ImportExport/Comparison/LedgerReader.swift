@@ -60,13 +60,13 @@ package struct JournalMark: Sendable {
 }
 
 extension LedgerReader {
-    /// Any number of items, no more in a call than would be written in one.
+    /// Reads any number of items, at most `callSize` in each call so that a slow link can carry the reply.
     func items(
         _ skus: Set<SKU>,
         from position: Position,
-        _ step: ImportPace.Step
+        callSize: Int = ImportLimits.initialCallSize
     ) async throws -> [SKU: Item] {
-        let size = min(step.requestsPerCallMax, APILimits.skusPerReadMax)
+        let size = min(callSize, APILimits.skusPerReadMax)
         let all = Array(skus)
         var found: [SKU: Item] = [:]
         do throws(EstoqueError) {
@@ -78,20 +78,19 @@ extension LedgerReader {
         } catch {
             // A node of an earlier version gives one at a time.
             guard error.code == .unimplemented else { throw error }
-            return try await read(skus, step) { try await $0.item($1, from: position)?.item }
+            return try await read(skus) { try await $0.item($1, from: position)?.item }
         }
     }
 
     /// Asks for several things at once, but never for too many; those that aren't there are left out.
     func read<Key: Hashable & Sendable, Value: Sendable>(
         _ keys: Set<Key>,
-        _ step: ImportPace.Step,
         _ ask: @escaping @Sendable (Self, Key) async throws -> Value?
     ) async throws -> [Key: Value] {
         try await withThrowingTaskGroup(of: (Key, Value?).self) { group in
             var found: [Key: Value] = [:]
             for (index, key) in keys.enumerated() {
-                if index >= step.readsAtOnce, let (key, value) = try await group.next() {
+                if index >= ImportLimits.readsInFlightMax, let (key, value) = try await group.next() {
                     found[key] = value
                 }
                 group.addTask { (key, try await ask(self, key)) }

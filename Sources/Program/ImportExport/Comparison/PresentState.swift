@@ -20,7 +20,7 @@ package struct PresentState: Sendable {
         _ reader: some LedgerReader,
         from position: Position,
         exactly: Bool,
-        _ step: ImportPace.Step
+        callSize: Int = ImportLimits.initialCallSize
     ) async throws {
         var counted: Set<LevelName> = []
         var places: Set<LocationID> = []
@@ -41,18 +41,18 @@ package struct PresentState: Sendable {
             default: continue
             }
         }
-        items = try await reader.items(skus, from: position, step)
-        levels = try await reader.read(counted, step) {
+        items = try await reader.items(skus, from: position, callSize: callSize)
+        levels = try await reader.read(counted) {
             try await $0.level($1, from: position)
         }
-        locations = try await reader.read(places, step) {
+        locations = try await reader.read(places) {
             try await $0.location($1, from: position)
         }
-        offers = try await reader.read(keys, step) {
+        offers = try await reader.read(keys) {
             try await $0.offer($1.sku, at: $1.location, from: position)
         }
         guard exactly else { return }
-        reservations = try await reader.read(holds, step) {
+        reservations = try await reader.read(holds) {
             try await $0.reservation($1, from: position)
         }
     }

@@ -12,18 +12,12 @@ package struct DryRun<Reader: LedgerReader> {
     /// Why whoever imports may do nothing there, by what commands touch; nil where they may.
     private var denials: [Set<CommandReach>?: Rejection?] = [:]
     private let comparison: ImportComparison<Reader>
-    private var pace: ImportPace
     package private(set) var effects = DryRunEffects()
 
-    package init(
-        _ reader: Reader,
-        _ delivery: DeliveryName,
-        limits: ImportLimits
-    ) async throws(EstoqueError) {
+    package init(_ reader: Reader, _ delivery: DeliveryName) async throws(EstoqueError) {
         self.reader = reader
         position = try await reader.position()
         comparison = ImportComparison(reader, at: position, delivery)
-        pace = ImportPace(after: position, limits: limits, now: .now)
     }
 
     /// Takes all lines of a source; says what would become of each.
@@ -35,20 +29,19 @@ package struct DryRun<Reader: LedgerReader> {
         onBatch: (ImportBatch, [EntryOutcome]) throws -> Void
     ) async throws {
         var isFirst = true
-        while let batch = try await source.next(pace.step) {
-            if isFirst, let notice = try await comparison.begin(batch, pace.step) {
+        while let batch = try await source.next() {
+            if isFirst, let notice = try await comparison.begin(batch) {
                 onNotice(notice)
             }
             isFirst = false
             try onBatch(batch, try await take(batch))
-            if pace.heedsOthers { pace.see(try await reader.position(), now: .now) }
         }
     }
 
     private mutating func take(_ batch: ImportBatch) async throws -> [EntryOutcome] {
-        let (rest, read) = try await comparison.compare(batch, exactly: true, pace.step)
+        let (rest, read) = try await comparison.compare(batch, exactly: true)
         let commands = rest.entries.compactMap(\.command)
-        try await rehearsal.learn(of: commands, beside: read, reader, from: position, pace.step)
+        try await rehearsal.learn(of: commands, beside: read, reader, from: position)
         try await learnDenials(of: rest)
         let refusals = try await refusalsByLedger(in: rest)
         let outcomes = zip(batch.entries, rest.entries).enumerated().map {
@@ -71,7 +64,7 @@ package struct DryRun<Reader: LedgerReader> {
                 }
             }
         }
-        return await comparison.explained(batch, outcomes, pace.step)
+        return await comparison.explained(batch, outcomes)
     }
 
     /// Only the ledger knows what stock is left of what ends, and which item has a barcode.
@@ -80,7 +73,7 @@ package struct DryRun<Reader: LedgerReader> {
             guard batch.entries[index].dependsOnOtherRows else { return false }
             return batch.entries[index].command.flatMap(denial(of:)) == nil
         }
-        return try await reader.read(Set(indices), pace.step) { reader, index in
+        return try await reader.read(Set(indices)) { reader, index in
             guard case .command(let command, _) = batch.entries[index].content else { return nil }
             return try await reader.refusal(of: command)
         }.filter { (_, refusal: Refusal) in
@@ -98,7 +91,7 @@ package struct DryRun<Reader: LedgerReader> {
         for command in batch.entries.compactMap(\.command) where denials[command.reach] == nil {
             samples[command.reach] = command
         }
-        let found = try await reader.read(Set(samples.keys), pace.step) {
+        let found = try await reader.read(Set(samples.keys)) {
             [samples] reader, reach -> Rejection? in
             guard let command = samples[reach] else { return nil }
             return try await reader.denial(of: command)

@@ -95,8 +95,7 @@ struct Rehearsal {
         of commands: [Command],
         beside read: PresentState?,
         _ reader: some LedgerReader,
-        from position: Position,
-        _ step: ImportPace.Step
+        from position: Position
     ) async throws {
         let levels = Set(commands.flatMap(Self.levels))
         var (skus, ids) = (Set<SKU>(), Set<LocationID>())
@@ -120,7 +119,7 @@ struct Rehearsal {
             )
         }
         let unread = skus.subtracting(read?.skus ?? [])
-        let items = try await reader.items(unread, from: position, step)
+        let items = try await reader.items(unread, from: position)
         for sku in skus {
             let item = items[sku] ?? read?.items[sku]
             askedItems[sku] = item != nil
@@ -128,14 +127,14 @@ struct Rehearsal {
             rows.header.lastItemKey += 1
             rows.setItem(item, key: ItemKey(rows.header.lastItemKey))
         }
-        let locations = try await reader.read(ids, step) {
+        let locations = try await reader.read(ids) {
             try await $0.location($1, from: position)
         }
         for location in locations.values {
             rows.header.lastLocationKey += 1
             rows.setLocation(location, key: LocationKey(rows.header.lastLocationKey))
         }
-        let found = try await reader.read(offers, step) {
+        let found = try await reader.read(offers) {
             try await $0.offer($1.sku, at: $1.location, from: position)
         }
         for (name, offer) in found {
@@ -146,9 +145,9 @@ struct Rehearsal {
         }
         // One shop's file needs nothing of the others; a chain's would ask for each item again and again.
         if askedLocations.count == 1 {
-            try await learn(levels: unknown, beside: read?.levels ?? [:], reader, position, step)
+            try await learn(levels: unknown, beside: read?.levels ?? [:], reader, position)
         } else {
-            try await learnLevels(of: Set(unknown.map(\.sku)), reader, position, step)
+            try await learnLevels(of: Set(unknown.map(\.sku)), reader, position)
         }
     }
 
@@ -156,10 +155,9 @@ struct Rehearsal {
         levels names: Set<LevelName>,
         beside read: [LevelName: StockLevel],
         _ reader: some LedgerReader,
-        _ position: Position,
-        _ step: ImportPace.Step
+        _ position: Position
     ) async throws {
-        let found = try await reader.read(names.subtracting(read.keys), step) {
+        let found = try await reader.read(names.subtracting(read.keys)) {
             try await $0.level($1, from: position)
         }
         askedLevels.formUnion(names)
@@ -172,10 +170,9 @@ struct Rehearsal {
     private mutating func learnLevels(
         of skus: Set<SKU>,
         _ reader: some LedgerReader,
-        _ position: Position,
-        _ step: ImportPace.Step
+        _ position: Position
     ) async throws {
-        let found = try await reader.read(skus, step) { try await $0.item($1, from: position) }
+        let found = try await reader.read(skus) { try await $0.item($1, from: position) }
         for sku in skus {
             let levels = (found[sku]?.levels ?? [])
                 .filter { !askedLevels.contains(LevelName(sku: sku, location: $0.location)) }

@@ -1,4 +1,3 @@
-import Glibc
 import Ledger
 import NIOPosix
 import Synchronization
@@ -50,14 +49,13 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     /// How many rows the file had so far, without those above its own and blank ones.
     package var recordsRead: Int { state.withLock { $0.rowsRead } }
 
-    package func next(_ step: ImportPace.Step) async throws -> ImportBatch? {
+    package func next() async throws -> ImportBatch? {
         try await NIOThreadPool.singleton.runIfActive { [self] in
-            try state.withLock { state in try nextBatch(&state, resting: step.rests) }
+            try state.withLock { state in try nextBatch(&state) }
         }
     }
 
-    /// Without rests it keeps a processor for milliseconds, and a node on the same machine waits for that.
-    private func nextBatch(_ state: inout State, resting: Bool) throws -> ImportBatch? {
+    private func nextBatch(_ state: inout State) throws -> ImportBatch? {
         var batch = ImportBatch()
         let start = state.reader.bytesConsumed
         while batch.entries.count < limits.entriesPerBatchMax,
@@ -65,8 +63,6 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
             let entry = try wholeEntry(&state)
         {
             batch.entries.append(entry)
-            // It waits for nothing, and holds no thread of Swift's own pool: only a processor that is idle fetches others.
-            if resting, batch.entries.count.isMultiple(of: 50) { usleep(100) }
         }
         batch.bytesConsumed = state.reader.fileBytesConsumed
         return batch.entries.isEmpty ? nil : batch

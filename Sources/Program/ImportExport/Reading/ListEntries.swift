@@ -18,7 +18,7 @@ package final class ListEntries: EntrySource {
 
     package var count: Int { entries.count }
 
-    package func next(_: ImportPace.Step) async -> ImportBatch? {
+    package func next() async -> ImportBatch? {
         sent.withLock { sent in
             guard sent < entries.count else { return nil }
             let end = min(entries.count, sent + limits.entriesPerBatchMax)

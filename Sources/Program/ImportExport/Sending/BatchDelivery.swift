@@ -117,3 +117,8 @@ extension Refusal {
         }
     }
 }
+
+extension Command {
+    /// The share of a call that the command takes, so that long commands make a call no slower than short ones.
+    var weight: Int { 1 + byteCount / 256 }
+}

@@ -47,8 +47,6 @@ package struct ImportLimits: Sendable {
     var bytesPerBatchMax = 512 * 1_024
     /// Batches that are on their way at once.
     var batchesInFlightMax = 4
-    /// For so long after somebody else has written, the import goes gently.
-    package var courtesy = Duration.seconds(2)
     /// How long to go on without any answer.
     package var patience = Duration.seconds(30)
     /// Attempts at a line that earlier runs were refused.
@@ -57,11 +55,16 @@ package struct ImportLimits: Sendable {
     var pauseMin = Duration.milliseconds(20)
     var pauseMax = Duration.seconds(1)
 
+    /// The number of commands in an import's first call, before it knows how fast the link is.
+    package static let initialCallSize = 25
+    /// The maximum number of reads that one batch has in flight.
+    static let readsInFlightMax = 64
+
     package init() {}
 }
 
 /// Where an import's lines come from.
 package protocol EntrySource: Sendable {
     /// The next lines; nil at the end. One caller at a time.
-    func next(_ step: ImportPace.Step) async throws -> ImportBatch?
+    func next() async throws -> ImportBatch?
 }

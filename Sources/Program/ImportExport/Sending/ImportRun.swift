@@ -16,8 +16,9 @@ package protocol BatchSender: Sendable {
     ) async throws(EstoqueError) -> [Result<Answer, EstoqueError>]
 }
 
-/// Sends the lines of a source, several batches at a time, and tells in the file's order what became
-/// of them.
+/// Sends the lines of a source, several batches at a time, and reports their outcomes in the file's order.
+///
+/// The import does not slow down for other writers. The node schedules its calls as bulk work, behind sales.
 package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
     let sender: Sender
     let actor: Ledger.Actor
@@ -38,13 +39,27 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         var outcomes: [EntryOutcome]
     }
 
-    /// What the batches that are on their way have in common.
-    private final class SharedPace: Sendable {
-        let pace: Mutex<ImportPace>
+    /// The number of commands in a call, which the batches in flight adapt together to the link's speed.
+    private final class SharedCallSize: Sendable {
+        private let size: Mutex<AdaptiveBatchSize>
 
-        init(_ pace: ImportPace) { self.pace = Mutex(pace) }
+        init(_ limits: ImportLimits) {
+            let initial = ImportLimits.initialCallSize
+            size = Mutex(
+                AdaptiveBatchSize(
+                    initial...max(initial, limits.entriesPerBatchMax),
+                    in: .seconds(1),
+                    timeout: limits.patience
+                )
+            )
+        }
 
-        var step: ImportPace.Step { pace.withLock { $0.step } }
+        var current: Int { size.withLock(\.rows) }
+
+        func note(_ requests: [Request], took: Duration) {
+            let weight = requests.reduce(0) { $0 + $1.command.weight }
+            size.withLock { $0.note(weight, took: took) }
+        }
     }
 
     /// Runs until the source ends or the cluster stays silent.
@@ -58,9 +73,9 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         // Replays from behind it are this run's own, asked again after a lost answer.
         let start = try await sender.position()
         let comparison = ImportComparison(sender, at: start, delivery)
-        let first = try await source.next(.gentle)
-        let pace = SharedPace(ImportPace(after: start, limits: limits, now: .now))
-        if let first, let notice = try await comparison.begin(first, pace.step) { onNotice(notice) }
+        let first = try await source.next()
+        let callSize = SharedCallSize(limits)
+        if let first, let notice = try await comparison.begin(first) { onNotice(notice) }
         try await withThrowingTaskGroup(of: Finished.self) { group in
             var sent = 0
             var told = 0
@@ -68,17 +83,17 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             var next = first
             var isSilent = false
             while next != nil || told < sent {
-                if let batch = next, !isSilent, sent - told < pace.step.batchesInFlightMax {
+                if let batch = next, !isSilent, sent - told < limits.batchesInFlightMax {
                     let number = sent
                     group.addTask {
                         Finished(
                             number: number,
                             batch: batch,
-                            outcomes: await deliver(batch, comparison, pace, after: start)
+                            outcomes: await deliver(batch, comparison, callSize, after: start)
                         )
                     }
                     sent += 1
-                    next = try await source.next(pace.step)
+                    next = try await source.next()
                     continue
                 }
                 guard let done = try await group.next() else { break }
@@ -101,7 +116,7 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
     private func deliver(
         _ batch: ImportBatch,
         _ comparison: ImportComparison<Sender>,
-        _ pace: SharedPace,
+        _ callSize: SharedCallSize,
         after start: Position
     ) async -> [EntryOutcome] {
         var delivery: BatchDelivery?
@@ -112,28 +127,26 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             do {
                 // Taken out, or each call would copy what is known of all lines.
                 guard var open = delivery.take() else {
-                    let rest = try await comparison.compare(batch, exactly: false, pace.step).rest
+                    let rest = try await comparison.compare(batch, exactly: false, callSize: callSize.current).rest
                     // Before anything can fail: comparing uses up the earlier lines that it finds.
                     delivery = BatchDelivery(rest, start: start, limits: limits)
-                    if batch.hasCommands, !rest.hasCommands, pace.pace.withLock(\.heedsOthers) {
-                        // No call will show whether others write.
-                        let position = try await sender.position()
-                        pace.pace.withLock { $0.see(position, now: .now) }
-                    }
                     continue
                 }
                 defer { delivery = open }
                 if !open.outdated.isEmpty {
                     let again = ImportBatch(entries: open.outdated.map { batch.entries[$0] })
                     open.take(
-                        try await comparison.compare(again, exactly: true, pace.step).rest.entries
+                        try await comparison.compare(again, exactly: true, callSize: callSize.current).rest.entries
                     )
                 }
-                let requests = open.requests(actor: actor, atMost: pace.step.requestsPerCallMax)
+                let requests = open.requests(actor: actor, atMost: callSize.current)
                 guard !requests.isEmpty else {
-                    return await comparison.explained(batch, open.outcomes, pace.step)
+                    return await comparison.explained(batch, open.outcomes)
                 }
-                problem = open.take(try await send(requests, pace))
+                let sentAt = ContinuousClock.now
+                let results = try await sender.batch(requests, timeout: limits.patience)
+                callSize.note(requests, took: .now - sentAt)
+                problem = open.take(results)
             } catch let error as EstoqueError {
                 problem = error
             } catch {
@@ -154,36 +167,6 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
             pause = min(pause * 2, limits.pauseMax)
         }
     }
-
-    /// One call, and the rest after it.
-    private func send(
-        _ requests: [Request],
-        _ shared: SharedPace
-    ) async throws(EstoqueError) -> [Result<Answer, EstoqueError>] {
-        let floor = shared.pace.withLock { $0.begin() }
-        let sent = ContinuousClock.now
-        let results: [Result<Answer, EstoqueError>]
-        do {
-            results = try await sender.batch(requests, timeout: limits.patience)
-        } catch {
-            shared.pace.withLock { $0.end(floor, at: [], now: .now) }
-            throw error
-        }
-        let weight = requests.reduce(0) { $0 + $1.command.weight }
-        shared.pace.withLock { $0.note(weight, took: .now - sent) }
-        let positions = results.compactMap { result in
-            switch result {
-            case .success(let answer): answer.position
-            case .failure(let error): error.refused?.position
-            }
-        }
-        shared.pace.withLock { $0.end(floor, at: positions, now: .now) }
-        if shared.step.rests {
-            // What was answered counts, though the import is cancelled meanwhile.
-            try? await Task.sleep(for: min(.now - sent, limits.pauseMax))
-        }
-        return results
-    }
 }
 
 extension EntryOutcome {
@@ -193,8 +176,6 @@ extension EntryOutcome {
 }
 
 extension ImportBatch {
-    fileprivate var hasCommands: Bool { entries.contains { $0.command != nil } }
-
     /// What is told of lines that were read, and maybe sent, when nobody answers any more.
     fileprivate func abandoned(_ delivery: BatchDelivery?, _ reason: String) -> [EntryOutcome] {
         delivery?.abandoned(reason)
