@@ -3,10 +3,7 @@
 
 #include <malloc.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/auxv.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
@@ -40,20 +37,6 @@ void estoque_exit_at_once_on_crash(void) {
 void estoque_keep_freed_memory(void) {
     mallopt(M_TOP_PAD, 32 << 20);
     mallopt(M_MMAP_THRESHOLD, 32 << 20);
-}
-
-void estoque_restart_with_allocator_caches(void) {
-    const char *given = getenv("GLIBC_TUNABLES");
-    // For a program with capabilities or a set user the loader drops the setting, and it would start anew for ever.
-    if (getauxval(AT_SECURE) || (given && strstr(given, "glibc.malloc.tcache_count="))) return;
-    // Whoever has run the loader by hand may have told it where the libraries are.
-    if (!getauxval(AT_BASE)) return;
-    char *tunables;
-    if (asprintf(&tunables, "%s%sglibc.malloc.tcache_count=1024", given ? given : "", given && *given ? ":" : "") < 0) return;
-    int failed = setenv("GLIBC_TUNABLES", tunables, 1);
-    free(tunables);
-    // The name by which it was started needs no /proc, and stays the process's.
-    if (!failed) estoque_become((const char *)getauxval(AT_EXECFN), arguments);
 }
 
 void estoque_become(const char *program, char *const *words) {

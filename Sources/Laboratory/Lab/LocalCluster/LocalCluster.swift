@@ -157,6 +157,10 @@ final class LocalCluster: Sendable {
             .filter { !$0.key.hasPrefix("ESTOQUE_") }
         // A node that is killed on purpose needs no backtrace.
         environment["SWIFT_BACKTRACE"] = "enable=no"
+        // Measured nodes use the allocator as estoque.service configures it.
+        if arguments.first == "node", environment["GLIBC_TUNABLES"] == nil {
+            environment["GLIBC_TUNABLES"] = "glibc.malloc.tcache_count=1024"
+        }
         return try ChildProcess.start(
             executable,
             arguments,

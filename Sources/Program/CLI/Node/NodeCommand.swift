@@ -1,5 +1,4 @@
 import ArgumentParser
-import CProgram
 import Node
 import ProcessSupport
 import Server
@@ -46,8 +45,6 @@ struct NodeStart: AsyncParsableCommand {
     var exitWithParent = false
 
     func run() async throws {
-        // Before anything is read: a file of settings may be a pipe.
-        estoque_restart_with_allocator_caches()
         PrivateFiles.restrictNewFiles()
         let configuration = try options.resolve()
         if exitWithParent { ParentWatch.begin() }

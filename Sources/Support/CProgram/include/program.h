@@ -16,11 +16,6 @@ void estoque_exit_at_once_on_crash(void);
 /// to the system, and every page of the next ones costs a fault.
 void estoque_keep_freed_memory(void);
 
-/// Starts this program anew in the same process, with room for 1,024 freed blocks of each small size in each thread's
-/// own cache. It has seven otherwise, a batch frees hundreds at once, and glibc takes the number only from the environment
-/// at a start. Returns where the environment names a number already, or the program can't be started as it was.
-void estoque_restart_with_allocator_caches(void);
-
 /// Runs another program in this process; `words` end with a null. Returns only if that fails, with `errno` set.
 void estoque_become(const char *program, char *const *words);
 
