@@ -63,7 +63,7 @@ struct ImportJob {
         _ survey: FileSurvey<Rows>
     ) async throws {
         let read = try await options.connection.withClient(
-            actor: options.actor ?? CommandLineActor.current(),
+            actor: options.author.resolved,
             timeout: options.limits.patience,
             attemptTimeout: .seconds(5)
         ) { client in

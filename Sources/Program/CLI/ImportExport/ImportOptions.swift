@@ -130,16 +130,7 @@ struct ImportOptions: ParsableArguments {
     @Flag(name: .long, help: "An empty field empties what is there; without it, it leaves it.")
     var clearEmpty = false
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp(
-            "Who asks, for the journal.",
-            discussion: "Default: $USER, or cli.",
-            valueName: "name"
-        ),
-        transform: { try Arguments.identifier($0) as Ledger.Actor }
-    )
-    var actor: Ledger.Actor?
+    @OptionGroup var author: ActorOption
 
     @OptionGroup var connection: ConnectionOptions
 

@@ -9,16 +9,7 @@ import ProcessSupport
 struct WriteOptions: ParsableArguments {
     @OptionGroup var connection: ConnectionOptions
 
-    @Option(
-        name: .long,
-        help: ArgumentHelp(
-            "Who asks, for the journal.",
-            discussion: "Default: $USER, or cli.",
-            valueName: "name"
-        ),
-        transform: { try Arguments.identifier($0) as Ledger.Actor }
-    )
-    var actor: Ledger.Actor?
+    @OptionGroup var author: ActorOption
 
     @Option(
         name: .customLong("request-id"),
@@ -50,7 +41,7 @@ struct WriteOptions: ParsableArguments {
         let id = requestID ?? .mint()
         let request = Request(
             id: id,
-            actor: actor ?? CommandLineActor.current(),
+            actor: author.resolved,
             command: command(id)
         )
         let violations = request.validate()

@@ -190,7 +190,7 @@ struct FactTarget: ParsableArguments {
         }
         let id = write.requestID ?? .mint()
         let mark = FactMark(location: location, epoch: epoch, sequence: sequence)
-        let actor = write.actor ?? CommandLineActor.current()
+        let actor = write.author.resolved
         let applied = try await write.connection.withClient(actor: actor) { client in
             try await client.replayFact(mark, reason: reason, drop: drop, id: id)
         }

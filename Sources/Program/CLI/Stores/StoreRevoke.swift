@@ -85,7 +85,7 @@ struct StoreRevoke: AsyncParsableCommand {
                 )
             )
             let id = write.requestID ?? .mint()
-            let actor = write.actor ?? CommandLineActor.current()
+            let actor = write.author.resolved
             let request = Request(id: id, actor: actor, command: command)
             let answer = try await write.connection.withClient(actor: actor) { client in
                 write.validateOnly

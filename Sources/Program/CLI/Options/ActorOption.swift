@@ -1,0 +1,20 @@
+import ArgumentParser
+import CLIArguments
+import Ledger
+
+/// The actor that the journal records for a write or an import.
+struct ActorOption: ParsableArguments {
+    @Option(
+        name: .long,
+        help: ArgumentHelp(
+            "Who asks, for the journal.",
+            discussion: "Default: $USER, or cli.",
+            valueName: "name"
+        ),
+        transform: { try Arguments.identifier($0) as Ledger.Actor }
+    )
+    var actor: Ledger.Actor?
+
+    /// The given actor, or else the current user.
+    var resolved: Ledger.Actor { actor ?? CommandLineActor.current() }
+}
