@@ -27,7 +27,7 @@ package struct ArchiveReplay {
 
     private let folder: BackupFolder
     /// By their first entries; those of several nodes overlap.
-    private var pieces: ArraySlice<ArchivePiece>
+    private var segments: ArraySlice<ArchivePiece>
     /// The last entry that the database has.
     package private(set) var reached: LogIndex
     /// The number of archive files that belong to the backup's log, and to other clusters or ledgers.
@@ -36,15 +36,15 @@ package struct ArchiveReplay {
 
     package init(_ folder: BackupFolder, after label: BackupLabel) throws {
         self.folder = folder
-        let all = try folder.pieces()
-        pieces = all.filter { $0.origin == label.origin }[...]
-        ownCount = pieces.count
-        foreignCount = all.count - pieces.count
+        let all = try folder.segments()
+        segments = all.filter { $0.origin == label.origin }[...]
+        ownCount = segments.count
+        foreignCount = all.count - segments.count
         reached = LogIndex(label.position)
     }
 
     /// Whether the archive has entries behind those that were applied.
-    var hasMore: Bool { pieces.contains { $0.range.upperBound > reached } }
+    var hasMore: Bool { segments.contains { $0.range.upperBound > reached } }
 
     /// Fails rather than stop short of the goal unnoticed.
     package mutating func apply(
@@ -75,32 +75,32 @@ package struct ArchiveReplay {
 
     /// Some entries that begin at an index; none behind the archive's end.
     private mutating func entries(from next: LogIndex) throws -> ArraySlice<Entry> {
-        pieces = pieces.drop { $0.range.upperBound < next }
-        guard let first = pieces.first else { return [] }
-        var trouble = "the archive lacks positions \(next) to \(first.range.lowerBound.previous)"
-        for piece in pieces.prefix(while: { $0.range.lowerBound <= next })
-        where piece.range.contains(next) {
+        segments = segments.drop { $0.range.upperBound < next }
+        guard let first = segments.first else { return [] }
+        var problem = "the archive lacks positions \(next) to \(first.range.lowerBound.previous)"
+        for segment in segments.prefix(while: { $0.range.lowerBound <= next })
+        where segment.range.contains(next) {
             do throws(CommandFailure) {
-                return try read(piece).drop { $0.index < next }
+                return try read(segment).drop { $0.index < next }
             } catch {
-                trouble = error.description
+                problem = error.description
             }
         }
         throw CommandFailure(
-            "\(trouble); add what another node has archived, or go without the rest: --to-position \(next.previous)"
+            "\(problem); add what another node has archived, or go without the rest: --to-position \(next.previous)"
         )
     }
 
     /// Opens the file for reading only: it may be another machine's, or on a disk that is mounted read-only.
-    private func read(_ piece: ArchivePiece) throws(CommandFailure) -> [Entry] {
-        let path = folder.path(of: piece.name)
+    private func read(_ segment: ArchivePiece) throws(CommandFailure) -> [Entry] {
+        let path = folder.path(of: segment.name)
         guard let bytes = FileManager.default.contents(atPath: path) else {
             throw CommandFailure(
                 "\(path) can't be read (if another user owns it, run the restore as root)"
             )
         }
-        guard let entries = piece.decode(Array(bytes)) else {
-            throw CommandFailure("\(piece.name) is damaged")
+        guard let entries = segment.decode(Array(bytes)) else {
+            throw CommandFailure("\(segment.name) is damaged")
         }
         return entries
     }
@@ -108,8 +108,8 @@ package struct ArchiveReplay {
     /// Visits each readable entry behind those that were applied, in order, also beyond gaps.
     func forEachRemaining(_ visit: (LogIndex, LedgerEntry) throws -> Void) rethrows {
         var through = reached
-        for piece in pieces where piece.range.upperBound > through {
-            for entry in (try? read(piece)) ?? [] where entry.index > through {
+        for segment in segments where segment.range.upperBound > through {
+            for entry in (try? read(segment)) ?? [] where entry.index > through {
                 through = entry.index
                 if let command = entry.command { try visit(entry.index, command) }
             }

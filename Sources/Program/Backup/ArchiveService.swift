@@ -61,7 +61,7 @@ package final class ArchiveService: Service {
     private let data: DataDirectory
     private let logger: Logger
     private let progress: Mutex<Progress>
-    private static let commandLimit = Duration.seconds(300)
+    private static let commandTimeout = Duration.seconds(300)
     private static let patience = Duration.seconds(10)
     /// The archive's disk may be another machine's, and hang: no thread that others need goes there.
     private let queue = DispatchQueue(label: "archive")
@@ -107,7 +107,7 @@ package final class ArchiveService: Service {
 
     func run() async throws {
         // The same complaint is told once.
-        var complaint = ""
+        var lastProblem = ""
         var isLast = false
         while !isLast, !Task.isCancelled {
             let status = node.status
@@ -116,11 +116,11 @@ package final class ArchiveService: Service {
             isLast = Task.isShuttingDownGracefully
             do {
                 try await catchUp()
-                complaint = ""
+                lastProblem = ""
             } catch {
-                guard "\(error)" != complaint else { continue }
-                complaint = "\(error)"
-                logger.error("entries can't be archived", metadata: ["reason": "\(complaint)"])
+                guard "\(error)" != lastProblem else { continue }
+                lastProblem = "\(error)"
+                logger.error("entries can't be archived", metadata: ["reason": "\(lastProblem)"])
             }
         }
     }
@@ -133,22 +133,22 @@ package final class ArchiveService: Service {
             guard !Task.isCancelled else { return }
             let entries = try await node.entriesToArchive(after: through)
             guard
-                let piece = ArchivePiece(
+                let segment = ArchivePiece(
                     of: entries,
                     cluster: status.cluster,
                     ledger: ledger,
                     node: status.id
                 )
             else { break }
-            try await deliver(piece.encode(entries), as: piece.name)
-            if through > 0, piece.range.lowerBound > through.next {
+            try await deliver(segment.encode(entries), as: segment.name)
+            if through > 0, segment.range.lowerBound > through.next {
                 progress.withLock { $0.gaps += 1 }
                 logger.error(
                     "entries have left the log before this node archived them: take a new backup",
-                    metadata: ["after": "\(through)", "before": "\(piece.range.lowerBound)"]
+                    metadata: ["after": "\(through)", "before": "\(segment.range.lowerBound)"]
                 )
             }
-            through = piece.range.upperBound
+            through = segment.range.upperBound
             progress.withLock { $0.through = through }
             try await write(Array("\(through.rawValue)".utf8), to: data.archived, in: data.path)
         } while through.rawValue < status.applied.rawValue
@@ -206,13 +206,13 @@ package final class ArchiveService: Service {
             environment: ProcessInfo.processInfo.environment,
             output: output
         )
-        let deadline = ContinuousClock.now + Self.commandLimit
+        let deadline = ContinuousClock.now + Self.commandTimeout
         while !(await child.waitForExit(within: .milliseconds(100))) {
             // With whatever it has started: it leads a group of its own, and isn't reaped yet.
             if Task.isCancelled || deadline < .now { kill(-child.pid, SIGKILL) }
         }
         guard let code = child.exitCode, code != 0 else { return }
-        let said = (try? String(contentsOfFile: output, encoding: .utf8)) ?? ""
-        throw CommandFailure("--archive-command ended with \(code): \(said.suffix(300))")
+        let commandOutput = (try? String(contentsOfFile: output, encoding: .utf8)) ?? ""
+        throw CommandFailure("--archive-command ended with \(code): \(commandOutput.suffix(300))")
     }
 }

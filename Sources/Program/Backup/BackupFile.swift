@@ -13,28 +13,28 @@ package final class BackupFile {
     package let label: BackupLabel
     private let input: FileDescriptor
     /// What was read and isn't unpacked yet.
-    private var piece: ArraySlice<UInt8>
+    private var chunk: ArraySlice<UInt8>
 
-    private static let pieceBytes = 256 * 1_024
+    private static let chunkBytes = 256 * 1_024
 
     /// Opens a file; `-` is standard input.
     package init(_ path: String) throws {
         do {
             input = path == "-" ? .standardInput : try .open(FilePath(path), .readOnly)
-            piece = try Self.read(input)
+            chunk = try Self.read(input)
         } catch {
             throw CommandFailure("\(path) can't be read: \(error)")
         }
-        label = try Self.label(piece)
+        label = try Self.label(chunk)
     }
 
     deinit { if input != .standardInput { try? input.close() } }
 
     /// A whole piece but at the end, though a pipe may give less than the label at once.
     private static func read(_ input: FileDescriptor) throws -> ArraySlice<UInt8> {
-        var bytes = [UInt8](repeating: 0, count: pieceBytes)
+        var bytes = [UInt8](repeating: 0, count: chunkBytes)
         var count = 0
-        while count < pieceBytes {
+        while count < chunkBytes {
             let more = try bytes.withUnsafeMutableBytes {
                 try input.read(into: UnsafeMutableRawBufferPointer(rebasing: $0[count...]))
             }
@@ -87,16 +87,16 @@ package final class BackupFile {
         guard inflateInit2_(stream, gzip, ZLIB_VERSION, size) == Z_OK else {
             throw CommandFailure("there is no memory to unpack the backup")
         }
-        var room = [UInt8](repeating: 0, count: 4 * Self.pieceBytes)
+        var outputBuffer = [UInt8](repeating: 0, count: 4 * Self.chunkBytes)
         var byteCount: UInt64 = 0
         var checksum: UInt32 = 0
         var code = Z_OK
         while code != Z_STREAM_END {
-            if piece.isEmpty { piece = try Self.read(input) }
-            guard !piece.isEmpty else { throw damaged }
-            let given = piece.count
-            let count = piece.withUnsafeMutableBufferPointer { input in
-                room.withUnsafeMutableBufferPointer { output in
+            if chunk.isEmpty { chunk = try Self.read(input) }
+            guard !chunk.isEmpty else { throw damaged }
+            let given = chunk.count
+            let count = chunk.withUnsafeMutableBufferPointer { input in
+                outputBuffer.withUnsafeMutableBufferPointer { output in
                     stream.pointee.next_in = input.baseAddress
                     stream.pointee.avail_in = UInt32(input.count)
                     stream.pointee.next_out = output.baseAddress
@@ -106,13 +106,15 @@ package final class BackupFile {
                 }
             }
             guard code == Z_OK || code == Z_STREAM_END else { throw damaged }
-            piece = piece.dropFirst(given - Int(stream.pointee.avail_in))
+            chunk = chunk.dropFirst(given - Int(stream.pointee.avail_in))
             byteCount += UInt64(count)
-            checksum = room.withUnsafeBytes { estoque_crc32c(checksum, $0.baseAddress, count) }
-            try output.writeAll(room[..<count])
+            checksum = outputBuffer.withUnsafeBytes {
+                estoque_crc32c(checksum, $0.baseAddress, count)
+            }
+            try output.writeAll(outputBuffer[..<count])
             Writeback.begin(output.rawValue)
         }
-        guard piece.isEmpty, try Self.read(input).isEmpty, byteCount == label.byteCount,
+        guard chunk.isEmpty, try Self.read(input).isEmpty, byteCount == label.byteCount,
             checksum == label.checksum
         else { throw damaged }
     }
@@ -123,7 +125,7 @@ extension BackupFile {
     ///
     /// - Returns: The result, and the volumes that the database refers to.
     package func check() throws -> (report: VerifyReport, volumes: [Volume]) {
-        let directory = try WorkDirectory.forCopy()
+        let directory = try WorkDirectory.selfDeleting()
         defer { directory.removeIfTemporary() }
         let file = DatabaseFile(path: "\(directory.path)/ledger.sqlite", cluster: label.cluster)
         try unpack(to: file.path)

@@ -43,7 +43,7 @@ package struct BackupFolder {
     }
 
     /// The archive files, those of each cluster in the order of their first entries.
-    package func pieces() throws -> [ArchivePiece] {
+    package func segments() throws -> [ArchivePiece] {
         try PosixFileSystem().list(path).compactMap(ArchivePiece.init(name:))
     }
 
@@ -79,9 +79,9 @@ package struct BackupFolder {
         let others = try generations().filter { self.path(of: $0.name) != path }
         let earlier = others.filter { $0.origin == new.origin && $0.position <= new.position }
             .sorted { $0.position < $1.position }
-        let oldestKept = earlier.suffix(count - 1).map(\.position).min() ?? new.position
-        let needless = try pieces().filter {
-            $0.origin == new.origin && $0.range.upperBound.rawValue <= oldestKept
+        let oldestRetained = earlier.suffix(count - 1).map(\.position).min() ?? new.position
+        let needless = try segments().filter {
+            $0.origin == new.origin && $0.range.upperBound.rawValue <= oldestRetained
         }
         for name in earlier.dropLast(count - 1).map(\.name) + needless.map(\.name) {
             try PosixFileSystem().remove(self.path(of: name))

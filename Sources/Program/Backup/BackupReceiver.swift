@@ -4,11 +4,11 @@ import Synchronization
 package import SystemPackage
 import Threads
 
-/// Packs what comes, on the client's loop: so nothing more comes than can be written.
+/// Compresses a backup's chunks on the client's event loop, so that a slow disk applies backpressure.
 package final class BackupReceiver: Sendable {
     private struct State {
         let output: FileDescriptor
-        var packer: BackupPacker?
+        var writer: BackupWriter?
         var failure: (any Error)?
     }
 
@@ -22,7 +22,7 @@ package final class BackupReceiver: Sendable {
         self.droppedThrough = droppedThrough
     }
 
-    package var hasBegun: Bool { state.withLock { $0.packer != nil } }
+    package var hasBegun: Bool { state.withLock { $0.writer != nil } }
 
     /// False when it can't be written.
     package func take(_ message: ProtoBackupResponse) -> Bool {
@@ -34,8 +34,8 @@ package final class BackupReceiver: Sendable {
                     PlatformThread.set(.modest)
                     var label = BackupLabel(description, isUnconfirmed: isUnconfirmed)
                     label.droppedThrough = droppedThrough
-                    state.packer = try BackupPacker(label, to: state.output)
-                case .piece(let bytes): try state.packer?.add(Array(bytes))
+                    state.writer = try BackupWriter(label, to: state.output)
+                case .piece(let bytes): try state.writer?.add(Array(bytes))
                 case nil: break
                 }
                 return true
@@ -52,11 +52,11 @@ package final class BackupReceiver: Sendable {
                 throw failure as? CommandFailure
                     ?? CommandFailure("the backup can't be written: \(failure)")
             }
-            guard let packer = state.packer else {
+            guard let writer = state.writer else {
                 throw CommandFailure("the node sent no backup")
             }
-            try packer.finish()
-            return packer.label
+            try writer.finish()
+            return writer.label
         }
     }
 }

@@ -6,14 +6,14 @@ import SQLiteSupport
 ///
 /// Volumes never change, so all backups in a directory share one copy of each, in its folder `volumes`.
 package struct BackupVolumes {
-    package let shelf: VolumeArchive
+    package let volumeArchive: VolumeArchive
     /// Every volume that the database has sealed, oldest first.
     package let sealed: [Volume]
     private let droppedThrough: UInt64
 
-    package init(_ sealed: [Volume], of label: BackupLabel, on shelf: VolumeArchive) {
+    package init(_ sealed: [Volume], of label: BackupLabel, on volumeArchive: VolumeArchive) {
         self.sealed = sealed
-        self.shelf = shelf
+        self.volumeArchive = volumeArchive
         droppedThrough = label.droppedThrough
     }
 

@@ -52,7 +52,7 @@ extension LeftOutRequest {
     ) throws -> Int {
         guard replay.hasMore else { return 0 }
         let refused = try refusals(in: replay, after: database)
-        let file = try FreshFile(path, isPrivate: true)
+        let file = try AtomicFile(path, isPrivate: true)
         var count = 0
         try replay.forEachRemaining { position, entry in
             guard case .request(let request, _) = entry.content,

@@ -30,16 +30,16 @@ package struct StartSettings {
         notes: [String]
     ) -> Report {
         let member = "\(cluster.node)=\(cluster.address)"
-        var words = [
+        var arguments = [
             "estoque", "node", "start", "--id", "\(cluster.node)", "--data", data,
             "--cluster-id", "\(cluster.id)", "--members", member,
             "--peer-address", "\(cluster.address)",
         ]
-        if hasRoles { words += ["--access", "roles"] }
-        if hasTLS { words += ["--certificates", Self.certificates] }
-        if let volumes { words += ["--volumes", volumes] }
-        if let archive { words += ["--archive", archive] }
-        let command = words.map(Self.quoted).joined(separator: " ")
+        if hasRoles { arguments += ["--access", "roles"] }
+        if hasTLS { arguments += ["--certificates", Self.certificates] }
+        if let volumes { arguments += ["--volumes", volumes] }
+        if let archive { arguments += ["--archive", archive] }
+        let command = arguments.map(Self.quoted).joined(separator: " ")
         let lacking = [hasTLS ? nil : "--certificates", archive == nil ? "--archive" : nil]
             .compactMap(\.self)
         let advice = """

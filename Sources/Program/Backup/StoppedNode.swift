@@ -19,7 +19,7 @@ package struct StoppedNode {
     package static let logger = Logger(label: "estoque") { _ in TextLogHandler(level: .error) }
 
     /// The directory that `--volumes` last named, or else the one in the data directory.
-    package var shelf: VolumeArchive {
+    package var volumeArchive: VolumeArchive {
         let directory = DataDirectory(path: data)
         guard let named = try? String(contentsOfFile: directory.shelf, encoding: .utf8) else {
             return VolumeArchive(beside: directory.database)
@@ -31,22 +31,22 @@ package struct StoppedNode {
     package func backUp(
         to output: SystemPackage.FileDescriptor
     ) throws -> (BackupLabel, volumes: Int) {
-        let work = try WorkDirectory.forCopy()
+        let work = try WorkDirectory.selfDeleting()
         defer { work.removeIfTemporary() }
         let path = DataDirectory(path: work.path).database
         var label = try withFiles { BackupLabel(try $0.backUp(to: path), of: $0) }
         let reader = try DatabaseFile(path: path, cluster: label.cluster).openSnapshotReader()
         label.ledger = LedgerID(of: try reader.header()) ?? .legacy
-        let shelf = shelf
-        shelf.assign(to: label.ledger)
-        label.droppedThrough = (try? shelf.dropped()) ?? 0
+        let volumeArchive = volumeArchive
+        volumeArchive.assign(to: label.ledger)
+        label.droppedThrough = (try? volumeArchive.dropped()) ?? 0
         let volumes = try reader.sealedVolumes().count { $0.rows.upperBound > label.droppedThrough }
-        let packer = try BackupPacker(label, to: output)
+        let writer = try BackupWriter(label, to: output)
         let copy = try FileHandle(forReadingFrom: URL(filePath: path))
-        while let piece = try copy.read(upToCount: 1 << 20), !piece.isEmpty {
-            try packer.add(Array(piece))
+        while let chunk = try copy.read(upToCount: 1 << 20), !chunk.isEmpty {
+            try writer.add(Array(chunk))
         }
-        try packer.finish()
+        try writer.finish()
         return (label, volumes)
     }
 

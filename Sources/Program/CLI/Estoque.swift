@@ -58,7 +58,7 @@ extension Estoque {
         let arguments = Array(startArguments.dropFirst())
         do {
             if root == Estoque.self {
-                try Sibling.handOverToLaboratory(arguments)
+                try SiblingProgram.execLaboratoryIfNeeded(arguments)
                 // A reader that leaves early must not kill a command halfway through its work.
                 signal(SIGPIPE, SIG_IGN)
             }
@@ -97,7 +97,7 @@ extension Estoque {
 
     private static func exit(with failure: CommandFailure, arguments: [String]) -> Never {
         let owesJSON = Terminal.outputState == .unused && expectsJSONReport(arguments)
-        if failure.isForPrograms || owesJSON { Terminal.out(failure.json.rendered) }
+        if failure.printsJSON || owesJSON { Terminal.out(failure.json.rendered) }
         Terminal.err("estoque: \(failure.description)")
         Foundation.exit(failure.status.rawValue)
     }

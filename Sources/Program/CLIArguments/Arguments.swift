@@ -128,7 +128,7 @@ package enum Arguments {
     /// A currency's code, in any letter case.
     package static func currency(_ text: String) throws -> String {
         guard Price.isCurrency(text.uppercased()) else {
-            throw ValidationError("'\(Printable.text(text))' \(Price.Flaw.notACurrency)")
+            throw ValidationError("'\(Printable.text(text))' \(Price.ParseError.notACurrency)")
         }
         return text.uppercased()
     }

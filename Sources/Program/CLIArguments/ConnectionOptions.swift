@@ -51,7 +51,7 @@ package struct ConnectionOptions: ParsableArguments {
     package func nodes() throws -> [NodeAddress] {
         if let node { return node.addresses }
         let variable = ProcessInfo.processInfo.environment[Self.nodeVariable] ?? ""
-        guard !variable.isEmpty else { return [NearbyNode.find()] }
+        guard !variable.isEmpty else { return [DefaultNode.find()] }
         do {
             return try Arguments.nodes(variable)
         } catch {

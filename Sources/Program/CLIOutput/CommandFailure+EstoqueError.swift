@@ -51,8 +51,8 @@ extension EstoqueError {
             }
         guard !shortages.isEmpty else { return Printable.text(message) }
         return shortages.map { shortage in
-            let place = shortage.location.map { " at \($0)" } ?? ""
-            return "\(shortage.sku)\(place): asked \(shortage.requested), "
+            let suffix = shortage.location.map { " at \($0)" } ?? ""
+            return "\(shortage.sku)\(suffix): asked \(shortage.requested), "
                 + "\(left) \(shortage.available)"
                 + (shortage.unreachableNote.map { " (\($0))" } ?? "")
         }.joined(separator: "; ")

@@ -11,8 +11,8 @@ extension Entity {
 
 extension Offer {
     package var json: JSONValue {
-        let place: JSONValue = ["sku": .string(sku.text), "location": .string(location.text)]
-        return place + members + ["version": .number(version)]
+        let levelJSON: JSONValue = ["sku": .string(sku.text), "location": .string(location.text)]
+        return levelJSON + members + ["version": .number(version)]
     }
 }
 
@@ -99,12 +99,15 @@ extension Table {
     }
 
     package static func offers(_ offers: [Offer]) -> Table {
-        let place: [Column<Offer>] = [
+        let levelJSON: [Column<Offer>] = [
             ("sku", .left, { Cell($0.sku.text) }), ("location", .left, { Cell($0.location.text) }),
         ]
         let version: Column<Offer> = ("version", .right, { Cell("\($0.version)") })
         let others = Offer.fields.filter { !$0.isBrief }.map(column)
-        return table(offers, columns: place + Offer.briefFields.map(column) + [version] + others)
+        return table(
+            offers,
+            columns: levelJSON + Offer.briefFields.map(column) + [version] + others
+        )
     }
 
     private static func table<Thing: Entity>(_ things: [Thing], more: [Column<Thing>]) -> Table {

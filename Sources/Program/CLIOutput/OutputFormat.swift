@@ -13,7 +13,7 @@ extension OutputFormat {
         do {
             return try await body()
         } catch var failure as CommandFailure {
-            failure.isForPrograms = self == .json
+            failure.printsJSON = self == .json
             throw failure
         }
     }

@@ -4,7 +4,7 @@ import ProcessSupport
 /// An amount of money: minor units of a currency, as ISO 4217 divides it.
 package struct Price: Equatable, Sendable {
     /// Why a text is no price.
-    package enum Flaw: Error, Equatable, CustomStringConvertible {
+    package enum ParseError: Error, Equatable, CustomStringConvertible {
         case notANumber
         case tooManyDecimals(currency: String, decimals: Int)
         case tooLarge
@@ -33,7 +33,7 @@ package struct Price: Equatable, Sendable {
     }
 
     /// Reads a decimal number such as `2.50` or `-2`, exactly.
-    package init(_ text: String, currency: String) throws(Flaw) {
+    package init(_ text: String, currency: String) throws(ParseError) {
         guard Self.isCurrency(currency) else { throw .notACurrency }
         let decimals = Self.decimals(of: currency)
         let bytes = text.utf8

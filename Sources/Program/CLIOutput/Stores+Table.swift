@@ -35,9 +35,9 @@ extension Table {
     package static func store(_ report: StoreReport) -> Table {
         var table = store(report.agent)
         let open = report.openConflicts
-        let aside = report.quarantined
+        let quarantined = report.quarantined
         table.add("open conflicts", Cell("\(open)", open > 0 ? .bad : .plain))
-        table.add("put aside now", Cell("\(aside)", aside > 0 ? .warning : .plain))
+        table.add("put aside now", Cell("\(quarantined)", quarantined > 0 ? .warning : .plain))
         return table
     }
 
@@ -123,17 +123,17 @@ extension Table {
             ("CLAIMED", .left),
             ("SINCE", .left)
         )
-        for aside in facts {
-            let written = aside.fact.content.written
+        for quarantined in facts {
+            let written = quarantined.fact.content.written
             table.add(
-                Cell(aside.mark.location.text),
-                Cell("\(aside.mark.epoch)"),
-                Cell("\(aside.mark.sequence)"),
+                Cell(quarantined.mark.location.text),
+                Cell("\(quarantined.mark.epoch)"),
+                Cell("\(quarantined.mark.sequence)"),
                 Cell("\(written.kind)"),
                 Cell("\(written.version)"),
                 Cell("\(written.bytes.count)"),
-                Cell(aside.fact.claimedTime.text),
-                Cell(aside.since.text)
+                Cell(quarantined.fact.claimedTime.text),
+                Cell(quarantined.since.text)
             )
         }
         return table

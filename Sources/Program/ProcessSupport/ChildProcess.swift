@@ -40,7 +40,7 @@ package final class ChildProcess: Sendable {
         guard pipe(&ends) == 0 else {
             throw CommandFailure("no pipe: \(String(cString: strerror(errno)))")
         }
-        keepOpenFilesToOurselves()
+        markOpenFilesCloseOnExec()
         var spawn = SpawnSettings(input: ends[0], output: output, errors: errors)
         defer {
             close(ends[0])
@@ -69,7 +69,7 @@ package final class ChildProcess: Sendable {
 
     /// Another child must not keep this one's pipe open, nor a port that we listen on: it would still be
     /// taken when we don't any more.
-    private static func keepOpenFilesToOurselves() {
+    private static func markOpenFilesCloseOnExec() {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? []
         for file in names.compactMap({ Int32($0) }) where file > STDERR_FILENO {
             _ = fcntl(file, F_SETFD, FD_CLOEXEC)

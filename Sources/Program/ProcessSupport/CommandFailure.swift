@@ -5,7 +5,7 @@ package struct CommandFailure: Error, CustomStringConvertible {
     /// What a program can go by.
     package var json: JSONValue
     /// The one who asked is a program, and has been told nothing yet.
-    package var isForPrograms = false
+    package var printsJSON = false
 
     package init(_ description: String, _ status: ExitStatus = .failed, json: JSONValue? = nil) {
         self.description = description

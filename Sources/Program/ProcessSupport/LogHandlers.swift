@@ -61,12 +61,12 @@ package struct JSONLogHandler: LogHandler {
 private enum LogOutput {
     /// Lines that were left out since the last one that wasn't.
     private static let dropped = Mutex(0)
-    private static let patienceMilliseconds: Int32 = 100
+    private static let timeoutMilliseconds: Int32 = 100
 
     static func write(_ event: LogEvent, as line: (LogEvent) -> String) {
         dropped.withLock { dropped in
             var output = pollfd(fd: STDERR_FILENO, events: Int16(POLLOUT), revents: 0)
-            guard poll(&output, 1, dropped > 0 ? 0 : patienceMilliseconds) != 0 else {
+            guard poll(&output, 1, dropped > 0 ? 0 : timeoutMilliseconds) != 0 else {
                 dropped += 1
                 return
             }

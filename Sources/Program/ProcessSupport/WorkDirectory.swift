@@ -5,12 +5,12 @@ import Foundation
 package struct WorkDirectory: Sendable {
     package let path: String
     let isTemporary: Bool
-    private var sweeper: ChildProcess?
+    private var cleanupProcess: ChildProcess?
 
     /// A temporary one that goes however this process ends: a copy of a ledger is large, and names customers.
-    package static func forCopy() throws -> WorkDirectory {
+    package static func selfDeleting() throws -> WorkDirectory {
         var directory = try WorkDirectory(named: nil)
-        directory.sweeper = try? ChildProcess.start(
+        directory.cleanupProcess = try? ChildProcess.start(
             "/bin/sh",
             ["-c", #"read -r nothing; rm -rf -- "$1""#, "sh", directory.path],
             environment: [:],
@@ -54,6 +54,6 @@ package struct WorkDirectory: Sendable {
     package func removeIfTemporary() {
         guard isTemporary else { return }
         // The sweeper begins as soon as it is let go of.
-        withExtendedLifetime(sweeper) { try? FileManager.default.removeItem(atPath: path) }
+        withExtendedLifetime(cleanupProcess) { try? FileManager.default.removeItem(atPath: path) }
     }
 }

@@ -11,22 +11,22 @@ package struct TableFile: Sendable {
     /// Files are read several times, so what comes through a pipe is kept aside.
     package init(_ path: String, sheet: String? = nil) throws(ByteSourceError) {
         var file = try OwnedFile(path)
-        var kept: KeptFile?
+        var spool: AnonymousFile?
         if path == "-" || file.bytes == nil {
-            let copy = try KeptFile()
+            let copy = try AnonymousFile()
             var buffer: [UInt8] = []
             while try file.read(into: &buffer, max: 256 * 1_024) > 0 {
                 try copy.append(buffer)
                 buffer.removeAll(keepingCapacity: true)
             }
             file = try copy.open()
-            kept = copy
+            spool = copy
         }
         let size = file.bytes
         var head: [UInt8] = []
         _ = try file.read(into: &head, max: 4)
         if ZipArchive.begins(head) {
-            input = try Self.sheet(path, kept, sheet)
+            input = try Self.sheet(path, spool, sheet)
             bytes = nil
             return
         }
@@ -34,21 +34,21 @@ package struct TableFile: Sendable {
             throw ByteSourceError(description: "\(path) is no workbook, and has no sheets")
         }
         bytes = size
-        input = TextInput { [kept] () throws(ByteSourceError) -> OwnedFile in
-            if let kept { return try kept.open() }
+        input = TextInput { [spool] () throws(ByteSourceError) -> OwnedFile in
+            if let spool { return try spool.open() }
             return try OwnedFile(path)
         }
     }
 
     private static func sheet(
         _ path: String,
-        _ kept: KeptFile?,
+        _ spool: AnonymousFile?,
         _ sheet: String?
     ) throws(ByteSourceError) -> SheetInput {
         let file: FileDescriptor
         do {
             file = try FileDescriptor.open(
-                FilePath(kept?.path ?? path),
+                FilePath(spool?.path ?? path),
                 .readOnly,
                 options: .closeOnExec
             )

@@ -7,14 +7,14 @@ import Synchronization
 
 /// A cluster that shows one status after the other, the last one again and again.
 final class FakeAdmin: ClusterAdmin {
-    struct Asked: Equatable, Sendable {
+    struct ReceivedChange: Equatable, Sendable {
         var change: MemberChange
         var expecting: Position?
     }
 
     private struct State {
         var shown: [NodeReport?]
-        var asked: [Asked] = []
+        var received: [ReceivedChange] = []
         var transfers: [String?] = []
     }
 
@@ -37,7 +37,7 @@ final class FakeAdmin: ClusterAdmin {
         self.answer = answer
     }
 
-    var asked: [Asked] { state.withLock { $0.asked } }
+    var received: [ReceivedChange] { state.withLock { $0.received } }
     var transfers: [String?] { state.withLock { $0.transfers } }
 
     func leaderReport() async -> NodeReport? {
@@ -46,9 +46,9 @@ final class FakeAdmin: ClusterAdmin {
         }
     }
 
-    func nodes() async -> [AskedNode] {
+    func nodes() async -> [QueriedNode] {
         let address = NodeAddress(host: "h", port: 1)
-        return reports.map { AskedNode(address: address, report: $0) }
+        return reports.map { QueriedNode(address: address, report: $0) }
     }
 
     func change(
@@ -56,7 +56,9 @@ final class FakeAdmin: ClusterAdmin {
         expecting configuration: Position?,
         timeout: Duration
     ) async throws(EstoqueError) -> Position {
-        state.withLock { $0.asked.append(Asked(change: change, expecting: configuration)) }
+        state.withLock {
+            $0.received.append(ReceivedChange(change: change, expecting: configuration))
+        }
         return try answer.get()
     }
 

@@ -8,7 +8,7 @@ import Synchronization
 /// The ledger's own rules in memory, behind a network that can fail.
 final class FakeCluster: BatchSender, LedgerReader {
     /// How a call goes.
-    enum Fate: Sendable {
+    enum CallResult: Sendable {
         case answered
         /// Applied, and the answer lost.
         case lostAnswer
@@ -27,7 +27,7 @@ final class FakeCluster: BatchSender, LedgerReader {
         var readsMax = 0
         var stockedItemReads = 0
         var isEarlierVersion = false
-        var isMended = false
+        var hasRecovered = false
         /// How much later than its position says it is.
         var delay: UInt64 = 0
         var journalOffset: UInt64 = 0
@@ -37,22 +37,22 @@ final class FakeCluster: BatchSender, LedgerReader {
     }
 
     private let state = Mutex(State())
-    private let fate: @Sendable (Int) -> Fate
+    private let callResult: @Sendable (Int) -> CallResult
     /// What whoever imports may do; nil: everything.
     private let grant: AccessGrant?
 
     init(
         of grant: AccessGrant? = nil,
-        fate: @escaping @Sendable (_ call: Int) -> Fate = { _ in .answered }
+        callResult: @escaping @Sendable (_ call: Int) -> CallResult = { _ in .answered }
     ) {
         self.grant = grant
-        self.fate = fate
+        self.callResult = callResult
     }
 
     // MARK: - Looking
 
     /// From now on every call is answered.
-    func mend() { state.withLock { $0.isMended = true } }
+    func recover() { state.withLock { $0.hasRecovered = true } }
 
     /// Answers are forgotten after one.
     func passDays(_ days: UInt64) {
@@ -114,7 +114,9 @@ final class FakeCluster: BatchSender, LedgerReader {
 
     // MARK: - BatchSender
 
-    func position() async throws(EstoqueError) -> Position { state.withLock { $0.ledger.header.position } }
+    func position() async throws(EstoqueError) -> Position {
+        state.withLock { $0.ledger.header.position }
+    }
 
     func batch(
         _ requests: [Request],
@@ -129,8 +131,8 @@ final class FakeCluster: BatchSender, LedgerReader {
         // Others get their turn, so that batches overlap and end out of order.
         for _ in 0..<(call % 3) { await Task.yield() }
         defer { state.withLock { $0.inFlight -= 1 } }
-        let isMended = state.withLock { $0.isMended }
-        switch isMended ? .answered : fate(call) {
+        let hasRecovered = state.withLock { $0.hasRecovered }
+        switch hasRecovered ? .answered : callResult(call) {
         case .answered:
             return requests.map { request in
                 if let problem = objection(to: request.command) {
@@ -261,10 +263,10 @@ final class FakeCluster: BatchSender, LedgerReader {
         set { state.withLock { $0.journalOffset = newValue } }
     }
 
-    func lastRow(from position: Position) async throws(EstoqueError) -> JournalMark? {
+    func lastRow(from position: Position) async throws(EstoqueError) -> JournalRowStamp? {
         state.withLock { state in
             state.retainedRows.last.map {
-                JournalMark(sequence: $0.sequence + state.journalOffset, time: $0.logTime)
+                JournalRowStamp(sequence: $0.sequence + state.journalOffset, time: $0.logTime)
             }
         }
     }
@@ -272,10 +274,10 @@ final class FakeCluster: BatchSender, LedgerReader {
     func firstRow(
         since time: LogTime,
         from position: Position
-    ) async throws(EstoqueError) -> JournalMark? {
+    ) async throws(EstoqueError) -> JournalRowStamp? {
         state.withLock { state in
             state.retainedRows.first { $0.logTime >= time }.map {
-                JournalMark(sequence: $0.sequence, time: $0.logTime)
+                JournalRowStamp(sequence: $0.sequence, time: $0.logTime)
             }
         }
     }

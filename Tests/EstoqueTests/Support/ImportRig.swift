@@ -4,8 +4,8 @@ import Testing
 @testable import ImportExport
 @testable import Tabular
 
-/// What an import told.
-struct Told {
+/// Everything that an import has reported.
+struct ImportResult {
     var tally = ImportTally()
     var read = 0
     /// By line, in the order told.
@@ -23,12 +23,12 @@ struct Told {
     }
 
     /// What became of each line, in a word: `2 ok`, `3 INVALID_SKU`.
-    var words: [String] {
+    var summaries: [String] {
         lines.map { line, outcome in
             switch outcome {
             case .imported: "\(line) ok"
             case .alreadyThere: "\(line) there"
-            case .saysNothing: "\(line) -"
+            case .skipped: "\(line) -"
             case .refused(let rejection): "\(line) \(rejection.reason)"
             case .unanswered: "\(line) ?"
             }
@@ -59,36 +59,36 @@ extension ImportLimits {
     }
 }
 
-/// A file as an import reads it.
-struct SurveyedFile<Rows: RowMapping> {
+/// A test file, analyzed and ready to import.
+struct AnalyzedFile<Rows: RowMapping> {
     let entries: FileEntries<Rows>
-    let survey: FileSurvey<Rows>
+    let analysis: FileAnalysis<Rows>
 
     init(
         _ bytes: [UInt8],
         at cluster: FakeCluster,
-        _ wishes: ImportWishes,
+        _ options: FileOptions,
         importID: String?,
         _ limits: ImportLimits
     ) async throws {
         let input = TextInput { () throws(ByteSourceError) in
             ChunkedSource(bytes, sizes: [13, 64])
         }
-        try await self.init(input, at: cluster, wishes, importID: importID, limits)
+        try await self.init(input, at: cluster, options, importID: importID, limits)
     }
 
     init(
         _ input: any TableInput,
         at cluster: FakeCluster,
-        _ wishes: ImportWishes = ImportWishes(),
+        _ options: FileOptions = FileOptions(),
         importID: String? = nil,
         _ limits: ImportLimits = .small()
     ) async throws {
-        survey = try FileSurvey(of: input, wishes)
+        analysis = try FileAnalysis(of: input, options)
         entries = try FileEntries(
             input,
-            survey,
-            places: PlaceNames(try await cluster.locations(from: Position(0))),
+            analysis,
+            locationNames: LocationNames(try await cluster.locations(from: Position(0))),
             importID: importID,
             limits: limits
         )
@@ -100,16 +100,16 @@ func runImport<Rows: RowMapping>(
     _ text: String,
     as rows: Rows.Type,
     into cluster: FakeCluster,
-    _ wishes: ImportWishes = ImportWishes(),
+    _ options: FileOptions = FileOptions(),
     importID: String? = nil,
     isContinued: Bool = false,
     limits: ImportLimits = .small()
-) async throws -> Told {
+) async throws -> ImportResult {
     try await runImport(
         Array(text.utf8),
         as: rows,
         into: cluster,
-        wishes,
+        options,
         importID: importID,
         isContinued: isContinued,
         limits: limits
@@ -120,13 +120,13 @@ func runImport<Rows: RowMapping>(
     _ bytes: [UInt8],
     as rows: Rows.Type,
     into cluster: FakeCluster,
-    _ wishes: ImportWishes = ImportWishes(),
+    _ options: FileOptions = FileOptions(),
     importID: String? = nil,
     isContinued: Bool = false,
     hasNewCodes: Bool = false,
     limits: ImportLimits = .small()
-) async throws -> Told {
-    let file = try await SurveyedFile<Rows>(bytes, at: cluster, wishes, importID: importID, limits)
+) async throws -> ImportResult {
+    let file = try await AnalyzedFile<Rows>(bytes, at: cluster, options, importID: importID, limits)
     let delivery = DeliveryName(
         importID: importID,
         isContinued: isContinued,
@@ -136,28 +136,28 @@ func runImport<Rows: RowMapping>(
 }
 
 func runImport<Rows: RowMapping>(
-    _ file: SurveyedFile<Rows>,
+    _ file: AnalyzedFile<Rows>,
     into cluster: FakeCluster,
     _ delivery: DeliveryName = DeliveryName(),
     _ limits: ImportLimits = .small()
-) async throws -> Told {
+) async throws -> ImportResult {
     let run = ImportRun(
         sender: cluster,
         actor: Ledger.Actor(unchecked: "test"),
         delivery: delivery,
         limits: limits
     )
-    var told = Told()
+    var report = ImportResult()
     var notice: String?
     try await run.run(
         file.entries,
         onNotice: { notice = $0 },
-        onBatch: { batch, outcomes in told.take(batch, outcomes) }
+        onBatch: { batch, outcomes in report.take(batch, outcomes) }
     )
-    told.notice = notice
-    told.read = file.entries.recordsRead
-    told.understood = file.survey.understood
-    return told
+    report.notice = notice
+    report.read = file.entries.recordsRead
+    report.understood = file.analysis.understood
+    return report
 }
 
 /// Tries a text out.
@@ -167,19 +167,19 @@ func dryRun<Rows: RowMapping>(
     at cluster: FakeCluster,
     importID: String? = nil,
     limits: ImportLimits = .small(entriesPerBatch: 2)
-) async throws -> (effects: DryRunEffects, told: Told) {
-    let file = try await SurveyedFile<Rows>(
+) async throws -> (effects: DryRunEffects, report: ImportResult) {
+    let file = try await AnalyzedFile<Rows>(
         Array(text.utf8),
         at: cluster,
-        ImportWishes(),
+        FileOptions(),
         importID: importID,
         limits
     )
     var dryRun = try await DryRun(cluster, DeliveryName(importID: importID))
-    var told = Told()
-    try await dryRun.run(file.entries) { batch, outcomes in told.take(batch, outcomes) }
-    told.read = file.entries.recordsRead
-    return (dryRun.effects, told)
+    var report = ImportResult()
+    try await dryRun.run(file.entries) { batch, outcomes in report.take(batch, outcomes) }
+    report.read = file.entries.recordsRead
+    return (dryRun.effects, report)
 }
 
 extension FakeCluster {

@@ -96,7 +96,7 @@ struct WorkbookFile {
 
     /// Opens bytes as an import opens a file.
     static func open(_ bytes: [UInt8]) throws -> any TableInput {
-        let file = try KeptFile()
+        let file = try AnonymousFile()
         try file.append(bytes)
         return try withExtendedLifetime(file) { try TableFile(file.path).input }
     }
@@ -116,6 +116,6 @@ struct WorkbookFile {
         as rows: Rows.Type,
         into cluster: FakeCluster
     ) async throws -> Told {
-        try await runImport(SurveyedFile<Rows>(Self.open(bytes), at: cluster), into: cluster)
+        try await runImport(AnalyzedFile<Rows>(Self.open(bytes), at: cluster), into: cluster)
     }
 }

@@ -49,7 +49,7 @@ struct AgentsCommand: AsyncParsableCommand {
         do {
             Terminal.out("connected")
             for await _ in Self.lines {
-                try await chain.tell(of: sku)
+                try await chain.receiveOneUnit(of: sku)
                 Terminal.out("told")
             }
         } catch {

@@ -12,7 +12,7 @@ struct BenchMeasurement: Sendable {
     var serverTime: Duration?
 
     /// How long answers may take once the callers are told to stop.
-    private static let stopLimit = Duration.seconds(10)
+    private static let stopTimeout = Duration.seconds(10)
 
     /// Puts load on a cluster: warm-up, measured part, end.
     static func take(
@@ -56,7 +56,7 @@ struct BenchMeasurement: Sendable {
         do {
             return try await withThrowingTaskGroup(of: Void.self) { tasks in
                 defer { tasks.cancelAll() }
-                tasks.addTask { await connections.mend(generator) }
+                tasks.addTask { await connections.reconnect(generator) }
                 return try await measure(plan, generator, local)
             }
         } catch {
@@ -100,7 +100,7 @@ struct BenchMeasurement: Sendable {
                 try? await stopped.get()
             }
             group.addTask {
-                try? await Task.sleep(for: stopLimit)
+                try? await Task.sleep(for: stopTimeout)
                 // Settles what the other one waits for; a second time does nothing.
                 _ = try? await generator.eventLoop.submit { generator.value.giveUp() }.get()
             }

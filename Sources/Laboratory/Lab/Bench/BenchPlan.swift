@@ -37,7 +37,7 @@ struct BenchPlan: Equatable, Sendable {
     var width: Int { clients * batch }
 
     /// How long a caller's turn takes at least, from one call to the next.
-    var turn: Duration { rate.map { .seconds(width) / $0 } ?? .zero }
+    var sendInterval: Duration { rate.map { .seconds(width) / $0 } ?? .zero }
 
     /// The bounds of every number.
     enum Bounds {

@@ -31,7 +31,7 @@ struct BenchRun: Sendable {
 
     private func runLocally() async throws -> BenchReport {
         try await Interruption.ending {
-            say("starting \(localNodes) nodes")
+            log("starting \(localNodes) nodes")
             let cluster = try await LocalCluster.start(
                 nodes: localNodes,
                 directory: directory,
@@ -80,14 +80,14 @@ struct BenchRun: Sendable {
     ) async throws -> BenchReport {
         let run = BenchStock.newRun()
         let stock = BenchStock(plan, run: run)
-        say("receiving stock: \(stock.places) levels")
+        log("receiving stock: \(stock.levelCount) levels")
         try await BenchSetup(stock: stock, client: client).run()
-        if plan.stores > 0 { say("connecting the agents of \(plan.stores) stores") }
+        if plan.stores > 0 { log("connecting the agents of \(plan.stores) stores") }
         let stores = try await BenchStores.start(plan.stores, run: run, at: probe, client)
         let measured: BenchMeasurement
         do {
             let duration = DurationArgument(plan.duration)
-            say("\(plan.mode.rawValue), \(plan.clients) clients, \(duration)")
+            log("\(plan.mode.rawValue), \(plan.clients) clients, \(duration)")
             measured = try await BenchMeasurement.take(
                 plan,
                 stock: stock,
@@ -99,22 +99,22 @@ struct BenchRun: Sendable {
             throw error
         }
         await stores.stop()
-        say("checking the books")
-        let books = await BenchBooks(stock: stock, client: client, probe: probe)
+        log("checking the books")
+        let audit = await BenchAudit(stock: stock, client: client, probe: probe)
             .check(measured.tally)
-        for complaint in books.complaints { Terminal.err("books: \(complaint)") }
+        for problem in audit.problems { Terminal.err("books: \(problem)") }
         if let refusal = measured.tally.firstRefusal { Terminal.err("refused: \(refusal)") }
         if let retry = measured.tally.firstRetry { Terminal.err("asked again: \(retry)") }
         return BenchReport(
             plan,
             measured,
-            unknown: books.unknown,
-            booksBalance: books.complaints.isEmpty
+            unknown: audit.unknown,
+            booksBalance: audit.problems.isEmpty
         )
     }
 
     /// A line about the work, for people who watch.
-    private func say(_ text: String) {
+    private func log(_ text: String) {
         if Terminal.errIsTerminal { Terminal.err("bench: \(text)") }
     }
 }

@@ -7,7 +7,7 @@ struct BenchSetup: Sendable {
     let client: EstoqueClient
 
     /// Units at each place: more than any run takes.
-    static let unitsPerPlace: Quantity = LedgerLimits.quantityMax
+    static let unitsPerLevel: Quantity = LedgerLimits.quantityMax
     private static let commandsPerCall = 500
     private static let linesPerCommand = 500
 
@@ -26,7 +26,7 @@ struct BenchSetup: Sendable {
         try await send(items + locations, inCallsOf: Self.commandsPerCall)
         let lines = stock.skus.flatMap { sku in
             stock.locations.map { location in
-                StockLine(sku: sku, location: location, quantity: Self.unitsPerPlace)
+                StockLine(sku: sku, location: location, quantity: Self.unitsPerLevel)
             }
         }
         let receipts = lines.chunks(of: Self.linesPerCommand).map { lines in

@@ -25,7 +25,7 @@ final class BenchStores: Sendable {
 
     /// Those that begin at once: each copies the catalogue first.
     private static let startedTogether = 20
-    private static let startLimit = Duration.seconds(300)
+    private static let startTimeout = Duration.seconds(300)
 
     private init(_ stores: [Store], _ files: URL) {
         self.stores = stores
@@ -50,7 +50,7 @@ final class BenchStores: Sendable {
         }
         _ = FileLimit.raise()
         let files = FileManager.default.temporaryDirectory.appending(path: "estoque-stores-\(run)")
-        let deadline = ContinuousClock.now + startLimit
+        let deadline = ContinuousClock.now + startTimeout
         var stores: [Store] = []
         do {
             for chunk in locations.chunks(of: startedTogether) {
@@ -85,7 +85,7 @@ final class BenchStores: Sendable {
             settings: AgentSettings()
         )
         let work = Task {
-            async let _ = ShopWatch(cluster: cluster, agent: agent).run()
+            async let _ = StoreProfilePoller(cluster: cluster, agent: agent).run()
             do {
                 try await agent.serve()
             } catch {
@@ -114,14 +114,14 @@ final class BenchStores: Sendable {
     }
 
     /// Each store takes in a unit of an item, which is a fact; returns when the ledger has all of them.
-    func tell(of sku: SKU) async throws {
+    func receiveOneUnit(of sku: SKU) async throws {
         let line = ItemLine(sku: sku, quantity: 1)
         for store in stores {
             guard case .done = try await store.agent.receive([line], id: .mint()) else {
                 throw CommandFailure("the agent of \(store.agent.location) takes no goods")
             }
         }
-        let deadline = ContinuousClock.now + Self.startLimit
+        let deadline = ContinuousClock.now + Self.startTimeout
         for store in stores { try await Self.wait(for: store, until: deadline) }
     }
 

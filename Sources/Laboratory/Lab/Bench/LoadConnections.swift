@@ -45,7 +45,7 @@ struct LoadConnections: Sendable {
     }
 
     /// Mends broken connections until it is cancelled.
-    func mend(_ generator: NIOLoopBound<LoadGenerator>) async {
+    func reconnect(_ generator: NIOLoopBound<LoadGenerator>) async {
         let eventLoop = generator.eventLoop
         for await index in broken.stream {
             try? await eventLoop.submit {

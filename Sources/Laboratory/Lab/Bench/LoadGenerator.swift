@@ -14,12 +14,12 @@ final class LoadGenerator {
     private var random = Xoshiro256()
     private var paths: [any LoadPath] = []
     /// Each caller's in a row of `plan.batch`.
-    private var asks: [Ask] = []
+    private var requests: [LoadRequest] = []
     /// By caller: how many of its row are not settled; they are the first ones.
     private var openCounts: [Int]
     private(set) var tally = LoadTally()
     /// By caller: when its next turn begins at the earliest.
-    private var turns: [NIODeadline] = []
+    private var nextSendTimes: [NIODeadline] = []
     private var callersRunning = 0
     private var isStopping = false
     /// Nothing counts any more, whatever is still under way.
@@ -50,13 +50,15 @@ final class LoadGenerator {
             path.connection = connection
             return path
         }
-        asks.reserveCapacity(plan.width)
+        requests.reserveCapacity(plan.width)
         let now = NIODeadline.now()
-        for _ in 0..<plan.width { asks.append(newAsk(now)) }
+        for _ in 0..<plan.width { requests.append(newRequest(now)) }
         callersRunning = plan.clients
         // One after another within a turn, so that a rate is one at every moment.
-        turns = (0..<plan.clients).map { now + TimeAmount(plan.turn * $0 / plan.clients) }
-        for caller in 0..<plan.clients { takeTurn(caller) }
+        nextSendTimes = (0..<plan.clients).map {
+            now + TimeAmount(plan.sendInterval * $0 / plan.clients)
+        }
+        for caller in 0..<plan.clients { scheduleNext(caller) }
     }
 
     /// Puts a new connection in the place of a broken one, or none for the time being.
@@ -88,7 +90,7 @@ final class LoadGenerator {
         paths = []
         for caller in openCounts.indices {
             let row = caller * plan.batch
-            tally.unknown += asks[row..<row + openCounts[caller]]
+            tally.unknown += requests[row..<row + openCounts[caller]]
             openCounts[caller] = 0
         }
         return tally
@@ -104,30 +106,32 @@ final class LoadGenerator {
         let row = caller * plan.batch
         let count = openCounts[caller]
         message.reserveCapacity(minimumWritableBytes: count * template.count)
-        for index in row..<row + count { template.append(asks[index], index: index, to: &message) }
+        for index in row..<row + count {
+            template.append(requests[index], index: index, to: &message)
+        }
         return count
     }
 
     /// The answer to a caller that asked for one.
-    func settle(_ caller: Int, _ end: CommandEnd) {
+    func settle(_ caller: Int, _ end: CommandOutcome) {
         guard !isFinished, openCounts[caller] == 1 else { return }
-        openCounts[caller] = count(asks[caller * plan.batch], end, at: .now()) ? 0 : 1
+        openCounts[caller] = count(requests[caller * plan.batch], end, at: .now()) ? 0 : 1
         proceed(caller)
     }
 
     /// One answer to all that a caller asked.
-    func settleAll(_ caller: Int, _ end: CommandEnd) {
+    func settleAll(_ caller: Int, _ end: CommandOutcome) {
         settleAll(caller, Array(repeating: end, count: openCounts[caller]))
     }
 
     /// The answers to what a caller asked, in order.
-    func settleAll(_ caller: Int, _ ends: [CommandEnd]) {
+    func settleAll(_ caller: Int, _ ends: [CommandOutcome]) {
         guard !isFinished, ends.count == openCounts[caller] else { return }
         let now = NIODeadline.now()
         let row = caller * plan.batch
         var open = row
-        for (offset, end) in ends.enumerated() where !count(asks[row + offset], end, at: now) {
-            asks[open] = asks[row + offset]
+        for (offset, end) in ends.enumerated() where !count(requests[row + offset], end, at: now) {
+            requests[open] = requests[row + offset]
             open += 1
         }
         openCounts[caller] = open - row
@@ -137,10 +141,10 @@ final class LoadGenerator {
     // MARK: Callers
 
     /// Counts an answer; false if it is none.
-    private func count(_ ask: Ask, _ end: CommandEnd, at now: NIODeadline) -> Bool {
+    private func count(_ pending: LoadRequest, _ end: CommandOutcome, at now: NIODeadline) -> Bool {
         switch end {
         case .acknowledged:
-            tally.acknowledge(ask, at: now)
+            tally.acknowledge(pending, at: now)
             return true
         case .refused(let reason):
             tally.refuse(reason)
@@ -163,42 +167,42 @@ final class LoadGenerator {
             if callersRunning == 0 { stopped.succeed() }
             return
         }
-        takeTurn(caller)
+        scheduleNext(caller)
     }
 
     /// A caller's next asks, now or when its turn comes.
     ///
     /// A turn that is late is not made up for: the load may fall behind its rate, never exceed it.
-    private func takeTurn(_ caller: Int) {
-        guard turns[caller] <= .now() else {
-            eventLoop.assumeIsolated().scheduleTask(deadline: turns[caller]) { [self] in
+    private func scheduleNext(_ caller: Int) {
+        guard nextSendTimes[caller] <= .now() else {
+            eventLoop.assumeIsolated().scheduleTask(deadline: nextSendTimes[caller]) { [self] in
                 guard !isFinished else { return }
-                if isStopping { proceed(caller) } else { askAnew(caller) }
+                if isStopping { proceed(caller) } else { sendNewRequests(caller) }
             }
             return
         }
-        askAnew(caller)
+        sendNewRequests(caller)
     }
 
-    private func askAnew(_ caller: Int) {
+    private func sendNewRequests(_ caller: Int) {
         let now = NIODeadline.now()
-        turns[caller] = max(turns[caller], now) + TimeAmount(plan.turn)
+        nextSendTimes[caller] = max(nextSendTimes[caller], now) + TimeAmount(plan.sendInterval)
         let row = caller * plan.batch
-        for index in row..<row + plan.batch { asks[index] = newAsk(now) }
+        for index in row..<row + plan.batch { requests[index] = newRequest(now) }
         openCounts[caller] = plan.batch
         path(of: caller).send(caller)
     }
 
     private func path(of caller: Int) -> any LoadPath { paths[caller % paths.count] }
 
-    private func newAsk(_ now: NIODeadline) -> Ask {
+    private func newRequest(_ now: NIODeadline) -> LoadRequest {
         let request = RandomUUID(using: &random)
         let reservation = RandomUUID(using: &random)
         let bits = random.next()
-        return Ask(
+        return LoadRequest(
             request: request,
             reservation: reservation,
-            place: Int32(truncatingIfNeeded: Self.scale(bits >> 32, to: stock.places)),
+            levelIndex: Int32(truncatingIfNeeded: Self.scale(bits >> 32, to: stock.levelCount)),
             customer: Int32(
                 truncatingIfNeeded: Self.scale(bits & 0xFFFF_FFFF, to: BenchStock.customers)
             ),

@@ -17,7 +17,7 @@ protocol LoadPath: AnyObject {
 }
 
 extension LoadPath {
-    static var notConnected: CommandEnd { .open("not connected") }
+    static var notConnected: CommandOutcome { .open("not connected") }
 }
 
 /// A call for each reservation.
@@ -38,7 +38,7 @@ final class UnaryPath: LoadPath {
         connection.startUnary(path, message) { [generator] result in
             switch result {
             case .success: generator.settle(caller, .acknowledged)
-            case .failure(let end): generator.settle(caller, CommandEnd(end.status))
+            case .failure(let end): generator.settle(caller, CommandOutcome(end.status))
             }
         }
     }
@@ -61,12 +61,15 @@ final class BatchPath: LoadPath {
         connection.startUnary(ServicePath.batch, message) { [generator] result in
             switch result {
             case .success(let reply):
-                var ends = [CommandEnd](repeating: .open("left out of the answer"), count: count)
+                var ends = [CommandOutcome](
+                    repeating: .open("left out of the answer"),
+                    count: count
+                )
                 let isRead = AnswerScan.entries(reply.message.readableBytesSpan) { index, end in
                     if index < UInt64(count) { ends[Int(index)] = end }
                 }
                 generator.settleAll(caller, isRead ? ends : ends.map { _ in .open("unreadable") })
-            case .failure(let end): generator.settleAll(caller, CommandEnd(end.status))
+            case .failure(let end): generator.settleAll(caller, CommandOutcome(end.status))
             }
         }
     }

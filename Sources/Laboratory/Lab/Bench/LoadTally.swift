@@ -20,7 +20,7 @@ struct LoadTally: Sendable {
     /// How often something was asked again.
     var retried = 0
     /// Asked, and no answer came before the end.
-    var unknown: [Ask] = []
+    var unknown: [LoadRequest] = []
     /// The first of each kind, for people.
     var firstRefusal: String?
     var firstRetry: String?
@@ -34,13 +34,13 @@ struct LoadTally: Sendable {
         lastAcknowledgedAt = isMeasuring ? now : nil
     }
 
-    mutating func acknowledge(_ ask: Ask, at now: NIODeadline) {
+    mutating func acknowledge(_ pending: LoadRequest, at now: NIODeadline) {
         acknowledged += 1
         guard isMeasuring else { return }
         operations += 1
         notePause(until: now)
         lastAcknowledgedAt = now
-        let microseconds = (now - ask.began).nanoseconds / 1_000
+        let microseconds = (now - pending.began).nanoseconds / 1_000
         _ = latencies.record(UInt64(min(max(microseconds, 1), 600_000_000)))
     }
 

@@ -32,7 +32,7 @@ struct ReserveTemplate {
         let sample = stock.request(
             id: RequestID(unchecked: requestMark),
             reservation: ReservationID(unchecked: reservationMark),
-            place: 0,
+            levelIndex: 0,
             customer: customerNames[0]
         )
         var encoded: [UInt8] = []
@@ -69,7 +69,7 @@ struct ReserveTemplate {
     }
 
     /// Appends the command of an ask; `index` becomes its tag where there are tags.
-    func append(_ ask: Ask, index: Int, to buffer: inout ByteBuffer) {
+    func append(_ pending: LoadRequest, index: Int, to buffer: inout ByteBuffer) {
         buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: count) { target in
             // The buffer has at least `count` bytes of room, and all offsets are within the template.
             bytes.withUnsafeBytes { target.copyMemory(from: $0) }
@@ -79,12 +79,12 @@ struct ReserveTemplate {
                 target[tagOffset + 1] = UInt8(tag >> 7 & 0x7F) | 0x80
                 target[tagOffset + 2] = UInt8(tag >> 14)
             }
-            ask.request.write(to: target, at: requestOffset)
-            ask.reservation.write(to: target, at: reservationOffset)
-            let place = Int(ask.place)
-            skus.write(place / locations.count, to: target, at: skuOffset)
-            locations.write(place % locations.count, to: target, at: locationOffset)
-            customers.write(Int(ask.customer), to: target, at: customerOffset)
+            pending.request.write(to: target, at: requestOffset)
+            pending.reservation.write(to: target, at: reservationOffset)
+            let levelIndex = Int(pending.levelIndex)
+            skus.write(levelIndex / locations.count, to: target, at: skuOffset)
+            locations.write(levelIndex % locations.count, to: target, at: locationOffset)
+            customers.write(Int(pending.customer), to: target, at: customerOffset)
             return count
         }
     }

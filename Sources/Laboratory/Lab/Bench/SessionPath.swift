@@ -102,7 +102,7 @@ final class SessionPath: LoadPath {
     }
 
     /// The stream is over: nothing that it carried will be answered.
-    private func fail(_ end: CommandEnd) {
+    private func fail(_ end: CommandOutcome) {
         messagesAnswered = messagesSent
         let lost = waiting + sentIn.keys.sorted()
         (waiting, sentIn) = ([], [:])

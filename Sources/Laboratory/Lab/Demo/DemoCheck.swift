@@ -6,27 +6,27 @@ import ProcessSupport
 /// The check of the books at the end: what the shops wrote down is what the ledger holds.
 struct DemoCheck: Sendable {
     let cluster: LocalCluster
-    let books: DemoBooks
+    let records: DemoRecords
 
     /// One line of the result.
     struct Finding: Sendable {
         var title: String
         var text: String
-        var complaints: [String] = []
+        var problems: [String] = []
 
-        var isGood: Bool { complaints.isEmpty }
+        var isGood: Bool { problems.isEmpty }
     }
 
     private static let requestsPerCall = 250
     /// A good deal less than 24 h, since the check takes its time.
     private static let memory = Milliseconds(72_000_000)
-    private static let expiryLimit = Duration.seconds(20)
+    private static let expiryTimeout = Duration.seconds(20)
 
     /// Everything that can be compared; the last writes come before the digests.
     func run() async -> [Finding] {
         let client = cluster.client()
         let answers = await checkAnswers()
-        let shelves = await checkShelves(client)
+        let shelves = await checkLevels(client)
         await client.close()
         return [answers, shelves.stock, shelves.oversell, await checkDigests()]
     }
@@ -36,41 +36,41 @@ struct DemoCheck: Sendable {
     /// Every request again, of one node after another: the same answer, marked as a replay.
     private func checkAnswers() async -> Finding {
         let entries = rememberedEntries()
-        var complaints = books.unanswered
+        var problems = records.unanswered
         for (index, chunk) in entries.chunks(of: Self.requestsPerCall).enumerated() {
             let client = cluster.client(of: [cluster.nodes[index % cluster.nodes.count].rpc])
-            await ask(Array(chunk), client, &complaints)
+            await resend(Array(chunk), client, &problems)
             await client.close()
         }
-        let all = books.count
-        let asked =
+        let all = records.count
+        let resent =
             entries.count == all
             ? "all were asked again" : "\(DemoText.number(entries.count)) of them were asked again"
         return Finding(
             title: "answers",
-            text: "\(DemoText.number(all)) acknowledged; \(asked), of each node in turn, "
+            text: "\(DemoText.number(all)) acknowledged; \(resent), of each node in turn, "
                 + "and got the same answer as a replay",
-            complaints: complaints
+            problems: problems
         )
     }
 
     /// Those that the ledger must still remember: it does for 24 h of its own time.
-    private func rememberedEntries() -> [DemoBooks.Entry] {
-        let entries = books.entries
+    private func rememberedEntries() -> [DemoRecords.Entry] {
+        let entries = records.entries
         let newest = entries.map(\.answer.logTime).max() ?? LogTime(microseconds: 0)
         return entries.filter { $0.answer.logTime.advanced(by: Self.memory) > newest }
     }
 
-    private func ask(
-        _ entries: [DemoBooks.Entry],
+    private func resend(
+        _ entries: [DemoRecords.Entry],
         _ client: EstoqueClient,
-        _ complaints: inout [String]
+        _ problems: inout [String]
     ) async {
         let results: [Result<Answer, EstoqueError>]
         do {
             results = try await client.batch(entries.map(\.request), timeout: .seconds(30))
         } catch {
-            complaints.append("requests can't be asked again: \(error)")
+            problems.append("requests can't be asked again: \(error)")
             return
         }
         for (entry, result) in zip(entries, results) {
@@ -79,7 +79,7 @@ struct DemoCheck: Sendable {
             case .success(let answer): again = answer
             case .failure(let error):
                 guard let refused = error.refused else {
-                    complaints.append("\(entry.request.id) got no answer again: \(error)")
+                    problems.append("\(entry.request.id) got no answer again: \(error)")
                     continue
                 }
                 again = refused
@@ -87,20 +87,19 @@ struct DemoCheck: Sendable {
             var expected = entry.answer
             expected.replayed = true
             if again != expected {
-                complaints.append("\(entry.request.id) got another answer: \(again)")
+                problems.append("\(entry.request.id) got another answer: \(again)")
             }
         }
     }
 
     // MARK: Shelves
 
-    private func checkShelves(_ client: EstoqueClient) async -> (stock: Finding, oversell: Finding)
-    {
+    private func checkLevels(_ client: EstoqueClient) async -> (stock: Finding, oversell: Finding) {
         var stock = Finding(title: "stock", text: "")
         var oversell = Finding(title: "oversell", text: "nowhere is more promised than there is")
-        let expected = books.shelves
-        let deadline = ContinuousClock.now + Self.expiryLimit
-        var levels: [Shelf: StockLevel] = [:]
+        let expected = records.expectedLevels
+        let deadline = ContinuousClock.now + Self.expiryTimeout
+        var levels: [DemoLevelKey: StockLevel] = [:]
         do {
             levels = try await readLevels(client)
             // The holds of those who walked away expire by themselves.
@@ -109,21 +108,21 @@ struct DemoCheck: Sendable {
                 levels = try await readLevels(client)
             }
         } catch {
-            stock.complaints.append("the levels can't be read: \(error)")
+            stock.problems.append("the levels can't be read: \(error)")
         }
         var units: Quantity = 0
-        for (shelf, wanted) in expected.sorted(by: { $0.key < $1.key }) {
-            let level = levels[shelf] ?? StockLevel()
+        for (levelKey, wanted) in expected.sorted(by: { $0.key < $1.key }) {
+            let level = levels[levelKey] ?? StockLevel()
             units += level.onHand
             if level.onHand != wanted.onHand || level.reserved != wanted.reserved {
-                stock.complaints.append(
-                    "\(shelf.sku) at \(shelf.location): on hand \(level.onHand), reserved "
+                stock.problems.append(
+                    "\(levelKey.sku) at \(levelKey.location): on hand \(level.onHand), reserved "
                         + "\(level.reserved); by the answers \(wanted.onHand) and \(wanted.reserved)"
                 )
             }
             if level.reserved + level.allotted > level.onHand || level.reserved < 0 {
-                oversell.complaints.append(
-                    "\(shelf.sku) at \(shelf.location): \(level.reserved) reserved and "
+                oversell.problems.append(
+                    "\(levelKey.sku) at \(levelKey.location): \(level.reserved) reserved and "
                         + "\(level.allotted) for the store's agent, of \(level.onHand)"
                 )
             }
@@ -135,21 +134,21 @@ struct DemoCheck: Sendable {
     }
 
     private func agree(
-        _ levels: [Shelf: StockLevel],
-        _ expected: [Shelf: DemoBooks.Expected]
+        _ levels: [DemoLevelKey: StockLevel],
+        _ expected: [DemoLevelKey: DemoRecords.Expected]
     ) -> Bool {
-        expected.allSatisfy { shelf, wanted in
-            let level = levels[shelf] ?? StockLevel()
+        expected.allSatisfy { levelKey, wanted in
+            let level = levels[levelKey] ?? StockLevel()
             return level.onHand == wanted.onHand && level.reserved == wanted.reserved
         }
     }
 
-    private func readLevels(_ client: EstoqueClient) async throws -> [Shelf: StockLevel] {
-        var levels: [Shelf: StockLevel] = [:]
+    private func readLevels(_ client: EstoqueClient) async throws -> [DemoLevelKey: StockLevel] {
+        var levels: [DemoLevelKey: StockLevel] = [:]
         for product in DemoCatalogue.products {
             let item = try await client.item(product.sku, .linearizable, timeout: .seconds(20))
             for view in item.value.levels {
-                levels[Shelf(sku: view.sku, location: view.location)] = view.level
+                levels[DemoLevelKey(sku: view.sku, location: view.location)] = view.level
             }
         }
         return levels
@@ -160,7 +159,7 @@ struct DemoCheck: Sendable {
     private func checkDigests() async -> Finding {
         var finding = Finding(title: "nodes", text: "")
         guard let leader = await cluster.probe.leader() else {
-            finding.complaints.append("none of the nodes leads")
+            finding.problems.append("none of the nodes leads")
             return finding
         }
         do {
@@ -170,21 +169,21 @@ struct DemoCheck: Sendable {
                 within: .seconds(30),
                 patience: .seconds(30)
             )
-            finding.complaints = comparison.complaints
+            finding.problems = comparison.problems
             let digest = comparison.digests[leader.node] ?? ""
             let count = cluster.nodes.count
             finding.text =
                 "\(count == 1 ? "one digest" : "\(count) equal digests") at position "
                 + "\(DemoText.number(Int(clamping: comparison.position))): \(digest)"
         } catch {
-            finding.complaints.append("no digest: \(error)")
+            finding.problems.append("no digest: \(error)")
         }
         return finding
     }
 }
 
-extension Shelf: Comparable {
-    static func < (left: Shelf, right: Shelf) -> Bool {
+extension DemoLevelKey: Comparable {
+    static func < (left: DemoLevelKey, right: DemoLevelKey) -> Bool {
         (left.location, left.sku) < (right.location, right.sku)
     }
 }

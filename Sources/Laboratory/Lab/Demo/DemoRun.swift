@@ -3,10 +3,10 @@ import Ledger
 import LedgerClient
 import ProcessSupport
 
-/// What befell the cluster and its stores.
-struct DemoAccidents: Sendable {
-    var leader: LeaderDrill.Outcome?
-    var store: StoreDrill.Outcome?
+/// The outcomes of the faults that the demo has injected.
+struct DemoFaults: Sendable {
+    var leader: LeaderKillFault.Outcome?
+    var store: StoreOutageFault.Outcome?
 }
 
 /// The whole demonstration: a cluster, shops, readers, accidents, the books.
@@ -51,11 +51,11 @@ struct DemoRun: Sendable {
     }
 
     private func show(_ cluster: LocalCluster, _ scoreboard: Scoreboard) async throws -> Bool {
-        let books = DemoBooks()
-        let tills = tills(cluster, books, scoreboard)
+        let records = DemoRecords()
+        let tills = tills(cluster, records, scoreboard)
         guard let first = tills.first else { return true }
         for command in DemoCatalogue.commands {
-            guard await first.ask(command, counting: nil) else {
+            guard await first.submit(command, counting: nil) else {
                 throw CommandFailure("the shops can't be set up")
             }
         }
@@ -65,26 +65,26 @@ struct DemoRun: Sendable {
             keepingOnline: DemoCatalogue.onlineShare
         )
         scoreboard.change { $0.stores = agents.stores.map { StoreScore($0.location) } }
-        DemoPrint.introduce(cluster, agents.stores, keeping: directory != nil)
+        DemoOutput.introduce(cluster, agents.stores, keeping: directory != nil)
         scoreboard.open()
-        let accidents = await runShops(cluster, tills, agents.stores, scoreboard)
+        let faults = await runShops(cluster, tills, agents.stores, scoreboard)
         for till in tills { await till.client.close() }
         Terminal.out("\nThe shops are closed after \(DemoText.seconds(scoreboard.elapsed)).")
         // What agents have to tell is among what the shelves are held against.
-        let told = await StoreCheck(cluster: cluster, stores: agents.stores).run()
-        let findings = told + (await DemoCheck(cluster: cluster, books: books).run())
+        let agentFindings = await StoreCheck(cluster: cluster, stores: agents.stores).run()
+        let findings = agentFindings + (await DemoCheck(cluster: cluster, records: records).run())
         await agents.stop()
         let score = scoreboard.current
-        DemoPrint.conclude(score, accidents, findings)
-        let isGood = score.complaints.isEmpty && findings.allSatisfy(\.isGood)
-        if !isGood { DemoPrint.showFiles(cluster) }
+        DemoOutput.conclude(score, faults, findings)
+        let isGood = score.problems.isEmpty && findings.allSatisfy(\.isGood)
+        if !isGood { DemoOutput.showFiles(cluster) }
         return isGood
     }
 
     /// One shop after another, a client and a Session for each.
     private func tills(
         _ cluster: LocalCluster,
-        _ books: DemoBooks,
+        _ records: DemoRecords,
         _ scoreboard: Scoreboard
     ) -> [Till] {
         DemoCatalogue.shops.enumerated().map { index, shop in
@@ -100,7 +100,7 @@ struct DemoRun: Sendable {
                     of: Array(addresses[start...] + addresses[..<start]),
                     options: options
                 ),
-                books: books,
+                records: records,
                 scoreboard: scoreboard,
                 pauseMax: duration == nil ? .milliseconds(400) : .milliseconds(50)
             )
@@ -113,20 +113,20 @@ struct DemoRun: Sendable {
         _ tills: [Till],
         _ stores: [DemoStore],
         _ scoreboard: Scoreboard
-    ) async -> DemoAccidents {
+    ) async -> DemoFaults {
         let screen = DemoScreen(
             cluster: cluster,
             scoreboard: scoreboard,
             duration: duration,
             isTerminal: Terminal.outIsTerminal,
-            addresses: DemoPrint.addresses(cluster, stores)
+            addresses: DemoOutput.addresses(cluster, stores)
         )
-        let watch = ClusterWatch(cluster: cluster, scoreboard: scoreboard)
-        let storeWatch = StoreWatch(stores: stores, scoreboard: scoreboard)
+        let clusterMonitor = DemoClusterMonitor(cluster: cluster, scoreboard: scoreboard)
+        let agentMonitor = DemoAgentMonitor(stores: stores, scoreboard: scoreboard)
         return await withTaskGroup { group in
             group.addTask { await screen.run() }
-            group.addTask { await storeWatch.run() }
-            group.addTask { await watch.run() }
+            group.addTask { await agentMonitor.run() }
+            group.addTask { await clusterMonitor.run() }
             for (index, node) in cluster.nodes.enumerated() {
                 let reader = FollowerReader(
                     node: index,
@@ -137,9 +137,9 @@ struct DemoRun: Sendable {
                 )
                 group.addTask { await reader.run() }
             }
-            let accidents = await runBusiness(cluster, tills, stores, scoreboard)
+            let faults = await runBusiness(cluster, tills, stores, scoreboard)
             group.cancelAll()
-            return accidents
+            return faults
         }
     }
 
@@ -149,15 +149,15 @@ struct DemoRun: Sendable {
         _ tills: [Till],
         _ stores: [DemoStore],
         _ scoreboard: Scoreboard
-    ) async -> DemoAccidents {
-        let leaderDrill = LeaderDrill(
+    ) async -> DemoFaults {
+        let leaderFault = LeaderKillFault(
             cluster: cluster,
             scoreboard: scoreboard,
             delay: duration.map { $0 / 2 } ?? Self.openEndedDelay,
             absence: duration.map { min($0 / 4, Self.absenceMax) } ?? Self.absenceMax
         )
-        let storeDrill = stores.indices.last.map { index in
-            StoreDrill(
+        let storeFault = stores.indices.last.map { index in
+            StoreOutageFault(
                 store: stores[index],
                 index: index,
                 scoreboard: scoreboard,
@@ -165,8 +165,8 @@ struct DemoRun: Sendable {
                 length: duration.map { $0 / 3 } ?? Self.openEndedCut.length
             )
         }
-        async let killed = leaderDrill.run()
-        async let cut = storeDrill?.run()
+        async let killed = leaderFault.run()
+        async let cut = storeFault?.run()
         await withTaskGroup { group in
             for till in tills { addTasks(of: till, scoreboard, to: &group) }
             for till in storeTills(stores, tills, scoreboard) {
@@ -179,7 +179,7 @@ struct DemoRun: Sendable {
                 }
             }
         }
-        return DemoAccidents(leader: await killed, store: await cut)
+        return DemoFaults(leader: await killed, store: await cut)
     }
 
     private func addTasks(
@@ -199,12 +199,12 @@ struct DemoRun: Sendable {
         _ tills: [Till],
         _ scoreboard: Scoreboard
     ) -> [StoreTill] {
-        guard let books = tills.first?.books else { return [] }
+        guard let records = tills.first?.records else { return [] }
         return stores.enumerated().map { index, store in
             StoreTill(
                 store: store,
                 index: index,
-                books: books,
+                records: records,
                 scoreboard: scoreboard,
                 pauseMax: duration == nil ? .milliseconds(1_500) : .milliseconds(300)
             )

@@ -29,8 +29,8 @@ enum DemoText {
         switch reading {
         case .none: "–"
         case .leads: "leads"
-        case .age(let milliseconds?): "≤ \(milliseconds) ms old"
-        case .age(nil): "age unknown"
+        case .staleness(let milliseconds?): "≤ \(milliseconds) ms old"
+        case .staleness(nil): "age unknown"
         case .down: "down"
         }
     }

@@ -43,11 +43,11 @@ struct FollowerReader: Sendable {
                     return try HTTPChannel(wrappingChannelSynchronously: channel)
                 }
             }
-        try await channel.executeThenClose { answers, questions in
+        try await channel.executeThenClose { answers, outbound in
             var parts = answers.makeAsyncIterator()
             while !scoreboard.isOver, scoreboard.current.leader != node {
-                try await questions.write(.head(question()))
-                try await questions.write(.end(nil))
+                try await outbound.write(.head(requestHead()))
+                try await outbound.write(.end(nil))
                 var head: HTTPResponseHead?
                 reading: while true {
                     switch try await parts.next() {
@@ -63,7 +63,7 @@ struct FollowerReader: Sendable {
         }
     }
 
-    private func question() -> HTTPRequestHead {
+    private func requestHead() -> HTTPRequestHead {
         let skus = DemoCatalogue.products.prefix(6).map { "sku=\($0.sku)" }.joined(separator: "&")
         var head = HTTPRequestHead(
             version: .http1_1,
@@ -78,16 +78,18 @@ struct FollowerReader: Sendable {
         guard answer.status == .ok else {
             // Loading its state: the one reason to answer no to a stale read.
             if answer.status != .serviceUnavailable {
-                scoreboard.complain("\(address) answered \(answer.status.code) to a stale read")
+                scoreboard.reportProblem(
+                    "\(address) answered \(answer.status.code) to a stale read"
+                )
             }
             note(.down)
             return
         }
-        let age = answer.headers.first(name: "estoque-staleness-ms").flatMap { Int($0) }
+        let staleness = answer.headers.first(name: "estoque-staleness-ms").flatMap { Int($0) }
         scoreboard.change { score in
             score.reads += 1
-            score.readings[node] = .age(milliseconds: age)
-            if let age { score.greatestAge = max(score.greatestAge, age) }
+            score.readings[node] = .staleness(milliseconds: staleness)
+            if let staleness { score.stalenessMax = max(score.stalenessMax, staleness) }
         }
     }
 

@@ -13,7 +13,7 @@ struct Score: Sendable {
         /// It leads; the readers ask the others.
         case leads
         /// The upper bound on its age that the node claims; nil when it knows none.
-        case age(milliseconds: Int?)
+        case staleness(milliseconds: Int?)
         case down
     }
 
@@ -24,7 +24,7 @@ struct Score: Sendable {
     var reads = 0
     var readings: [Reading]
     /// The greatest age that a follower claimed.
-    var greatestAge = 0
+    var stalenessMax = 0
     var leader: Int?
     var term: UInt64 = 0
     /// Nodes that are down on purpose.
@@ -32,7 +32,7 @@ struct Score: Sendable {
     /// What happened since it was last taken, for people.
     var events: [String] = []
     /// What must not happen.
-    var complaints: [String] = []
+    var problems: [String] = []
     /// The stores that have an agent.
     var stores: [StoreScore] = []
     var lastAnswer = ContinuousClock.now
@@ -105,16 +105,16 @@ final class Scoreboard: Sendable {
     }
 
     /// Something that people want to know.
-    func tell(_ event: String) {
+    func announce(_ event: String) {
         let line = "\(DemoText.clock(elapsed))  \(event)"
         score.withLock { $0.events.append(line) }
     }
 
     /// Something that must not happen.
-    func complain(_ complaint: String) {
+    func reportProblem(_ problem: String) {
         score.withLock { score in
-            score.complaints.append(complaint)
-            score.events.append("\(DemoText.clock(elapsed))  \(complaint)")
+            score.problems.append(problem)
+            score.events.append("\(DemoText.clock(elapsed))  \(problem)")
         }
     }
 

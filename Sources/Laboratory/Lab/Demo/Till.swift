@@ -5,7 +5,7 @@ import LedgerClient
 struct Till: Sendable {
     let shop: LocationID
     let client: EstoqueClient
-    let books: DemoBooks
+    let records: DemoRecords
     let scoreboard: Scoreboard
     /// Between customers, at most.
     let pauseMax: Duration
@@ -59,36 +59,36 @@ struct Till: Sendable {
             lines: lines,
             ttl: intent == .walkAway ? Self.shortHold : Self.longHold
         )
-        guard await ask(.reserve(reserve), counting: .held) else { return }
+        guard await submit(.reserve(reserve), counting: .held) else { return }
         switch intent {
         case .buy:
             let order = Reference(unchecked: "order-\(id)")
             let confirm = Confirm(reservation: id, order: order)
-            guard await ask(.confirm(confirm), counting: .confirmed) else { return }
+            guard await submit(.confirm(confirm), counting: .confirmed) else { return }
             let fulfill = Fulfill(reservation: id, lines: [])
-            _ = await ask(.fulfill(fulfill), counting: .fulfilled)
+            _ = await submit(.fulfill(fulfill), counting: .fulfilled)
         case .changeMind:
             let release = Release(
                 reservation: id,
                 lines: [],
                 reason: Reference(unchecked: "changed-mind")
             )
-            _ = await ask(.release(release), counting: .released)
+            _ = await submit(.release(release), counting: .released)
         case .walkAway:
-            books.abandon(id)
+            records.abandon(id)
             scoreboard.count(.abandoned)
         }
     }
 
     private func sell(_ lines: [StockLine]) async {
-        _ = await ask(.sell(Sell(lines: lines, document: nil)), counting: .sold)
+        _ = await submit(.sell(Sell(lines: lines, document: nil)), counting: .sold)
     }
 
     /// Goods for every product of which little is left.
     func restock() async {
         let lines = DemoCatalogue.products.compactMap { product -> StockLine? in
-            let shelf = Shelf(sku: product.sku, location: shop)
-            guard books.available(shelf) < DemoCatalogue.low else { return nil }
+            let levelKey = DemoLevelKey(sku: product.sku, location: shop)
+            guard records.available(levelKey) < DemoCatalogue.low else { return nil }
             return StockLine(
                 sku: product.sku,
                 location: shop,
@@ -97,24 +97,24 @@ struct Till: Sendable {
         }
         guard !lines.isEmpty else { return }
         let document = Reference(unchecked: "delivery")
-        _ = await ask(.receive(Receive(lines: lines, document: document)), counting: .delivered)
+        _ = await submit(.receive(Receive(lines: lines, document: document)), counting: .delivered)
     }
 
     /// Asks until there is an answer; false if it is no.
-    func ask(_ command: Command, counting kind: Score.Kind?) async -> Bool {
+    func submit(_ command: Command, counting kind: Score.Kind?) async -> Bool {
         let request = Request(id: .mint(), actor: client.actor, command: command)
         do {
             let answer = try await client.session.send(request, timeout: Self.patience)
-            books.record(request, answer)
+            records.record(request, answer)
             scoreboard.answered(isReplay: answer.replayed)
             if let kind { scoreboard.count(kind) }
             return true
         } catch {
             guard let answer = error.refused else {
-                books.recordUnanswered(request, "\(error)")
+                records.recordUnanswered(request, "\(error)")
                 return false
             }
-            books.record(request, answer)
+            records.record(request, answer)
             scoreboard.answered(isReplay: answer.replayed)
             scoreboard.count(.refused)
             return false

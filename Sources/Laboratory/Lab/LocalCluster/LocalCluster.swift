@@ -20,7 +20,7 @@ final class LocalCluster: Sendable {
     private let children: Mutex<[ChildProcess?]>
 
     /// How long a node may take to end before it is killed.
-    private static let stopLimit = Duration.seconds(5)
+    private static let stopTimeout = Duration.seconds(5)
 
     private init(
         nodes: [LocalNode],
@@ -51,7 +51,7 @@ final class LocalCluster: Sendable {
         directory: String? = nil,
         isSecure: Bool = false,
         hasRoles: Bool = false,
-        executable: String = Sibling.path(of: "estoque") ?? "estoque"
+        executable: String = SiblingProgram.path(of: "estoque") ?? "estoque"
     ) async throws -> LocalCluster {
         let directory = try WorkDirectory(named: directory)
         let cluster: LocalCluster
@@ -95,7 +95,7 @@ final class LocalCluster: Sendable {
                 atPath: nodes[index].data,
                 withIntermediateDirectories: true
             )
-            try AdminToken.keep(token, in: nodes[index].data)
+            try AdminToken.save(token, in: nodes[index].data)
         }
         return token
     }
@@ -181,7 +181,7 @@ final class LocalCluster: Sendable {
     func kill(_ index: Int) async {
         guard let child = children.withLock({ $0[index] }) else { return }
         child.send(SIGKILL)
-        _ = await child.waitForExit(within: Self.stopLimit)
+        _ = await child.waitForExit(within: Self.stopTimeout)
     }
 
     /// The processor time that all nodes that run have used.
@@ -197,7 +197,7 @@ final class LocalCluster: Sendable {
         let running = children.withLock { $0.compactMap { $0 } }
         await withTaskGroup { group in
             for child in running {
-                group.addTask { await child.stop(within: Self.stopLimit) }
+                group.addTask { await child.stop(within: Self.stopTimeout) }
             }
         }
         if !keepingFiles { directory.removeIfTemporary() }

@@ -72,9 +72,9 @@ struct ReplayCommand: AsyncParsableCommand {
                     ?? (error as? FileError).map { CommandFailure($0.description) } ?? error
             }
         }
-        for complaint in report.complaints { Terminal.err("books: \(complaint)") }
+        for problem in report.problems { Terminal.err("books: \(problem)") }
         Report(json: report.json, tables: report.tables, notes: report.notes).print(as: output)
-        guard report.complaints.isEmpty else {
+        guard report.problems.isEmpty else {
             throw CommandFailure("the books do not balance")
         }
     }
@@ -103,8 +103,8 @@ struct ReplayCommand: AsyncParsableCommand {
             let elapsed = ContinuousClock.now - played
             if Terminal.errIsTerminal { Terminal.rewriteLine("") }
             let serverTime = cluster.processorTime() - timeBefore
-            let books = ReplayBooks(client: client, probe: cluster.probe)
-            let (levels, complaints) = try await books.check(skus, tally, totals: totals)
+            let audit = ReplayAudit(client: client, probe: cluster.probe)
+            let (levels, problems) = try await audit.check(skus, tally, totals: totals)
             await client.close()
             return ReplayReport(
                 tally: tally,
@@ -114,7 +114,7 @@ struct ReplayCommand: AsyncParsableCommand {
                 elapsed: elapsed,
                 serverTime: serverTime,
                 levels: levels,
-                complaints: complaints
+                problems: problems
             )
         } catch {
             await client.close()

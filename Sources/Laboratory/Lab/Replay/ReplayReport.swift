@@ -11,7 +11,7 @@ struct ReplayReport: Sendable {
     /// Of all nodes together, while the file was played.
     var serverTime: Duration
     var levels: Int
-    var complaints: [String]
+    var problems: [String]
 
     private var seconds: Double { max(elapsed.inSeconds, 0.001) }
     private func rate(_ count: Int) -> Int64 { Int64(Double(count) / seconds) }
@@ -40,7 +40,7 @@ struct ReplayReport: Sendable {
             "serverCPUMicrosecondsPerCommand": .integer(
                 Int64(serverTime.inSeconds * 1_000_000) / Int64(max(tally.commands, 1))
             ),
-            "booksBalance": .bool(complaints.isEmpty),
+            "booksBalance": .bool(problems.isEmpty),
         ]
     }
 
@@ -60,7 +60,7 @@ struct ReplayReport: Sendable {
         [
             "\(rate(tally.orders)) orders/s, \(rate(tally.lines)) lines/s, "
                 + "\(rate(tally.commands)) commands/s, in \(elapsed.milliseconds) ms.",
-            complaints.isEmpty ? "The books balance." : "The books do not balance.",
+            problems.isEmpty ? "The books balance." : "The books do not balance.",
         ]
     }
 }

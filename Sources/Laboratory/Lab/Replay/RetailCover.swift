@@ -6,16 +6,16 @@ struct RetailCover: Sendable {
     /// How many units come in a box.
     static let unitsPerBox: Quantity = 100
 
-    private struct Place: Hashable {
+    private struct Key: Hashable {
         var location: LocationID
         var sku: SKU
     }
 
-    private var needs: [Place: Quantity] = [:]
+    private var needs: [Key: Quantity] = [:]
 
     mutating func add(_ invoice: RetailInvoice) {
         for (sku, quantity) in invoice.ordered.lines + invoice.corrected.lines {
-            needs[Place(location: invoice.location, sku: sku), default: 0] += quantity
+            needs[Key(location: invoice.location, sku: sku), default: 0] += quantity
         }
     }
 
@@ -23,8 +23,8 @@ struct RetailCover: Sendable {
     var receipts: [Receive] {
         let lines = needs.sorted {
             ($0.key.location, $0.key.sku) < ($1.key.location, $1.key.sku)
-        }.map { place, need in
-            StockLine(sku: place.sku, location: place.location, quantity: Self.boxed(need))
+        }.map { level, need in
+            StockLine(sku: level.sku, location: level.location, quantity: Self.boxed(need))
         }
         return lines.chunks(of: LedgerLimits.linesMax).map { Receive(lines: Array($0)) }
     }

@@ -43,15 +43,15 @@ struct RetailInvoice: Equatable, Sendable {
 /// Quantities by item, in the order in which the items first came.
 struct RetailQuantities: Equatable, Sendable {
     private(set) var lines: [(sku: SKU, quantity: Quantity)] = []
-    private var places: [SKU: Int] = [:]
+    private var indexes: [SKU: Int] = [:]
 
     var isEmpty: Bool { lines.isEmpty }
 
     mutating func add(_ sku: SKU, _ quantity: Quantity) {
-        if let place = places[sku] {
-            lines[place].quantity += quantity
+        if let index = indexes[sku] {
+            lines[index].quantity += quantity
         } else {
-            places[sku] = lines.count
+            indexes[sku] = lines.count
             lines.append((sku, quantity))
         }
     }

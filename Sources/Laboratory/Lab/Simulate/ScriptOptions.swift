@@ -22,7 +22,7 @@ struct ScriptOptions: ParsableArguments {
     var trace = false
 
     /// Whether scripts are to run at all.
-    var isAsked: Bool { !script.isEmpty }
+    var isSelected: Bool { !script.isEmpty }
 
     /// Whether the options fit each other.
     func validateTogether() throws {

@@ -31,7 +31,7 @@ struct SeedOptions: ParsableArguments {
     var stores: Int?
 
     /// Whether worlds are to run at all.
-    var isAsked: Bool { seed != nil || seeds != nil }
+    var isSelected: Bool { seed != nil || seeds != nil }
 
     /// Whether each value makes sense.
     func validateTogether() throws {

@@ -75,10 +75,10 @@ struct SeedRun {
     }
 
     private func reproduction(of seed: UInt64) -> String {
-        var words = ["estoque simulate --seed \(seed)"]
-        if let nodes = options.nodes { words.append("--nodes \(nodes)") }
-        words.append("--operations \(options.operations) --steps \(options.steps) --trace")
-        return words.joined(separator: " ")
+        var arguments = ["estoque simulate --seed \(seed)"]
+        if let nodes = options.nodes { arguments.append("--nodes \(nodes)") }
+        arguments.append("--operations \(options.operations) --steps \(options.steps) --trace")
+        return arguments.joined(separator: " ")
     }
 
     private func showProgress(after seed: UInt64, _ failures: Int) {

@@ -44,15 +44,15 @@ struct SimulateCommand: ParsableCommand {
 
     func validate() throws {
         let studies = [study.disconnections != nil, study.shelfAccuracy != nil]
-        let asked = ([scripts.isAsked, seeds.isAsked] + studies).filter { $0 }.count
-        guard asked == 1 else {
+        let modeCount = ([scripts.isSelected, seeds.isSelected] + studies).filter { $0 }.count
+        guard modeCount == 1 else {
             throw ValidationError(
-                asked > 1
+                modeCount > 1
                     ? "Give one of --script, --seed, --disconnections and --shelf-accuracy."
                     : "Give --seed N, --script FILE…, --disconnections FILE or --shelf-accuracy FILE."
             )
         }
-        if !scripts.isAsked, scripts.golden != nil || scripts.update {
+        if !scripts.isSelected, scripts.golden != nil || scripts.update {
             throw ValidationError("--golden and --update go with --script.")
         }
         try scripts.validateTogether()
@@ -60,7 +60,7 @@ struct SimulateCommand: ParsableCommand {
     }
 
     func run() throws {
-        if scripts.isAsked {
+        if scripts.isSelected {
             try ScriptMode(scripts).run()
         } else if let file = study.disconnections {
             try DisconnectionMode(file).run(as: study.output)

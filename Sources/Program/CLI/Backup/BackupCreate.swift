@@ -43,7 +43,7 @@ struct BackupCreate: AsyncParsableCommand {
     )
     var keep: Int?
 
-    @OptionGroup var source: LoneNodeOptions
+    @OptionGroup var source: QuorumBypassOptions
     @OptionGroup var connection: ConnectionOptions
 
     func validate() throws {
@@ -74,9 +74,10 @@ struct BackupCreate: AsyncParsableCommand {
             throw CommandFailure("\(error)")
         }
         source.warn()
-        let place = outcome.path == file ? "the backup" : outcome.path
+        let destination = outcome.path == file ? "the backup" : outcome.path
         let notes =
-            ["Everything up to position \(outcome.label.position) is in \(place)."] + outcome.notes
+            ["Everything up to position \(outcome.label.position) is in \(destination)."]
+            + outcome.notes
         guard file != "-" else { return Terminal.err(notes.joined(separator: "\n")) }
         let json = outcome.label.json + ["file": .string(outcome.path)] + outcome.volumes
         Report(json: json, tables: [], notes: notes).print(as: connection.output)
@@ -106,15 +107,15 @@ struct BackupCreate: AsyncParsableCommand {
                 "the books of \(label.node) are wrong; ask another node, and see: estoque backup verify \(draft)"
             )
         }
-        var shelf = VolumeArchive(beside: draft)
-        shelf.owner = "backup of \(label.node)"
-        let volumes = BackupVolumes(sealed, of: label, on: shelf)
+        var volumeArchive = VolumeArchive(beside: draft)
+        volumeArchive.owner = "backup of \(label.node)"
+        let volumes = BackupVolumes(sealed, of: label, on: volumeArchive)
         try await copyNewVolumes(volumes)
-        let names = try shelf.names()
+        let names = try volumeArchive.names()
         let inventory = volumes.inventory { names.contains($0.name) }
         let path = try folder.adopt(draft, label, volumesMissing: inventory.missing.count)
         var notes = inventory.notes(
-            in: shelf.directory,
+            in: volumeArchive.directory,
             remedy: "Name every node with --node, or copy the files there."
         )
         if let keep, case let foreign = try folder.prune(after: label, at: path, keeping: keep),
@@ -129,12 +130,14 @@ struct BackupCreate: AsyncParsableCommand {
 
     /// Copies the volumes that the backup directory lacks, each from the first node that has it.
     private func copyNewVolumes(_ volumes: BackupVolumes) async throws {
-        let names = try volumes.shelf.names()
+        let names = try volumes.volumeArchive.names()
         let wanted = volumes.sealed.filter { !names.contains($0.name) && !volumes.wasDropped($0) }
         guard !wanted.isEmpty else { return }
         if let data = source.data {
-            let shelf = StoppedNode(data: data).shelf
-            for volume in wanted { _ = try await volumes.shelf.copy(volume, from: shelf) }
+            let volumeArchive = StoppedNode(data: data).volumeArchive
+            for volume in wanted {
+                _ = try await volumes.volumeArchive.copy(volume, from: volumeArchive)
+            }
             return
         }
         try await connection.withClient { client in
@@ -142,7 +145,7 @@ struct BackupCreate: AsyncParsableCommand {
             for node in try connection.nodes() {
                 do {
                     for volume in lacking {
-                        let isCopied = try await volumes.shelf.add(volume) {
+                        let isCopied = try await volumes.volumeArchive.add(volume) {
                             try await client.read(volume, at: $0, from: node)
                         }
                         if isCopied { lacking.removeAll { $0 == volume } }
@@ -156,7 +159,7 @@ struct BackupCreate: AsyncParsableCommand {
 
     /// Writes the backup's file, and returns its label and the number of volumes that belong to it.
     private func write(to path: String) async throws -> (BackupLabel, volumes: Int) {
-        let output = try FreshFile(path, isPrivate: true)
+        let output = try AtomicFile(path, isPrivate: true)
         let written =
             if let data = source.data {
                 try StoppedNode(data: data).backUp(to: output.descriptor)
@@ -170,7 +173,7 @@ struct BackupCreate: AsyncParsableCommand {
     /// Copies of two nodes differ in their pages, so one that breaks off can't be gone on with.
     private func fetch(
         from client: EstoqueClient,
-        to output: FreshFile
+        to output: AtomicFile
     ) async throws -> (BackupLabel, volumes: Int) {
         var request = ProtoBackupRequest()
         request.withoutQuorum = source.withoutQuorum
@@ -194,7 +197,7 @@ struct BackupCreate: AsyncParsableCommand {
                     onMessage: receiver.take
                 )
             } catch {
-                guard error.code == .unavailable, others > 0, receiver.hasBegun, output.beginAnew()
+                guard error.code == .unavailable, others > 0, receiver.hasBegun, output.restart()
                 else { throw error }
                 others -= 1
                 Terminal.err("The backup broke off, and begins anew at another node.")

@@ -33,9 +33,9 @@ struct BackupVerify: AsyncParsableCommand {
         let backup = try BackupFile(file)
         let (report, sealed) = try backup.check()
         let volumes = BackupVolumes(sealed, of: backup.label, on: VolumeArchive(beside: file))
-        let inventory = volumes.inventory(volumes.shelf.isSound)
+        let inventory = volumes.inventory(volumes.volumeArchive.isSound)
         let isSame = report.digest.description == backup.label.digest
-        let isWell = isSame && report.violationCount == 0
+        let isSound = isSame && report.violationCount == 0
         var notes = report.violations.map { "invariant \($0.invariant): \($0.detail)" }
         let found: JSONValue = [
             "items": .number(report.items),
@@ -43,15 +43,15 @@ struct BackupVerify: AsyncParsableCommand {
             "reservations": .number(report.reservations),
             "journalRows": .number(report.journalRows),
             "violations": .array(notes.map { JSONValue.string($0) }),
-            "isWell": .bool(isWell),
+            "isWell": .bool(isSound),
         ]
-        if isWell {
+        if isSound {
             notes.append(
                 "The backup is whole and its books are right, up to position \(report.position)."
             )
         }
         notes += inventory.notes(
-            in: volumes.shelf.directory,
+            in: volumes.volumeArchive.directory,
             remedy: "A backup into a directory fetches them from the nodes."
         )
         if backup.label.isUnconfirmed { notes.append(BackupLabel.unconfirmedNote) }
@@ -61,6 +61,6 @@ struct BackupVerify: AsyncParsableCommand {
         guard isSame else {
             throw CommandFailure("the backup's ledger is not the one that the node had")
         }
-        guard isWell else { throw CommandFailure("the backup's books are wrong, as named above") }
+        guard isSound else { throw CommandFailure("the backup's books are wrong, as named above") }
     }
 }

@@ -52,9 +52,9 @@ struct RestoreCommand: AsyncParsableCommand {
     @Option(
         name: .long,
         help: ArgumentHelp("Nothing from this time on.", valueName: "time"),
-        transform: GivenTime.parsed
+        transform: TimeArgument.parsed
     )
-    var until: GivenTime?
+    var until: TimeArgument?
 
     @Option(
         name: .long,
@@ -65,7 +65,7 @@ struct RestoreCommand: AsyncParsableCommand {
     )
     var volumes: String?
 
-    @OptionGroup var node: FoundingOptions
+    @OptionGroup var node: BootstrapOptions
 
     private var goal: ArchiveReplay.Goal {
         if let toPosition { return .position(toPosition) }
@@ -121,7 +121,7 @@ struct RestoreCommand: AsyncParsableCommand {
         let list = "\(data)/left-out.jsonl"
         let leftOut =
             try replay.map { try LeftOutRequest.write($0, after: database, to: list) } ?? 0
-        let kept = replay?.reached.rawValue ?? label.position
+        let restoredPosition = replay?.reached.rawValue ?? label.position
         let position = try cluster.found(in: directory)
 
         let reader = try DatabaseFile(path: directory.database, cluster: cluster.id.description)
@@ -132,13 +132,13 @@ struct RestoreCommand: AsyncParsableCommand {
             of: label,
             on: VolumeArchive(beside: path)
         )
-        let shelf =
+        let volumeArchive =
             volumes.map(VolumeArchive.init(directory:)) ?? VolumeArchive(beside: directory.database)
-        let inventory = try await restore(source, of: label, to: shelf)
+        let inventory = try await restore(source, of: label, to: volumeArchive)
 
         var notes = [
             """
-            Everything up to position \(kept) is in \(data). Its last write was at \(time); what was written later is \
+            Everything up to position \(restoredPosition) is in \(data). Its last write was at \(time); what was written later is \
             lost, except what store agents send again. New positions begin after \(position).
             """
         ]
@@ -153,7 +153,7 @@ struct RestoreCommand: AsyncParsableCommand {
             )
         }
         notes += inventory.notes(
-            in: shelf.directory,
+            in: volumeArchive.directory,
             remedy:
                 "Copy the files there from a node or a backup directory; the node may be running."
         )
@@ -165,7 +165,7 @@ struct RestoreCommand: AsyncParsableCommand {
         // An archive elsewhere may be a temporary download, where new entries would not be safe.
         if archive == nil, replay?.ownCount ?? 0 > 0 { settings.archive = file }
         let json: JSONValue = [
-            "restoredPosition": .number(kept), "restoredTime": .string(time),
+            "restoredPosition": .number(restoredPosition), "restoredTime": .string(time),
             "leftOut": .number(UInt64(leftOut)),
         ]
         return settings.report(
@@ -180,22 +180,24 @@ struct RestoreCommand: AsyncParsableCommand {
     private func restore(
         _ source: BackupVolumes,
         of label: BackupLabel,
-        to shelf: VolumeArchive
+        to volumeArchive: VolumeArchive
     ) async throws -> BackupVolumes.Inventory {
-        shelf.assign(to: label.ledger)
-        var names = try shelf.names()
+        volumeArchive.assign(to: label.ledger)
+        var names = try volumeArchive.names()
         for volume in source.sealed where !names.contains(volume.name) {
-            if try await shelf.copy(volume, from: source.shelf) { names.insert(volume.name) }
+            if try await volumeArchive.copy(volume, from: source.volumeArchive) {
+                names.insert(volume.name)
+            }
         }
         let inventory = source.inventory { names.contains($0.name) }
-        try shelf.drop(through: inventory.droppedThrough)
+        try volumeArchive.drop(through: inventory.droppedThrough)
         return inventory
     }
 
     /// The path of the newest one that has nothing beyond the goal.
     private func generation(in folder: BackupFolder) throws -> String {
         let all = try folder.generations()
-        let origins = Set(all.compactMap(\.origin) + (try archived?.pieces() ?? []).map(\.origin))
+        let origins = Set(all.compactMap(\.origin) + (try archived?.segments() ?? []).map(\.origin))
         guard origins.count <= 1 else {
             let choices = origins.map { origin in
                 "\(origin), with \(all.last { $0.origin == origin }?.name ?? "no backup")"

@@ -79,7 +79,7 @@ struct ItemUpsert: AsyncParsableCommand {
                 return try Price(price, currency: currency)
             } catch .notACurrency {
                 throw ValidationError(
-                    "--currency '\(Printable.text(currency))' \(Price.Flaw.notACurrency)"
+                    "--currency '\(Printable.text(currency))' \(Price.ParseError.notACurrency)"
                 )
             } catch {
                 throw ValidationError("--price '\(Printable.text(price))' \(error)")

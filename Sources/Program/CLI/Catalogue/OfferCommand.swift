@@ -145,7 +145,7 @@ struct OfferList: AsyncParsableCommand {
 enum PriceOption {
     /// The price, or what is wrong with which flag.
     static func parsed(_ price: String, _ currency: String) throws -> Price {
-        do throws(Price.Flaw) {
+        do throws(Price.ParseError) {
             return try Price(price, currency: currency)
         } catch {
             throw ValidationError(

@@ -35,7 +35,7 @@ struct ExportOptions: ParsableArguments {
     )
     var file: String
 
-    @OptionGroup var source: LoneNodeOptions
+    @OptionGroup var source: QuorumBypassOptions
     @OptionGroup var connection: ConnectionOptions
 
     /// Pages that the nodes give at once.
@@ -280,11 +280,11 @@ struct ExportJournal: AsyncParsableCommand {
             """
     )
 
-    @Option(name: .long, help: "Nothing from before this time.", transform: GivenTime.parsed)
-    var from: GivenTime?
+    @Option(name: .long, help: "Nothing from before this time.", transform: TimeArgument.parsed)
+    var from: TimeArgument?
 
-    @Option(name: .long, help: "Nothing from this time on.", transform: GivenTime.parsed)
-    var until: GivenTime?
+    @Option(name: .long, help: "Nothing from this time on.", transform: TimeArgument.parsed)
+    var until: TimeArgument?
 
     @OptionGroup var options: ExportOptions
 

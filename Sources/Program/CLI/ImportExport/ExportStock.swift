@@ -42,8 +42,8 @@ struct ExportStock: AsyncParsableCommand {
             }
         }
         try await options.write(ExportRows.shelves) { client, write in
-            for place in try await shelves(of: location, at: client) {
-                try write([ExportRows.fields(place)])
+            for entry in try await shelves(of: location, at: client) {
+                try write([ExportRows.fields(entry)])
             }
         }
     }
@@ -52,19 +52,19 @@ struct ExportStock: AsyncParsableCommand {
     private func shelves(
         of location: LocationID,
         at client: EstoqueClient
-    ) async throws -> [ShelfPlace] {
+    ) async throws -> [ShelfEntry] {
         // Who names a location that isn't there is told so, and doesn't get an empty list.
         _ = try await client.location(location)
-        var places: [SKU: ShelfPlace] = [:]
+        var entries: [SKU: ShelfEntry] = [:]
         try await options.read(client) {
             try await $0.levels(at: location, $1)
         } onPage: { page in
-            for view in page { places[view.sku] = ShelfPlace(view) }
+            for view in page { entries[view.sku] = ShelfEntry(view) }
         }
         try await options.read(client, ExportItems.page) { page in
-            for item in page where places[item.sku] != nil {
-                places[item.sku]?.title = item.title
-                places[item.sku]?.shelf = item.attributes.value(of: shelf)
+            for item in page where entries[item.sku] != nil {
+                entries[item.sku]?.title = item.title
+                entries[item.sku]?.shelf = item.attributes.value(of: shelf)
             }
         }
         try await options.read(client) {
@@ -72,9 +72,9 @@ struct ExportStock: AsyncParsableCommand {
         } onPage: { page in
             for offer in page {
                 let named = offer.attributes.value(of: shelf)
-                if !named.isEmpty { places[offer.sku]?.shelf = named }
+                if !named.isEmpty { entries[offer.sku]?.shelf = named }
             }
         }
-        return places.values.sorted()
+        return entries.values.sorted()
     }
 }

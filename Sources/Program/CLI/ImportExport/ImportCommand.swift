@@ -156,9 +156,9 @@ struct ImportOnlineRetail: AsyncParsableCommand {
         try await ImportJob.reportingFailures(as: options.connection.output) {
             let (path, sheet) = (options.file, options.sheet)
             let file = try await ImportJob.onThread { try TableFile(path, sheet: sheet) }
-            let wishes = try options.wishes()
-            let survey = try await ImportJob.onThread {
-                try FileSurvey<OnlineRetailRows>(of: file.input, wishes)
+            let fileOptions = try options.fileOptions()
+            let analysis = try await ImportJob.onThread {
+                try FileAnalysis<OnlineRetailRows>(of: file.input, fileOptions)
             }
             var job = try ImportJob(
                 options,
@@ -166,14 +166,14 @@ struct ImportOnlineRetail: AsyncParsableCommand {
                 fileBytes: file.bytes
             )
             let catalogue = try await ImportJob.onThread {
-                try OnlineRetailCatalogue.read(file.input, survey)
+                try OnlineRetailCatalogue.read(file.input, analysis)
             }
             let commands = ListEntries(
-                catalogue.wishes,
+                catalogue.edits,
                 kind: OnlineRetailRows.kind,
                 limits: options.limits
             )
-            try await job.run(catalogue: commands, file, survey)
+            try await job.run(catalogue: commands, file, analysis)
         }
     }
 }

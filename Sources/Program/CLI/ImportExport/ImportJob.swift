@@ -22,7 +22,7 @@ struct ImportJob {
     /// What came in before without a document.
     private var cameBefore: String?
     /// Where refused rows go as they are.
-    private var mending: CSVWriter?
+    private var refusedRowsFile: CSVWriter?
     private var columnCount = 0
 
     init(_ options: ImportOptions, kind: String, fileBytes: Int?) throws(FileError) {
@@ -41,11 +41,13 @@ struct ImportJob {
         try await reportingFailures(as: options.connection.output) {
             let (path, sheet) = (options.file, options.sheet)
             let file = try await onThread { try TableFile(path, sheet: sheet) }
-            let wishes = try options.wishes()
-            let survey = try await onThread { try FileSurvey<Rows>(of: file.input, wishes) }
+            let fileOptions = try options.fileOptions()
+            let analysis = try await onThread {
+                try FileAnalysis<Rows>(of: file.input, fileOptions)
+            }
             var job = try ImportJob(options, kind: rows.kind, fileBytes: file.bytes)
-            job.understood = survey.understood
-            try await job.run(catalogue: nil, file, survey)
+            job.understood = analysis.understood
+            try await job.run(catalogue: nil, file, analysis)
         }
     }
 
@@ -60,7 +62,7 @@ struct ImportJob {
     mutating func run<Rows: RowMapping>(
         catalogue commands: ListEntries?,
         _ file: TableFile,
-        _ survey: FileSurvey<Rows>
+        _ analysis: FileAnalysis<Rows>
     ) async throws {
         let read = try await options.connection.withClient(
             actor: options.author.resolved,
@@ -69,19 +71,19 @@ struct ImportJob {
         ) { client in
             // A cluster that isn't there at all is given no more time than by other commands.
             let position = try await client.position(within: options.connection.timeout)
-            let places = PlaceNames(try await client.locations(from: position))
+            let locationNames = LocationNames(try await client.locations(from: position))
             let entries = try FileEntries(
                 file.input,
-                survey,
-                places: places,
+                analysis,
+                locationNames: locationNames,
                 importID: options.chosenImportID,
                 limits: options.limits,
                 keepsFields: options.mend != nil
             )
             if let path = options.mend {
-                mending = try CSVWriter(path)
-                columnCount = survey.columnTexts.count
-                try mending?.write(survey.columnTexts + ["why"])
+                refusedRowsFile = try CSVWriter(path)
+                columnCount = analysis.columnTexts.count
+                try refusedRowsFile?.write(analysis.columnTexts + ["why"])
             }
             if options.dryRun {
                 try await tryOut(catalogue: commands, entries, at: client)
@@ -92,7 +94,7 @@ struct ImportJob {
         }
         progress.clear()
         try rejects.close()
-        try mending?.close()
+        try refusedRowsFile?.close()
         try finish(read: read, catalogueRead: commands?.count)
     }
 
@@ -154,9 +156,9 @@ struct ImportJob {
             lines.count(outcome, rows: batch.entries[index].rows)
             guard case .refused(let rejection) = outcome else { continue }
             for fields in batch.entries[index].fields {
-                let room = max(0, columnCount - fields.count)
-                try mending?.write(
-                    fields.map(FormulaGuard.sameCell) + Array(repeating: "", count: room)
+                let padding = max(0, columnCount - fields.count)
+                try refusedRowsFile?.write(
+                    fields.map(FormulaGuard.sameCell) + Array(repeating: "", count: padding)
                         + ["\(rejection.reason): \(rejection.message)"]
                 )
             }
@@ -221,7 +223,7 @@ struct ImportJob {
             try await body()
         } catch let error where error is ByteSourceError || error is FileError {
             var failure = CommandFailure("\(error)")
-            failure.isForPrograms = format == .json
+            failure.printsJSON = format == .json
             throw failure
         }
     }

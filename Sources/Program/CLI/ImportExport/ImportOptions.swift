@@ -155,12 +155,12 @@ struct ImportOptions: ParsableArguments {
             isContinued: isContinued,
             hasNewCodes: newCodes,
             acceptsShortHistory: acceptShortHistory,
-            since: LogTime.now.earlier(by: DeliveryName.kept)
+            since: LogTime.now.earlier(by: DeliveryName.lookback)
         )
     }
 
     /// What was said about the file, and remembered of it.
-    func wishes() throws(FileError) -> ImportWishes {
+    func fileOptions() throws(FileError) -> FileOptions {
         var columns = ColumnMap()
         if let mapFile { columns = try ColumnMap(file: mapFile) }
         let remembered = columns
@@ -169,7 +169,7 @@ struct ImportOptions: ParsableArguments {
             columns.add(name, meaning)
         }
         if let mapFile, columns != remembered { try columns.write(to: mapFile) }
-        return ImportWishes(
+        return FileOptions(
             columns: columns,
             decimal: decimal,
             currency: currency,

@@ -69,11 +69,11 @@ struct HistoryCommand: AsyncParsableCommand {
     )
     var request: RequestID?
 
-    @Option(name: .long, help: "Nothing from before this time.", transform: GivenTime.parsed)
-    var from: GivenTime?
+    @Option(name: .long, help: "Nothing from before this time.", transform: TimeArgument.parsed)
+    var from: TimeArgument?
 
-    @Option(name: .long, help: "Nothing from this time on.", transform: GivenTime.parsed)
-    var until: GivenTime?
+    @Option(name: .long, help: "Nothing from this time on.", transform: TimeArgument.parsed)
+    var until: TimeArgument?
 
     @Flag(name: .long, help: "The oldest first.")
     var oldestFirst = false

@@ -82,7 +82,7 @@ struct WatchCommand: AsyncParsableCommand {
             Terminal.err("estoque: \($0)")
         }
         try await connection.streaming { client in
-            follower.silenceOnLine = { await client.silence(of: $0) }
+            follower.linkIdleTime = { await client.silence(of: $0) }
             follower.positionNow = { node in
                 let status: ProtoGetStatusResponse? =
                     try? await client.ask(ServicePath.getStatus, ProtoGetStatusRequest(), of: node)

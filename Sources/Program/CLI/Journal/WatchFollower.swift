@@ -16,7 +16,7 @@ struct WatchFollower: Sendable {
 
     private struct Progress {
         var position: Position?
-        var heardAt = ContinuousClock.now
+        var lastSeenAt = ContinuousClock.now
         /// Streams that have failed since then.
         var failures = 0
         var left: Int?
@@ -33,9 +33,9 @@ struct WatchFollower: Sendable {
     private let counts: @Sendable (JournalEntry) -> Bool
     private let notes: @Sendable (String) -> Void
     /// A node that is silent for longer is given up.
-    var silenceMax = Duration.seconds(5)
+    var idleTimeout = Duration.seconds(5)
     /// For how long no byte has come from a node: on a slow line one message may take longer than that.
-    var silenceOnLine: @Sendable (NodeAddress) async -> Duration? = { _ in nil }
+    var linkIdleTime: @Sendable (NodeAddress) async -> Duration? = { _ in nil }
     /// What "from now on" means at a node, whose stream would tell only after a second, and may break before.
     var positionNow: @Sendable (NodeAddress) async -> Position? = { _ in nil }
 
@@ -72,7 +72,7 @@ struct WatchFollower: Sendable {
                 // Without a quorum, one that is merely old may be the only one left.
                 if error?.reason != .stale { progress.failures += 1 }
                 return progress.failures >= nodes.count
-                    && .now - progress.heardAt > max(patience, silenceMax)
+                    && .now - progress.lastSeenAt > max(patience, idleTimeout)
             }
             if let failure, isHopeless { throw failure }
             if let failure { notes("\(node): \(failure); going on elsewhere") }
@@ -108,8 +108,8 @@ struct WatchFollower: Sendable {
 
     private func take(_ entries: [JournalEntry], _ position: Position) -> Bool {
         var entries = entries[...]
-        let goesOn = progress.value.withLock { progress in
-            (progress.heardAt, progress.failures) = (.now, 0)
+        let shouldContinue = progress.value.withLock { progress in
+            (progress.lastSeenAt, progress.failures) = (.now, 0)
             guard var left = progress.left else {
                 progress.position = position
                 return true
@@ -125,16 +125,16 @@ struct WatchFollower: Sendable {
             return left > 0
         }
         shows(Array(entries))
-        return goesOn
+        return shouldContinue
     }
 
     /// Returns once nothing was heard for too long.
     private func silence(of node: NodeAddress) async -> (any Error)? {
         let begun = ContinuousClock.now
         while !Task.isCancelled {
-            let heardAt = max(progress.value.withLock { $0.heardAt }, begun)
-            let silence = ContinuousClock.now - heardAt
-            let left = silenceMax - min(silence, await silenceOnLine(node) ?? silence)
+            let lastSeenAt = max(progress.value.withLock { $0.lastSeenAt }, begun)
+            let silence = ContinuousClock.now - lastSeenAt
+            let left = idleTimeout - min(silence, await linkIdleTime(node) ?? silence)
             guard left > .zero else { return CommandFailure("nothing was heard of it") }
             try? await Task.sleep(for: left)
         }

@@ -28,7 +28,7 @@ struct NodeRecover: AsyncParsableCommand {
     @Option(name: .long, help: "The node's data directory.")
     var data: String
 
-    @OptionGroup var node: FoundingOptions
+    @OptionGroup var node: BootstrapOptions
 
     @Flag(name: .long, help: "You have read what may be missing, and go on without it.")
     var acceptLoss = false

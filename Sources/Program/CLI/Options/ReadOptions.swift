@@ -91,7 +91,7 @@ struct ReadOptions: ParsableArguments {
 extension ReadResult {
     /// For example `position 42, at most 60 ms old, from n2 (follower)`.
     var stampText: String {
-        let age = staleness.map { "at most \($0.milliseconds) ms old" } ?? "of unknown age"
-        return "position \(position.rawValue), \(age), from \(node) (\(role))"
+        let bound = staleness.map { "at most \($0.milliseconds) ms old" } ?? "of unknown age"
+        return "position \(position.rawValue), \(bound), from \(node) (\(role))"
     }
 }

@@ -24,9 +24,9 @@ struct ReallyOption: ParsableArguments {
                 Self.absurd
             })
         else { return command }
-        let question =
+        let prompt =
             "The stock of \(sku) at \(location) would change by more than \(Self.absurd). Really? [y/N] "
-        FileHandle.standardError.write(Data(question.utf8))
+        FileHandle.standardError.write(Data(prompt.utf8))
         guard ["y", "yes"].contains(readLine()?.lowercased()) else {
             throw CommandFailure("nothing was changed; --really does it without asking")
         }

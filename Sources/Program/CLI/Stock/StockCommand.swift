@@ -126,12 +126,16 @@ struct StockReceive: AsyncParsableCommand {
     var lines: [StockLine]
 
     @OptionGroup var document: DocumentOption
-    @OptionGroup var meant: ReallyOption
+    @OptionGroup var confirmation: ReallyOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        let receive = Receive(lines: lines, document: document.document, really: meant.really)
-        try await write.run(meant.confirm(.receive(receive)))
+        let receive = Receive(
+            lines: lines,
+            document: document.document,
+            really: confirmation.really
+        )
+        try await write.run(confirmation.confirm(.receive(receive)))
     }
 }
 
@@ -158,7 +162,7 @@ struct StockAdjust: AsyncParsableCommand {
     var reason: Reference
 
     @OptionGroup var document: DocumentOption
-    @OptionGroup var meant: ReallyOption
+    @OptionGroup var confirmation: ReallyOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
@@ -166,9 +170,9 @@ struct StockAdjust: AsyncParsableCommand {
             lines: lines,
             reason: reason,
             document: document.document,
-            really: meant.really
+            really: confirmation.really
         )
-        try await write.run(meant.confirm(.adjust(adjust)))
+        try await write.run(confirmation.confirm(.adjust(adjust)))
     }
 }
 

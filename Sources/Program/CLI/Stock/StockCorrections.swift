@@ -27,28 +27,28 @@ struct StockCount: AsyncParsableCommand {
     var belowZero = false
 
     @OptionGroup var document: DocumentOption
-    @OptionGroup var meant: ReallyOption
+    @OptionGroup var confirmation: ReallyOption
     @OptionGroup var write: WriteOptions
 
     func run() async throws {
         let count = Command.count(
-            Count(lines: lines, document: document.document, really: meant.really)
+            Count(lines: lines, document: document.document, really: confirmation.really)
         )
         if !belowZero, lines.contains(where: { $0.counted < $0.book }) { try await check(count) }
-        try await write.run(meant.confirm(count))
+        try await write.run(confirmation.confirm(count))
     }
 
     /// Asks where the books can't have had what the lines say.
     private func check(_ count: Command) async throws {
         try await write.connection.withClient { client in
-            let present = try await PresentState(
+            let present = try await CurrentState(
                 of: [count],
                 client,
                 from: try await client.position(),
                 exactly: false
             )
             do throws(Rejection) {
-                _ = try present.rest(of: count)
+                _ = try present.remaining(of: count)
             } catch {
                 throw CommandFailure("\(error.message); --below-zero does it all the same")
             }
@@ -199,9 +199,9 @@ struct StockAsOf: AsyncParsableCommand {
     @Option(
         name: .long,
         help: "After the last change at or before this time.",
-        transform: GivenTime.parsed
+        transform: TimeArgument.parsed
     )
-    var time: GivenTime?
+    var time: TimeArgument?
 
     @Option(name: .long, help: "After the change at this position.", transform: Arguments.position)
     var position: Position?

@@ -27,12 +27,12 @@ struct ConflictList: AsyncParsableCommand {
         discussion: "Example: estoque conflict list --location store-7"
     )
 
-    @OptionGroup var place: StoreFilter
+    @OptionGroup var filter: StoreFilter
     @OptionGroup var page: PageOptions
 
     func run() async throws {
         try await page.run { client, request in
-            try await client.conflicts(at: place.location, request)
+            try await client.conflicts(at: filter.location, request)
         } report: { conflicts in
             (["conflicts": .array(conflicts.map(\.json))], [.conflicts(conflicts)])
         }

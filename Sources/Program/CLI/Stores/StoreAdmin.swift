@@ -135,12 +135,12 @@ struct QuarantineList: AsyncParsableCommand {
         discussion: "Example: estoque store quarantine list --location store-7"
     )
 
-    @OptionGroup var place: StoreFilter
+    @OptionGroup var filter: StoreFilter
     @OptionGroup var page: PageOptions
 
     func run() async throws {
         try await page.run { client, request in
-            try await client.quarantined(at: place.location, request)
+            try await client.quarantined(at: filter.location, request)
         } report: { facts in
             (["facts": .array(facts.map(\.json))], [.quarantined(facts)])
         }

@@ -37,8 +37,8 @@ struct StoreStatus: AsyncParsableCommand {
         let address = try NodeConfiguration.address(http, "--http")
         let answer: HTTPExchange.Answer
         do {
-            let place = NodeAddress(host: address.host, port: address.port)
-            answer = try await HTTPExchange(address: place, token: try token.read())
+            let target = NodeAddress(host: address.host, port: address.port)
+            answer = try await HTTPExchange(address: target, token: try token.read())
                 .get("/v1/status")
         } catch {
             throw (error as? HTTPExchange.Failure) == .tooLong

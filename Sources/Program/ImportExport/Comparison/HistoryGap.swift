@@ -4,7 +4,7 @@ import LedgerClient
 
 /// Journal rows that a node has dropped, although an import needs them to recognize a delivery.
 ///
-/// A retention together with `--volumes-days` can keep fewer days than `DeliveryName.kept`. A line that the journal
+/// A retention together with `--volumes-days` can keep fewer days than `DeliveryName.lookback`. A line that the journal
 /// doesn't have may then have been imported all the same.
 struct HistoryGap: Sendable {
     /// The time of the oldest row that is left, or nil if no row is left.

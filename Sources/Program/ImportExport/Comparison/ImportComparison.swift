@@ -33,7 +33,7 @@ package struct DeliveryName: Equatable, Sendable {
     }
 
     /// Papers lie about for some weeks before somebody enters them twice.
-    package static let kept = Milliseconds(60 * 86_400_000)
+    package static let lookback = Milliseconds(60 * 86_400_000)
 }
 
 /// Holds a file's lines against what the ledger has: what is left to be done of them, and under what name.
@@ -52,18 +52,18 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         /// Lines without a document are looked for one by one, since some were found.
         var checksEach = false
         /// The last row of what may have come in before; nil until it is known.
-        var end: JournalMark?
+        var end: JournalRowStamp?
         /// `past` has all of it.
         var knowsAll = false
         /// Nil until the node has been asked whether it has dropped rows.
         var gap: HistoryGap??
         /// Items that aren't there and were looked for under names like theirs.
-        private var lookedFor = 0
+        private var hintLookups = 0
 
         /// Enough examples tell what is wrong with all of a file's codes.
-        mutating func mayLookFor() -> Bool {
-            lookedFor += 1
-            return lookedFor <= 100
+        mutating func mayLookUpHint() -> Bool {
+            hintLookups += 1
+            return hintLookups <= 100
         }
     }
 
@@ -86,12 +86,12 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             throw FileError(gap.message + ". Nothing was imported")
         }
         // Before several batches ask for the same at once.
-        try await learn(of: batch.entries, checksEach: false)
+        try await load(of: batch.entries, checksEach: false)
         let lines = batch.entries.filter { $0.pastKey?.isLevel == true }
         guard !lines.isEmpty else { return nil }
         let gap = (lines.count + Self.samplesMax - 1) / Self.samplesMax
         let sample = stride(from: 0, to: lines.count, by: gap).map { lines[$0] }
-        try await learn(of: sample, checksEach: true)
+        try await load(of: sample, checksEach: true)
         let own = known(sample, byAnyone: false)
         let alike = own.isEmpty && delivery.importID == nil ? known(sample, byAnyone: true) : []
         guard let example = own.first ?? alike.first else { return nil }
@@ -157,12 +157,12 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         }
     }
 
-    /// What is left to be done of a batch, and what had to be read for it; `exactly` is that of `PresentState`.
+    /// What is left to be done of a batch, and what had to be read for it; `exactly` is that of `CurrentState`.
     func compare(
         _ batch: ImportBatch,
         exactly: Bool,
         callSize: Int = ImportLimits.initialCallSize
-    ) async throws -> (rest: ImportBatch, read: PresentState?) {
+    ) async throws -> (remaining: ImportBatch, read: CurrentState?) {
         var batch = batch
         // `begin` sees only the first batch, which may have no movements.
         if let gap = try await gap(for: batch) {
@@ -173,12 +173,12 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             }
         }
         let checksEach = state.withLock(\.checksEach)
-        try await learn(of: batch.entries, checksEach: checksEach)
+        try await load(of: batch.entries, checksEach: checksEach)
         // Of movements only that matters, and mostly nothing has come in before.
         if state.withLock(\.past.isEmpty), batch.entries.allSatisfy(\.isMovement) {
             return (batch, nil)
         }
-        let present = try await PresentState(
+        let present = try await CurrentState(
             of: batch.entries.compactMap(\.command),
             reader,
             from: position,
@@ -196,9 +196,9 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
                     continue
                 }
                 do throws(Rejection) {
-                    let rest = try present.rest(of: command)
+                    let remaining = try present.remaining(of: command)
                     batch.entries[index].content =
-                        rest.map { .command($0, identity) } ?? .settled(.alreadyThere)
+                        remaining.map { .command($0, identity) } ?? .settled(.alreadyThere)
                 } catch {
                     batch.entries[index].content = .settled(.refused(error))
                 }
@@ -217,7 +217,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
             guard case .refused(let rejection) = outcome,
                 rejection.reason == Reason.itemNotFound.rawValue,
                 let line = batch.entries[index].command.flatMap(PastLine.init),
-                state.withLock({ $0.mayLookFor() })
+                state.withLock({ $0.mayLookUpHint() })
             else { continue }
             names[index] = line.sku
         }
@@ -249,7 +249,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         return state.past[key]?.isDone(line, &identity, byAnyone: byAnyone) ?? false
     }
 
-    private func learn(
+    private func load(
         of entries: [ImportEntry],
         checksEach: Bool
     ) async throws {
@@ -267,7 +267,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
         // Without an end, each question would look through all that this run has sent itself.
         guard !keys.isEmpty, let end = try await end(), delivery.since <= end.time else { return }
         let (times, position) = (delivery.since...end.time, position)
-        guard end.sequence > Self.rowsReadMax else { return try await learnAll(in: times) }
+        guard end.sequence > Self.rowsReadMax else { return try await loadAll(in: times) }
         let found = try await reader.read(keys) { reader, key in
             let requests = try await reader.requests(key.subject, in: times, from: position)
                 .filter { $0.position <= position && key.takes($0) }
@@ -282,7 +282,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     /// question for each document would take longer.
     private static var rowsReadMax: UInt64 { 100_000 }
 
-    private func learnAll(in times: ClosedRange<LogTime>) async throws {
+    private func loadAll(in times: ClosedRange<LogTime>) async throws {
         var requests: [PastKey: [PastRequest]] = [:]
         for request in try await reader.requests(.all, in: times, from: position)
         where request.position <= position && (request.isRefused || !request.lines.isEmpty) {
@@ -299,7 +299,7 @@ final class ImportComparison<Reader: LedgerReader>: Sendable {
     }
 
     /// The last row of the journal when it was first asked for, which is none of this run's first; nil without any.
-    private func end() async throws -> JournalMark? {
+    private func end() async throws -> JournalRowStamp? {
         if let end = state.withLock(\.end) { return end }
         let last = try await reader.lastRow(from: position)
         state.withLock { $0.end = last }

@@ -27,12 +27,12 @@ package protocol LedgerReader: Sendable {
     ) async throws(EstoqueError) -> Reservation?
     func locations(from position: Position) async throws(EstoqueError) -> [Location]
     /// The newest row of the journal; nil when there is none.
-    func lastRow(from position: Position) async throws(EstoqueError) -> JournalMark?
+    func lastRow(from position: Position) async throws(EstoqueError) -> JournalRowStamp?
     /// The oldest row that the node has from a time on; nil when there is none.
     func firstRow(
         since time: LogTime,
         from position: Position
-    ) async throws(EstoqueError) -> JournalMark?
+    ) async throws(EstoqueError) -> JournalRowStamp?
     /// Whether the node has a row from before a time.
     func hasRow(before time: LogTime, from position: Position) async throws(EstoqueError) -> Bool
     /// The requests that named a document, or moved a level, in a range of time.
@@ -53,8 +53,8 @@ package struct LevelName: Hashable, Sendable {
     var location: LocationID
 }
 
-/// A row of the journal, by its number and its time.
-package struct JournalMark: Sendable {
+/// The sequence number and time of a journal row.
+package struct JournalRowStamp: Sendable {
     var sequence: UInt64
     var time: LogTime
 }
@@ -85,15 +85,16 @@ extension LedgerReader {
     /// Asks for several things at once, but never for too many; those that aren't there are left out.
     func read<Key: Hashable & Sendable, Value: Sendable>(
         _ keys: Set<Key>,
-        _ ask: @escaping @Sendable (Self, Key) async throws -> Value?
+        _ query: @escaping @Sendable (Self, Key) async throws -> Value?
     ) async throws -> [Key: Value] {
         try await withThrowingTaskGroup(of: (Key, Value?).self) { group in
             var found: [Key: Value] = [:]
             for (index, key) in keys.enumerated() {
-                if index >= ImportLimits.readsInFlightMax, let (key, value) = try await group.next() {
+                if index >= ImportLimits.readsInFlightMax, let (key, value) = try await group.next()
+                {
                     found[key] = value
                 }
-                group.addTask { (key, try await ask(self, key)) }
+                group.addTask { (key, try await query(self, key)) }
             }
             for try await (key, value) in group { found[key] = value }
             return found

@@ -86,7 +86,7 @@ extension ImportEntry {
     var isMovement: Bool {
         switch content {
         case .settled, .command(.receive, _), .command(.adjust, _): true
-        case .wish, .command: false
+        case .parsed, .command: false
         }
     }
 

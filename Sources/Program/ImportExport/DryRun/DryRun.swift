@@ -8,7 +8,7 @@ package import LedgerClient
 package struct DryRun<Reader: LedgerReader> {
     private let reader: Reader
     private let position: Position
-    private var rehearsal = Rehearsal()
+    private var ledger = DryRunLedger()
     /// Why whoever imports may do nothing there, by what commands touch; nil where they may.
     private var denials: [Set<CommandReach>?: Rejection?] = [:]
     private let comparison: ImportComparison<Reader>
@@ -39,25 +39,25 @@ package struct DryRun<Reader: LedgerReader> {
     }
 
     private mutating func take(_ batch: ImportBatch) async throws -> [EntryOutcome] {
-        let (rest, read) = try await comparison.compare(batch, exactly: true)
-        let commands = rest.entries.compactMap(\.command)
-        try await rehearsal.learn(of: commands, beside: read, reader, from: position)
-        try await learnDenials(of: rest)
-        let refusals = try await refusalsByLedger(in: rest)
-        let outcomes = zip(batch.entries, rest.entries).enumerated().map {
+        let (remaining, read) = try await comparison.compare(batch, exactly: true)
+        let commands = remaining.entries.compactMap(\.command)
+        try await ledger.load(of: commands, beside: read, reader, from: position)
+        try await loadDenials(of: remaining)
+        let refusals = try await refusalsByLedger(in: remaining)
+        let outcomes = zip(batch.entries, remaining.entries).enumerated().map {
             index,
             pair -> EntryOutcome in
-            let (entry, rest) = pair
+            let (entry, remaining) = pair
             if let refusal = refusals[index] { return .refused(Rejection(refusal)) }
-            switch rest.content {
+            switch remaining.content {
             case .settled(let outcome):
                 if outcome == .alreadyThere, entry.isEdit { effects.noteSame() }
                 return outcome
-            case .wish: preconditionFailure("a batch has no lines without a name")
+            case .parsed: preconditionFailure("a batch has no lines without a name")
             case .command(let command, _):
                 do throws(Rejection) {
                     if let denial = denial(of: command) { throw denial }
-                    try rehearsal.perform(command, noting: &effects)
+                    try ledger.perform(command, noting: &effects)
                     return .imported
                 } catch {
                     return .refused(error)
@@ -78,7 +78,7 @@ package struct DryRun<Reader: LedgerReader> {
             return try await reader.refusal(of: command)
         }.filter { (_, refusal: Refusal) in
             // An earlier line may have taken it from that item.
-            if case .barcodeTaken(_, let holder) = refusal { !rehearsal.has(holder) } else { true }
+            if case .barcodeTaken(_, let holder) = refusal { !ledger.has(holder) } else { true }
         }
     }
 
@@ -86,7 +86,7 @@ package struct DryRun<Reader: LedgerReader> {
     private func denial(of command: Command) -> Rejection? { denials[command.reach] ?? nil }
 
     /// Asks once for all commands that touch the same: an import has one kind of them.
-    private mutating func learnDenials(of batch: ImportBatch) async throws {
+    private mutating func loadDenials(of batch: ImportBatch) async throws {
         var samples: [Set<CommandReach>?: Command] = [:]
         for command in batch.entries.compactMap(\.command) where denials[command.reach] == nil {
             samples[command.reach] = command
@@ -114,7 +114,8 @@ extension ImportEntry {
         return switch command {
         case .upsertItem(let item):
             item.setsCodes || item.fields.contains(.state) && item.state == .archived
-        case .upsertLocation(let place): place.fields.contains(.state) && place.state == .closed
+        case .upsertLocation(let location):
+            location.fields.contains(.state) && location.state == .closed
         default: false
         }
     }

@@ -66,8 +66,8 @@ package enum ExportRows {
             ].map { "\($0)" }
     }
 
-    package static func fields(_ place: ShelfPlace) -> [String] {
-        [place.shelf, place.title] + fields(place.view)
+    package static func fields(_ entry: ShelfEntry) -> [String] {
+        [entry.shelf, entry.title] + fields(entry.view)
     }
 
     /// A record for each line.

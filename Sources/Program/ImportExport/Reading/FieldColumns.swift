@@ -12,14 +12,14 @@ struct FieldColumns<Thing: FieldOwner> {
     /// Those that the file has, each with its first column.
     let fields: [(field: Field<Thing>, index: Int)]
     let numbers: [NumberField]
-    private let manner: ImportManner
+    private let format: FieldFormat
     private let clearsEmpty: Bool
     private let currency: Int?
     private let attributes: [(index: Int, name: String)]
 
-    init(_ header: TableHeader, _ manner: ImportManner, clearsEmpty: Bool) {
+    init(_ header: TableHeader, _ format: FieldFormat, clearsEmpty: Bool) {
         let attributes = Self.prefix.map(header.prefixed) ?? []
-        self.manner = manner
+        self.format = format
         self.clearsEmpty = clearsEmpty
         self.attributes = attributes
         currency = header.index(of: "currency")
@@ -39,7 +39,7 @@ struct FieldColumns<Thing: FieldOwner> {
     }
 
     /// An empty cell says nothing, unless it is to clear what can be empty.
-    func says(_ row: TableRow, _ field: Field<Thing>, _ index: Int) -> Bool {
+    func hasValue(_ row: TableRow, _ field: Field<Thing>, _ index: Int) -> Bool {
         switch field.shape {
         case .attributes: clearsEmpty || attributes.contains { !row.isEmpty($0.index) }
         case .text, .codes, .price: clearsEmpty && !field.isRequired || !row.isEmpty(index)
@@ -65,26 +65,26 @@ struct FieldColumns<Thing: FieldOwner> {
         case .attributes(let path):
             thing[path] = row.attributes(attributes, withEmpty: clearsEmpty)
         case .price(let path):
-            guard let price = try FieldText.price(row, index, currency, manner) else { return }
+            guard let price = try FieldText.price(row, index, currency, format) else { return }
             thing[path] = Money(amount: price.amount, currency: price.currency)
         case .ownPrice(let path):
-            thing[path] = try FieldText.price(row, index, currency, manner)
+            thing[path] = try FieldText.price(row, index, currency, format)
                 .map { Money(amount: $0.amount, currency: $0.currency) }
         case .number(let path):
             let range = Quantity(Int32.min)...Quantity(Int32.max)
             thing[path] = Int32(
-                try FieldText.number(row, index, manner, field.column, in: range)
+                try FieldText.number(row, index, format, field.column, in: range)
             )
         case .flag(let path):
             thing[path] =
-                try FieldText.place(of: text, in: ["yes", "no"], field.column) == 0
+                try FieldText.choiceIndex(of: text, in: ["yes", "no"], field.column) == 0
         case .choice(let path, let words):
-            let place = try FieldText.place(
+            let choiceIndex = try FieldText.choiceIndex(
                 of: text,
                 in: words.map { $0.lowercased() },
                 field.column
             )
-            thing[path] = UInt8(place + 1)
+            thing[path] = UInt8(choiceIndex + 1)
         }
     }
 }

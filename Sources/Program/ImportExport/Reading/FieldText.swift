@@ -78,12 +78,12 @@ enum FieldText {
     static func quantity(
         _ row: TableRow,
         _ index: Int,
-        _ manner: ImportManner,
+        _ format: FieldFormat,
         _ name: String = "quantity",
         isSigned: Bool
     ) throws(Rejection) -> Quantity {
         let max = LedgerLimits.quantityMax
-        let quantity = try whole(row, index, manner, name, .invalidQuantity)
+        let quantity = try whole(row, index, format, name, .invalidQuantity)
         guard let quantity,
             isSigned ? quantity != 0 && quantity.magnitude <= max : 1...max ~= quantity
         else {
@@ -99,11 +99,11 @@ enum FieldText {
     static func number(
         _ row: TableRow,
         _ index: Int,
-        _ manner: ImportManner,
+        _ format: FieldFormat,
         _ name: String,
         in range: ClosedRange<Quantity>
     ) throws(Rejection) -> Quantity {
-        let number = try whole(row, index, manner, name, .invalidNumber)
+        let number = try whole(row, index, format, name, .invalidNumber)
         guard let number, range.contains(number) else {
             throw Rejection(
                 .invalidNumber,
@@ -118,13 +118,13 @@ enum FieldText {
     private static func whole(
         _ row: TableRow,
         _ index: Int,
-        _ manner: ImportManner,
+        _ format: FieldFormat,
         _ name: String,
         _ reason: Rejection.Reason
     ) throws(Rejection) -> Quantity? {
         let text = row.trimmed(index)
-        do throws(NumberText.Flaw) {
-            let number = try NumberText(text, row.isNumber(index) ? .point : manner.decimal)
+        do throws(NumberText.ParseError) {
+            let number = try NumberText(text, row.isNumber(index) ? .point : format.decimal)
             return number.mark.isEmpty ? number.quantity : nil
         } catch {
             guard error != .notANumber else { return nil }
@@ -137,17 +137,17 @@ enum FieldText {
         _ row: TableRow,
         _ index: Int,
         _ currencyIndex: Int?,
-        _ manner: ImportManner
+        _ format: FieldFormat
     ) throws(Rejection) -> Price? {
         let text = row.trimmed(index)
         guard !text.isEmpty else { return nil }
         let named = currencyIndex.map { plain(row.trimmed($0)).uppercased() } ?? ""
-        var currency = named.isEmpty ? manner.currency ?? "" : named
+        var currency = named.isEmpty ? format.currency ?? "" : named
         let number: NumberText
-        do throws(NumberText.Flaw) {
+        do throws(NumberText.ParseError) {
             number = try NumberText(
                 text,
-                row.isNumber(index) ? .point : manner.decimal,
+                row.isNumber(index) ? .point : format.decimal,
                 decimals: Price.decimals(of: currency)
             )
         } catch {
@@ -171,7 +171,7 @@ enum FieldText {
         _ currency: String
     ) throws(Rejection) -> Price {
         let price: Price
-        do throws(Price.Flaw) {
+        do throws(Price.ParseError) {
             price = try Price(digits, currency: currency)
         } catch {
             let isMissing = error == .notACurrency && currency.isEmpty
@@ -197,7 +197,7 @@ enum FieldText {
         return text.split { $0.isNewline || $0 == "\t" }.joined(separator: " ")
     }
 
-    /// Other words for those of `place`, without accents.
+    /// Other words for those of `choiceIndex`, without accents.
     private static let synonyms = [
         "true": "yes", "1": "yes", "y": "yes", "sim": "yes", "s": "yes", "verdadeiro": "yes",
         "false": "no", "0": "no", "n": "no", "nao": "no", "falso": "no",
@@ -208,17 +208,20 @@ enum FieldText {
     ]
 
     /// Of one of some words, in any case, or in Portuguese.
-    static func place(of text: String, in words: [String], _ name: String) throws(Rejection) -> Int
-    {
+    static func choiceIndex(
+        of text: String,
+        in words: [String],
+        _ name: String
+    ) throws(Rejection) -> Int {
         let lowered = plain(text).lowercased()
-        guard let place = words.firstIndex(of: synonyms[lowered] ?? lowered) else {
+        guard let choiceIndex = words.firstIndex(of: synonyms[lowered] ?? lowered) else {
             throw Rejection(
                 .invalidWord,
                 "\(name) '\(Printable.shortened(text))' must be one of "
                     + words.joined(separator: ", ")
             )
         }
-        return place
+        return choiceIndex
     }
 
 }

@@ -15,7 +15,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
         var isAtEnd = false
     }
 
-    private let survey: FileSurvey<Rows>
+    private let analysis: FileAnalysis<Rows>
     private let rows: Rows
     private let state: Mutex<State>
     private let limits: ImportLimits
@@ -24,23 +24,23 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     /// With `keepsFields`, entries have what stands in their rows.
     package init(
         _ input: some TableInput,
-        _ survey: FileSurvey<Rows>,
-        places: PlaceNames,
+        _ analysis: FileAnalysis<Rows>,
+        locationNames: LocationNames,
         importID: String?,
         limits: ImportLimits,
         keepsFields: Bool = false
     ) throws {
-        self.survey = survey
+        self.analysis = analysis
         self.limits = limits
         self.keepsFields = keepsFields
-        rows = try survey.rows(places)
+        rows = try analysis.rows(locationNames)
         state = Mutex(
             State(
-                reader: try survey.reader(of: input),
+                reader: try analysis.reader(of: input),
                 identities: ImportIdentities(
                     kind: Rows.kind,
                     importID: importID,
-                    file: survey.digest
+                    file: analysis.digest
                 )
             )
         )
@@ -72,16 +72,16 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     private func wholeEntry(_ state: inout State) throws -> ImportEntry? {
         guard var entry = try state.held ?? self.entry(&state) else { return nil }
         state.held = nil
-        while case .wish(var command) = entry.content, let next = try self.entry(&state) {
-            guard case .wish(let further) = next.content, rows.join(further, to: &command) else {
+        while case .parsed(var command) = entry.content, let next = try self.entry(&state) {
+            guard case .parsed(let further) = next.content, rows.join(further, to: &command) else {
                 state.held = next
                 break
             }
-            entry.content = .wish(command)
+            entry.content = .parsed(command)
             entry.rows += next.rows
             entry.fields += next.fields
         }
-        if case .wish(let command) = entry.content {
+        if case .parsed(let command) = entry.content {
             entry.content = .command(command, state.identities.identity(of: command))
         }
         return entry
@@ -93,7 +93,7 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
                 state.isAtEnd = true
                 return nil
             }
-        } while state.row.line <= survey.headerLine || state.row.isBlank
+        } while state.row.line <= analysis.headerLine || state.row.isBlank
         state.rowsRead += 1
         return ImportEntry(
             line: state.row.line,
@@ -105,11 +105,11 @@ package final class FileEntries<Rows: RowMapping>: EntrySource {
     private func content(of row: TableRow) -> ImportEntry.Content {
         do throws(Rejection) {
             try rows.check(row)
-            try survey.checkCells(of: row)
-            guard !rows.saysNothing(row) else { return .settled(.saysNothing) }
+            try analysis.checkCells(of: row)
+            guard !rows.skips(row) else { return .settled(.skipped) }
             let command = try rows.checkedCommand(of: row)
-            try survey.check(row, rows)
-            return .wish(command)
+            try analysis.check(row, rows)
+            return .parsed(command)
         } catch {
             return .settled(.refused(error))
         }

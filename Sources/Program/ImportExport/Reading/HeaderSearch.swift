@@ -24,10 +24,10 @@ enum HeaderSearch {
         for separator in input.separators {
             var reader = try input.reader(separator: separator, encoding: nil)
             var row = TableRow()
-            var looked = 0
-            while looked < rowsMax, try reader.next(&row) {
+            var rowsChecked = 0
+            while rowsChecked < rowsMax, try reader.next(&row) {
                 guard !row.isBlank else { continue }
-                looked += 1
+                rowsChecked += 1
                 let score = score(row, of: rows, map)
                 do throws(FileError) {
                     let header = try TableHeader(row, of: rows, map: map)

@@ -4,7 +4,7 @@ import Tabular
 /// A number as people and spreadsheets write it, taken apart.
 struct NumberText: Equatable {
     /// Why a text is no number.
-    enum Flaw: Error, Equatable, CustomStringConvertible {
+    enum ParseError: Error, Equatable, CustomStringConvertible {
         case notANumber
         /// `12,90` where decimals stand behind a point, or the other way round.
         case otherSign(DecimalSign)
@@ -32,7 +32,7 @@ struct NumberText: Equatable {
     /// Takes apart what is written like `R$ 1.234,56`, with `sign` before decimals.
     ///
     /// An exponent must leave no doubt about as many decimals as matter.
-    init(_ text: String, _ sign: DecimalSign, decimals: Int = 0) throws(Flaw) {
+    init(_ text: String, _ sign: DecimalSign, decimals: Int = 0) throws(ParseError) {
         if sign == .point, Self.isPlain(text) {
             digits = text
             return
@@ -108,7 +108,7 @@ struct NumberText: Equatable {
     private static func parts(
         _ letters: ArraySlice<Unicode.Scalar>,
         _ sign: DecimalSign
-    ) throws(Flaw) -> (whole: String, fraction: String) {
+    ) throws(ParseError) -> (whole: String, fraction: String) {
         let point = Unicode.Scalar(sign.byte)
         let group = Unicode.Scalar(sign.other.byte)
         let halves = letters.split(maxSplits: 1, omittingEmptySubsequences: false) { $0 == point }
@@ -124,8 +124,8 @@ struct NumberText: Equatable {
             let isNumber =
                 NumberShape(text(letters)) == .decimal(sign.other)
                 && letters.allSatisfy { isDigit($0) || $0 == point || $0 == group }
-            let flaw: Flaw = isNumber ? .otherSign(sign) : .notANumber
-            throw flaw
+            let parseError: ParseError = isNumber ? .otherSign(sign) : .notANumber
+            throw parseError
         }
         guard
             groups.count == 1

@@ -10,7 +10,7 @@ package protocol RowMapping: Sendable {
     /// The beginning of the names of further columns; nil when there are none.
     static var prefix: String? { get }
 
-    init(_ header: TableHeader, _ manner: ImportManner) throws(FileError)
+    init(_ header: TableHeader, _ format: FieldFormat) throws(FileError)
 
     /// What a row asks for.
     ///
@@ -21,7 +21,7 @@ package protocol RowMapping: Sendable {
     func command(of row: TableRow) throws(Rejection) -> Command
 
     /// The row asks for nothing: it isn't filled in yet, as on a list to count by, or tells of what is over.
-    func saysNothing(_ row: TableRow) -> Bool
+    func skips(_ row: TableRow) -> Bool
 
     /// Takes a further row's command into that of the row before it, where they are one.
     func join(_ next: Command, to command: inout Command) -> Bool
@@ -47,7 +47,7 @@ extension RowMapping {
     package var subject: [Int] { [] }
     package var numbers: [NumberField] { [] }
 
-    package func saysNothing(_ row: TableRow) -> Bool { false }
+    package func skips(_ row: TableRow) -> Bool { false }
     package func join(_ next: Command, to command: inout Command) -> Bool { false }
 
     /// What a row asks for, if it and the command are well formed.

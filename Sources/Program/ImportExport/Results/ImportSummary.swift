@@ -57,7 +57,7 @@ package struct ImportSummary {
         let unanswered = lines.unanswered + (catalogue?.unanswered ?? 0)
         if unanswered > 0 {
             return CommandFailure(
-                "unavailable: \(lines.silence ?? catalogue?.silence ?? "no answer"); run the same "
+                "unavailable: \(lines.unansweredReason ?? catalogue?.unansweredReason ?? "no answer"); run the same "
                     + "import again to finish it: what was imported is not imported twice",
                 isUnavailable: true
             )
@@ -76,8 +76,8 @@ package struct ImportSummary {
             (isDryRun ? "would be imported" : "imported", Table.Cell("\(tally.imported)", .good)),
         ]
         rows.append(("already there", Table.Cell("\(tally.alreadyThere)")))
-        if tally.sayingNothing > 0 {
-            rows.append(("passed over", Table.Cell("\(tally.sayingNothing)")))
+        if tally.skipped > 0 {
+            rows.append(("passed over", Table.Cell("\(tally.skipped)")))
         }
         rows.append(("refused", Table.Cell("\(tally.refused)", tally.refused > 0 ? .bad : .plain)))
         for (reason, count) in tally.reasons {

@@ -4,11 +4,11 @@ package import ProcessSupport
 package struct ImportTally: Equatable, Sendable {
     private(set) var imported = 0
     private(set) var alreadyThere = 0
-    private(set) var sayingNothing = 0
+    private(set) var skipped = 0
     private(set) var refusedByReason: [String: Int] = [:]
     package private(set) var unanswered = 0
     /// Why nobody answered.
-    private(set) var silence: String?
+    private(set) var unansweredReason: String?
 
     package init() {}
 
@@ -16,11 +16,11 @@ package struct ImportTally: Equatable, Sendable {
         switch outcome {
         case .imported: imported += rows
         case .alreadyThere: alreadyThere += rows
-        case .saysNothing: sayingNothing += rows
+        case .skipped: skipped += rows
         case .refused(let rejection): refusedByReason[rejection.reason, default: 0] += rows
         case .unanswered(let reason):
             unanswered += rows
-            if silence == nil { silence = reason }
+            if unansweredReason == nil { unansweredReason = reason }
         }
     }
 
@@ -37,7 +37,7 @@ package struct ImportTally: Equatable, Sendable {
     }
 
     /// Every line that was counted.
-    package var total: Int { imported + alreadyThere + sayingNothing + refused + unanswered }
+    package var total: Int { imported + alreadyThere + skipped + refused + unanswered }
 
     /// The reasons by name.
     var reasons: [(reason: String, count: Int)] {
@@ -52,7 +52,7 @@ extension ImportTally {
             "read": .integer(Int64(read)),
             "imported": .integer(Int64(imported)),
             "alreadyThere": .integer(Int64(alreadyThere)),
-            "passedOver": .integer(Int64(sayingNothing)),
+            "passedOver": .integer(Int64(skipped)),
             "refused": .integer(Int64(refused)),
             "refusedByReason": .object(
                 reasons.map { .init(key: $0.reason, value: .integer(Int64($0.count))) }

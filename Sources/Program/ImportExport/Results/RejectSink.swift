@@ -33,7 +33,7 @@ package struct RejectSink {
     ) throws(FileError) {
         var text = ""
         for (index, outcome) in outcomes.enumerated() {
-            guard let (reason, message) = outcome.complaint else { continue }
+            guard let (reason, message) = outcome.failureReason else { continue }
             let entry = batch.entries[index]
             let name = entry.name
             text +=
@@ -72,9 +72,9 @@ package struct RejectSink {
 
 extension EntryOutcome {
     /// What is said about a line that was not imported.
-    fileprivate var complaint: (reason: String, message: String)? {
+    fileprivate var failureReason: (reason: String, message: String)? {
         switch self {
-        case .imported, .alreadyThere, .saysNothing: nil
+        case .imported, .alreadyThere, .skipped: nil
         case .refused(let rejection): (rejection.reason, rejection.message)
         case .unanswered(let reason): ("UNANSWERED", reason)
         }

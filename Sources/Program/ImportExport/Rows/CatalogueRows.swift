@@ -7,7 +7,7 @@ package import Tabular
 package protocol Importable: Entity {
     /// See ``TableColumn/alsoCalled``.
     static var otherNames: [String: [String]] { get }
-    static func identity(_ text: String, _ manner: ImportManner) throws(Rejection) -> Identity
+    static func identity(_ text: String, _ format: FieldFormat) throws(Rejection) -> Identity
 }
 
 extension Item: Importable {
@@ -28,7 +28,7 @@ extension Item: Importable {
         "currency": ["moeda", "currencycode", "divisa"],
     ]
 
-    package static func identity(_ text: String, _ manner: ImportManner) throws(Rejection) -> SKU {
+    package static func identity(_ text: String, _ format: FieldFormat) throws(Rejection) -> SKU {
         try FieldText.sku(text)
     }
 }
@@ -44,9 +44,9 @@ extension Location: Importable {
 
     package static func identity(
         _ text: String,
-        _ manner: ImportManner
+        _ format: FieldFormat
     ) throws(Rejection) -> LocationID {
-        if let known = manner.places.withZeros(text) { return known }
+        if let known = format.locationNames.withZeros(text) { return known }
         return try FieldText.identifier(text, "location", else: .invalidLocation)
     }
 }
@@ -70,15 +70,15 @@ package struct CatalogueRows<Thing: Importable>: RowMapping {
     }
 
     package let columnCount: Int
-    private let manner: ImportManner
+    private let format: FieldFormat
     private let identity: Int
     private let cells: FieldColumns<Thing>
 
-    package init(_ header: TableHeader, _ manner: ImportManner) throws(FileError) {
+    package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
         columnCount = header.count
-        self.manner = manner
+        self.format = format
         identity = header.required(Thing.identityNames.column)
-        cells = FieldColumns(header, manner, clearsEmpty: manner.clearsEmpty)
+        cells = FieldColumns(header, format, clearsEmpty: format.clearsEmpty)
         guard !cells.fields.isEmpty else {
             let names = Thing.fields.map { $0.columns.first ?? "attribute:NAME" }
             throw FileError(
@@ -90,15 +90,15 @@ package struct CatalogueRows<Thing: Importable>: RowMapping {
     package var subject: [Int] { [identity] }
     package var numbers: [NumberField] { cells.numbers }
 
-    package func saysNothing(_ row: TableRow) -> Bool {
-        !row.isEmpty(identity) && !cells.fields.contains { cells.says(row, $0.field, $0.index) }
+    package func skips(_ row: TableRow) -> Bool {
+        !row.isEmpty(identity) && !cells.fields.contains { cells.hasValue(row, $0.field, $0.index) }
     }
 
     package func command(of row: TableRow) throws(Rejection) -> Command {
         var edit = Thing.Edit(
-            values: Thing(blank: try Thing.identity(row.trimmed(identity), manner))
+            values: Thing(blank: try Thing.identity(row.trimmed(identity), format))
         )
-        for (field, index) in cells.fields where cells.says(row, field, index) {
+        for (field, index) in cells.fields where cells.hasValue(row, field, index) {
             try cells.read(field, row, index, into: &edit.values)
             edit.include(field)
         }

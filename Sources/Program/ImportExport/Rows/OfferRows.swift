@@ -15,17 +15,17 @@ package struct OfferRows: RowMapping {
     package static let prefix = FieldColumns<Offer>.prefix
 
     package let columnCount: Int
-    private let manner: ImportManner
+    private let format: FieldFormat
     private let sku: Int
     private let location: Int
     private let cells: FieldColumns<Offer>
 
-    package init(_ header: TableHeader, _ manner: ImportManner) throws(FileError) {
+    package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
         columnCount = header.count
-        self.manner = manner
+        self.format = format
         sku = header.required("sku")
         location = header.required("location")
-        cells = FieldColumns(header, manner, clearsEmpty: true)
+        cells = FieldColumns(header, format, clearsEmpty: true)
         guard header.index(of: "price") != nil || header.index(of: "currency") == nil else {
             throw FileError("the column price is missing: a currency alone says nothing")
         }
@@ -40,9 +40,9 @@ package struct OfferRows: RowMapping {
     package func command(of row: TableRow) throws(Rejection) -> Command {
         var offer = SetOffer(
             sku: try FieldText.sku(row.trimmed(sku)),
-            location: try manner.places.location(row.trimmed(location))
+            location: try format.locationNames.location(row.trimmed(location))
         )
-        for (field, index) in cells.fields where cells.says(row, field, index) {
+        for (field, index) in cells.fields where cells.hasValue(row, field, index) {
             try cells.read(field, row, index, into: &offer.values)
             offer.fields.insert(field.mask)
         }

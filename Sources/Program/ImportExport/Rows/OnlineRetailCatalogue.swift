@@ -27,16 +27,16 @@ package struct OnlineRetailCatalogue: Sendable {
     /// Reads a whole file; lines that can't be imported say nothing about the catalogue.
     package static func read(
         _ input: some TableInput,
-        _ survey: FileSurvey<OnlineRetailRows>
+        _ analysis: FileAnalysis<OnlineRetailRows>
     ) throws -> OnlineRetailCatalogue {
         var catalogue = OnlineRetailCatalogue()
-        var reader = try survey.reader(of: input)
-        let rows = try survey.rows(PlaceNames())
+        var reader = try analysis.reader(of: input)
+        let rows = try analysis.rows(LocationNames())
         var row = TableRow()
         while try reader.next(&row) {
-            guard row.line > survey.headerLine, !row.isBlank else { continue }
+            guard row.line > analysis.headerLine, !row.isBlank else { continue }
             // Lines that are refused are named when they would be imported.
-            guard (try? rows.check(row)) != nil, (try? survey.checkCells(of: row)) != nil,
+            guard (try? rows.check(row)) != nil, (try? analysis.checkCells(of: row)) != nil,
                 let line = try? rows.line(of: row)
             else { continue }
             try catalogue.add(line)
@@ -69,21 +69,21 @@ package struct OnlineRetailCatalogue: Sendable {
 
     /// Locations, then items, each in the order of the file, as they are without anything else.
     package var commands: [Command] {
-        wishes.map { wish in
-            switch wish {
+        edits.map { edit in
+            switch edit {
             case .upsertItem(var item):
                 item.fields = []
                 return .upsertItem(item)
             case .upsertLocation(var location):
                 location.fields = []
                 return .upsertLocation(location)
-            default: return wish
+            default: return edit
             }
         }
     }
 
     /// The same, naming what the file says of them.
-    package var wishes: [Command] {
+    package var edits: [Command] {
         locations.map(Command.upsertLocation)
             + items.map { item in
                 .upsertItem(
@@ -109,6 +109,6 @@ package struct OnlineRetailCatalogue: Sendable {
 extension OnlineRetailCatalogue {
     package static func read(_ path: String) throws -> Self {
         let file = try TableFile(path)
-        return try read(file.input, FileSurvey<OnlineRetailRows>(of: file.input))
+        return try read(file.input, FileAnalysis<OnlineRetailRows>(of: file.input))
     }
 }

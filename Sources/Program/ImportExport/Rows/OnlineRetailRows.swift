@@ -45,7 +45,7 @@ package struct OnlineRetailRows: RowMapping {
     private let customer: Int
     private let country: Int
 
-    package init(_ header: TableHeader, _ manner: ImportManner = ImportManner()) {
+    package init(_ header: TableHeader, _ format: FieldFormat = FieldFormat()) {
         columnCount = header.count
         invoice = header.required("InvoiceNo")
         stockCode = header.required("StockCode")
@@ -89,7 +89,7 @@ package struct OnlineRetailRows: RowMapping {
                 else: .invalidSKU
             ),
             description: record.trimmed(description),
-            quantity: try FieldText.quantity(record, quantity, ImportManner(), isSigned: true),
+            quantity: try FieldText.quantity(record, quantity, FieldFormat(), isSigned: true),
             invoice: try FieldText.identifier(
                 record.trimmed(invoice),
                 "invoice",
@@ -103,7 +103,7 @@ package struct OnlineRetailRows: RowMapping {
     }
 
     private static func price(_ text: String) throws(Rejection) -> Price? {
-        do throws(Price.Flaw) {
+        do throws(Price.ParseError) {
             let price = try Price(text, currency: currency)
             return price.amount > 0 ? price : nil
         } catch {

@@ -23,7 +23,7 @@ package struct ReservationRows: RowMapping {
     private static let ttlDefault = LedgerLimits.ttlMax
 
     package let columnCount: Int
-    private let manner: ImportManner
+    private let format: FieldFormat
     private let reservation: Int
     private let owner: Int
     private let sku: Int
@@ -35,9 +35,9 @@ package struct ReservationRows: RowMapping {
     /// One moment for all rows, so that those of one reservation end together.
     private let now = LogTime.now
 
-    package init(_ header: TableHeader, _ manner: ImportManner) {
+    package init(_ header: TableHeader, _ format: FieldFormat) {
         columnCount = header.count
-        self.manner = manner
+        self.format = format
         reservation = header.required("reservation")
         owner = header.required("owner")
         sku = header.required("sku")
@@ -50,11 +50,11 @@ package struct ReservationRows: RowMapping {
 
     package var numbers: [NumberField] { [NumberField(index: quantity)] }
 
-    package func saysNothing(_ row: TableRow) -> Bool {
+    package func skips(_ row: TableRow) -> Bool {
         if let state = state.flatMap({ Reservation.State(word: row.trimmed($0).uppercased()) }) {
             guard state == .held else { return true }
         }
-        guard let end = expires.flatMap({ try? GivenTime.parsed(row.trimmed($0)) }) else {
+        guard let end = expires.flatMap({ try? TimeArgument.parsed(row.trimmed($0)) }) else {
             return false
         }
         return end.time <= now
@@ -90,8 +90,8 @@ package struct ReservationRows: RowMapping {
         }
         let line = StockLine(
             sku: try FieldText.sku(row.trimmed(sku)),
-            location: try manner.places.location(row.trimmed(location)),
-            quantity: try FieldText.quantity(row, quantity, manner, isSigned: false)
+            location: try format.locationNames.location(row.trimmed(location)),
+            quantity: try FieldText.quantity(row, quantity, format, isSigned: false)
         )
         return .reserve(
             Reserve(
@@ -119,7 +119,7 @@ package struct ReservationRows: RowMapping {
         }
         guard let text = expires.map(row.trimmed), !text.isEmpty else { return Self.ttlDefault }
         let end: LogTime
-        do { end = try GivenTime.parsed(text).time } catch {
+        do { end = try TimeArgument.parsed(text).time } catch {
             throw Rejection(.invalidNumber, "expires \(error)")
         }
         // No hold lasts longer than the limit; the clocks of two machines may differ.

@@ -58,7 +58,7 @@ package struct StockRows: RowMapping {
 
     package let columnCount: Int
     let meaning: Meaning
-    private let manner: ImportManner
+    private let format: FieldFormat
     private let sku: Int
     private let location: Int
     private let number: Int
@@ -68,9 +68,9 @@ package struct StockRows: RowMapping {
     private let document: Int?
     private let really: Int?
 
-    package init(_ header: TableHeader, _ manner: ImportManner) throws(FileError) {
+    package init(_ header: TableHeader, _ format: FieldFormat) throws(FileError) {
         columnCount = header.count
-        self.manner = manner
+        self.format = format
         let present = Meaning.allCases.compactMap { meaning in
             header.index(of: meaning.rawValue).map { (meaning, $0) }
         }
@@ -128,7 +128,7 @@ package struct StockRows: RowMapping {
     }
 
     /// Nothing arrived or differs, or nobody has counted it yet.
-    package func saysNothing(_ row: TableRow) -> Bool {
+    package func skips(_ row: TableRow) -> Bool {
         guard !row.isEmpty(sku) else { return false }
         guard !row.isEmpty(number) else { return true }
         return meaning != .counted
@@ -143,10 +143,11 @@ package struct StockRows: RowMapping {
             "document"
         )
         let item = try FieldText.sku(row.trimmed(sku))
-        let place = try manner.places.location(row.trimmed(location))
+        let place = try format.locationNames.location(row.trimmed(location))
         let word = self.really.map(row.trimmed) ?? ""
         let really =
-            try FieldText.place(of: word.isEmpty ? "no" : word, in: ["yes", "no"], "really") == 0
+            try FieldText.choiceIndex(of: word.isEmpty ? "no" : word, in: ["yes", "no"], "really")
+            == 0
         if meaning == .counted {
             return .count(
                 Count(lines: [try count(of: row, item, place)], document: document, really: really)
@@ -158,7 +159,7 @@ package struct StockRows: RowMapping {
             quantity: try FieldText.quantity(
                 row,
                 number,
-                manner,
+                format,
                 meaning.rawValue,
                 isSigned: meaning == .adjust
             )
@@ -187,8 +188,8 @@ package struct StockRows: RowMapping {
         return CountLine(
             sku: item,
             location: place,
-            counted: try FieldText.number(row, number, manner, "counted", in: 0...max),
-            book: try FieldText.number(row, book ?? number, manner, "book", in: -max...max),
+            counted: try FieldText.number(row, number, format, "counted", in: 0...max),
+            book: try FieldText.number(row, book ?? number, format, "book", in: -max...max),
             bookVersion: UInt64(version)
         )
     }

@@ -8,12 +8,12 @@ struct BatchDelivery {
     private var entries: [ImportEntry]
     private let start: Position
     private let attemptsMax: Int
-    private var told: [EntryOutcome?]
+    private var outcomesSoFar: [EntryOutcome?]
     private var attempts: [Int]
     /// Commands that took for so what isn't: an item was there, or has changed since.
     private(set) var outdated: [Int] = []
     /// The entries that the last requests were for.
-    private var asked: [Int] = []
+    private var sentIndexes: [Int] = []
     /// All entries before it are told.
     private var firstOpen = 0
 
@@ -22,7 +22,7 @@ struct BatchDelivery {
         self.start = start
         attemptsMax = limits.attemptsMax
         attempts = entries.map { _ in 0 }
-        told = entries.map { entry in
+        outcomesSoFar = entries.map { entry in
             if case .settled(let outcome) = entry.content { outcome } else { nil }
         }
     }
@@ -31,7 +31,7 @@ struct BatchDelivery {
     mutating func take(_ compared: [ImportEntry]) {
         for (index, entry) in zip(outdated, compared) {
             entries[index].content = entry.content
-            if case .settled(let outcome) = entry.content { told[index] = outcome }
+            if case .settled(let outcome) = entry.content { outcomesSoFar[index] = outcome }
             renew(index)
         }
         outdated = []
@@ -48,16 +48,16 @@ struct BatchDelivery {
     ///
     /// - Precondition: nothing is outdated.
     mutating func requests(actor: Ledger.Actor, atMost requestsMax: Int) -> [Request] {
-        asked.removeAll(keepingCapacity: true)
+        sentIndexes.removeAll(keepingCapacity: true)
         var requests: [Request] = []
         var weight = 0
-        firstOpen = told[firstOpen...].firstIndex { $0 == nil } ?? told.count
-        for index in firstOpen..<entries.count where told[index] == nil {
+        firstOpen = outcomesSoFar[firstOpen...].firstIndex { $0 == nil } ?? outcomesSoFar.count
+        for index in firstOpen..<entries.count where outcomesSoFar[index] == nil {
             guard weight < requestsMax else { break }
             guard case .command(let command, let identity) = entries[index].content else {
                 continue
             }
-            asked.append(index)
+            sentIndexes.append(index)
             weight += command.weight
             requests.append(Request(id: identity.requestID, actor: actor, command: command))
         }
@@ -68,11 +68,11 @@ struct BatchDelivery {
     mutating func take(_ results: [Result<Answer, EstoqueError>]) -> EstoqueError? {
         var problem: EstoqueError?
         var progress = false
-        for (index, result) in zip(asked, results) {
+        for (index, result) in zip(sentIndexes, results) {
             switch result {
             case .success(let answer):
                 let isEarlier = answer.replayed && answer.position <= start
-                told[index] = isEarlier ? .alreadyThere : .imported
+                outcomesSoFar[index] = isEarlier ? .alreadyThere : .imported
                 progress = true
             case .failure(let error):
                 if let refused = error.refused, refused.replayed, refused.position <= start,
@@ -87,7 +87,7 @@ struct BatchDelivery {
                 } else if error.isUnavailable || error.isOutcomeUnknown {
                     problem = error
                 } else {
-                    told[index] = .refused(
+                    outcomesSoFar[index] = .refused(
                         Rejection(reason: error.reason.rawValue, message: error.explanation)
                     )
                     progress = true
@@ -104,7 +104,7 @@ struct BatchDelivery {
 
     /// What became of each entry when nobody answers any more.
     func abandoned(_ reason: String) -> [EntryOutcome] {
-        told.map { $0 ?? .unanswered(reason) }
+        outcomesSoFar.map { $0 ?? .unanswered(reason) }
     }
 }
 

@@ -90,26 +90,26 @@ extension EstoqueClient: BatchSender, LedgerReader {
         return all
     }
 
-    package func lastRow(from position: Position) async throws(EstoqueError) -> JournalMark? {
-        let question = HistoryQuestion(.all, pageSize: 1, minPosition: position)
-        return try await history(question).value.rows.first.map {
-            JournalMark(sequence: $0.sequence, time: $0.logTime)
+    package func lastRow(from position: Position) async throws(EstoqueError) -> JournalRowStamp? {
+        let query = HistoryQuestion(.all, pageSize: 1, minPosition: position)
+        return try await history(query).value.rows.first.map {
+            JournalRowStamp(sequence: $0.sequence, time: $0.logTime)
         }
     }
 
     package func firstRow(
         since time: LogTime,
         from position: Position
-    ) async throws(EstoqueError) -> JournalMark? {
-        let question = HistoryQuestion(
+    ) async throws(EstoqueError) -> JournalRowStamp? {
+        let query = HistoryQuestion(
             .all,
             oldestFirst: true,
             from: time,
             pageSize: 1,
             minPosition: position
         )
-        return try await history(question).value.rows.first.map {
-            JournalMark(sequence: $0.sequence, time: $0.logTime)
+        return try await history(query).value.rows.first.map {
+            JournalRowStamp(sequence: $0.sequence, time: $0.logTime)
         }
     }
 
@@ -117,8 +117,8 @@ extension EstoqueClient: BatchSender, LedgerReader {
         before time: LogTime,
         from position: Position
     ) async throws(EstoqueError) -> Bool {
-        let question = HistoryQuestion(.all, until: time, pageSize: 1, minPosition: position)
-        return try await !history(question).value.rows.isEmpty
+        let query = HistoryQuestion(.all, until: time, pageSize: 1, minPosition: position)
+        return try await !history(query).value.rows.isEmpty
     }
 
     package func requests(
@@ -126,7 +126,7 @@ extension EstoqueClient: BatchSender, LedgerReader {
         in times: ClosedRange<LogTime>,
         from position: Position
     ) async throws(EstoqueError) -> [PastRequest] {
-        var question = HistoryQuestion(
+        var query = HistoryQuestion(
             subject,
             from: times.lowerBound,
             until: LogTime(microseconds: times.upperBound.microseconds + 1),
@@ -135,10 +135,10 @@ extension EstoqueClient: BatchSender, LedgerReader {
         )
         var all: [PastRequest] = []
         repeat {
-            let page = try await history(question).value
+            let page = try await history(query).value
             all += page.rows.compactMap(PastRequest.init)
-            question.pageToken = page.nextPageToken
-        } while question.pageToken != nil
+            query.pageToken = page.nextPageToken
+        } while query.pageToken != nil
         return all
     }
 

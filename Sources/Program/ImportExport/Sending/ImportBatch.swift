@@ -5,7 +5,7 @@ package struct ImportEntry: Sendable {
     /// What is to be done with it.
     enum Content: Sendable {
         /// Read, and not named yet.
-        case wish(Command)
+        case parsed(Command)
         case command(Command, ImportIdentity)
         /// There is nothing to ask the ledger.
         case settled(EntryOutcome)
@@ -33,7 +33,7 @@ package enum EntryOutcome: Equatable, Sendable {
     /// An earlier run of the same import has done it, or it says what is so already.
     case alreadyThere
     /// Nothing is filled in.
-    case saysNothing
+    case skipped
     case refused(Rejection)
     /// Nobody answered; it may be done or not, and the same import tells when it is run again.
     case unanswered(String)

@@ -78,12 +78,12 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         if let first, let notice = try await comparison.begin(first) { onNotice(notice) }
         try await withThrowingTaskGroup(of: Finished.self) { group in
             var sent = 0
-            var told = 0
+            var reported = 0
             var finished: [Int: Finished] = [:]
             var next = first
-            var isSilent = false
-            while next != nil || told < sent {
-                if let batch = next, !isSilent, sent - told < limits.batchesInFlightMax {
+            var isUnreachable = false
+            while next != nil || reported < sent {
+                if let batch = next, !isUnreachable, sent - reported < limits.batchesInFlightMax {
                     let number = sent
                     group.addTask {
                         Finished(
@@ -98,13 +98,13 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                 }
                 guard let done = try await group.next() else { break }
                 finished[done.number] = done
-                while let oldest = finished.removeValue(forKey: told) {
-                    told += 1
+                while let oldest = finished.removeValue(forKey: reported) {
+                    reported += 1
                     try onBatch(oldest.batch, oldest.outcomes)
-                    isSilent = isSilent || oldest.outcomes.contains { $0.isUnanswered }
+                    isUnreachable = isUnreachable || oldest.outcomes.contains { $0.isUnanswered }
                 }
                 // What has been read already is told too, so that the books balance.
-                if isSilent, told == sent, let batch = next {
+                if isUnreachable, reported == sent, let batch = next {
                     try onBatch(batch, batch.abandoned(nil, "not sent"))
                     next = nil
                 }
@@ -120,23 +120,31 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
         after start: Position
     ) async -> [EntryOutcome] {
         var delivery: BatchDelivery?
-        var silence = ContinuousClock.now
+        var lastProgressAt = ContinuousClock.now
         var pause = limits.pauseMin
         while true {
             let problem: EstoqueError?
             do {
                 // Taken out, or each call would copy what is known of all lines.
                 guard var open = delivery.take() else {
-                    let rest = try await comparison.compare(batch, exactly: false, callSize: callSize.current).rest
+                    let remaining = try await comparison.compare(
+                        batch,
+                        exactly: false,
+                        callSize: callSize.current
+                    ).remaining
                     // Before anything can fail: comparing uses up the earlier lines that it finds.
-                    delivery = BatchDelivery(rest, start: start, limits: limits)
+                    delivery = BatchDelivery(remaining, start: start, limits: limits)
                     continue
                 }
                 defer { delivery = open }
                 if !open.outdated.isEmpty {
                     let again = ImportBatch(entries: open.outdated.map { batch.entries[$0] })
                     open.take(
-                        try await comparison.compare(again, exactly: true, callSize: callSize.current).rest.entries
+                        try await comparison.compare(
+                            again,
+                            exactly: true,
+                            callSize: callSize.current
+                        ).remaining.entries
                     )
                 }
                 let requests = open.requests(actor: actor, atMost: callSize.current)
@@ -153,10 +161,11 @@ package struct ImportRun<Sender: BatchSender & LedgerReader>: Sendable {
                 return batch.abandoned(delivery, "\(error)")
             }
             guard let problem else {
-                (silence, pause) = (.now, limits.pauseMin)
+                (lastProgressAt, pause) = (.now, limits.pauseMin)
                 continue
             }
-            guard problem.isUnavailable, ContinuousClock.now - silence < limits.patience else {
+            guard problem.isUnavailable, ContinuousClock.now - lastProgressAt < limits.patience
+            else {
                 return batch.abandoned(delivery, "\(problem.reason): \(problem.explanation)")
             }
             do {

@@ -20,7 +20,7 @@ extension NodeConfiguration {
     var certificateSummary: String {
         guard let wire else { return "none" }
         let warnings = [
-            CertificateWatch.warning(of: wire, at: .now),
+            CertificateReloader.warning(of: wire, at: .now),
             peerRejection.map { "no other node can accept this node's certificate: \($0)" },
         ]
         return "valid until \(wire.validUntil.formatted(.iso8601))"
@@ -28,12 +28,12 @@ extension NodeConfiguration {
     }
 
     /// The service that loads renewed certificates, and tests them for the cluster as it is at that time.
-    func certificateWatch(
+    func certificateReloader(
         _ wire: SecureWire,
         of replica: ReplicaNode,
         logger: Logger
-    ) -> CertificateWatch {
-        CertificateWatch(wire: wire, logger: logger) { [id = node.id, hosts, hasPeers] in
+    ) -> CertificateReloader {
+        CertificateReloader(wire: wire, logger: logger) { [id = node.id, hosts, hasPeers] in
             let members = replica.status.members
             let address = members.first { $0.id == id }.flatMap { PeerAddress($0.peerAddress) }
             return .node(

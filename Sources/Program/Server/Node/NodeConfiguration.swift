@@ -101,12 +101,12 @@ package struct NodeConfiguration {
             // Reads need connections too.
             httpLimits.connectionsMax = max(httpLimits.connectionsMax, 2 * watchers)
         }
-        if let kept = try settings.number(
+        if let retained = try settings.number(
             "changesKept",
             in: 16...10_000_000,
             flag: "--changes-kept"
         ) {
-            httpLimits.feed.recordsMax = kept
+            httpLimits.feed.recordsMax = retained
         }
         if let most = try settings.number(
             "connectionsMax",

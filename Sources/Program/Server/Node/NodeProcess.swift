@@ -42,12 +42,12 @@ package struct NodeProcess {
         var logger = Logger(label: "estoque")
         logger[metadataKey: "node"] = "\(configuration.node.id)"
 
-        var shares = ConnectionShares(
+        var budget = ConnectionBudget(
             http: configuration.httpLimits,
             rpc: configuration.wireLimits,
             hasStaff: configuration.staff != nil
         )
-        shares.fit(logger: logger)
+        budget.fit(logger: logger)
 
         let loops = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let httpLoops = MultiThreadedEventLoopGroup(numberOfThreads: 2)
@@ -63,13 +63,13 @@ package struct NodeProcess {
         } catch {
             if case .listen = error {
                 let peers = (configuration.node.peerListen, configuration.peerListenFlag)
-                try TakenAddress.refuse("the node", [peers])
+                try ListenAddressCheck.refuse("the node", [peers])
             }
             let hasHalted = if case .halted = error { true } else { false }
             throw CommandFailure("the node can't start: \(error)", hasHalted ? .halted : .failed)
         }
         do {
-            try TakenAddress.refuse(
+            try ListenAddressCheck.refuse(
                 "the node",
                 [
                     (configuration.rpc, "--rpc-address"), (configuration.http, "--http-address"),
@@ -97,8 +97,8 @@ package struct NodeProcess {
         http.doorkeeper = doorkeeper
         http.storefront = configuration.storefront
         http.trustedProxies = configuration.trustedProxies
-        http.limits = shares.http
-        let carts = CartService(node: node, limits: shares.http, logger: logger)
+        http.limits = budget.http
+        let carts = CartService(node: node, limits: budget.http, logger: logger)
         let requestLog = RequestLog(logger, isAccessLogOn: configuration.hasAccessLog)
         let openLedger = OpenLedgerWarning(
             node.access,
@@ -120,7 +120,7 @@ package struct NodeProcess {
         let health = ServiceHealth(of: node)
         var router = try GRPCRouter(services, health, on: loops.next())
         router.whenFull = { services.fullStatus(room: node.rooms.others) }
-        let acceptor = GRPCAcceptor(router: router, limits: shares.rpc)
+        let acceptor = GRPCAcceptor(router: router, limits: budget.rpc)
         node.rooms.measure { acceptor.room }
         var rpc = RPCService.listening(
             acceptor,
@@ -166,7 +166,7 @@ package struct NodeProcess {
         running.insert(rpc, at: configuration.sharesPort ? 2 : 1)
         if let archive { running.insert(archive, at: 1) }
         if let wire = configuration.wire {
-            running.append(configuration.certificateWatch(wire, of: node, logger: logger))
+            running.append(configuration.certificateReloader(wire, of: node, logger: logger))
         }
         warn(of: configuration.ports(), logger)
         configuration.volumes?.noteStart(logger)
@@ -174,7 +174,7 @@ package struct NodeProcess {
             running.append(
                 StaffService(
                     at: staff,
-                    limits: shares.people,
+                    limits: budget.staffOrTills,
                     security: configuration.wire,
                     directory: configuration.node.dataDirectory,
                     node: node,
@@ -189,7 +189,7 @@ package struct NodeProcess {
         }
         running += [
             HaltService(halts: halts.stream, logger: logger),
-            FarewellService(node: node, health: health),
+            DrainService(node: node, health: health),
         ]
         let group = ServiceGroup(
             configuration: ServiceGroupConfiguration(
@@ -264,8 +264,8 @@ private struct ReplicaService: Service {
     }
 }
 
-/// Sends others elsewhere before anything ends: those who watch the node's health, and the cluster if it leads.
-private struct FarewellService: Service {
+/// Drains the node before it stops: fails its health checks, and hands over leadership.
+private struct DrainService: Service {
     let node: ReplicaNode
     let health: ServiceHealth
 

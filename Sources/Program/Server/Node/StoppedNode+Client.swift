@@ -17,9 +17,9 @@ import Raft
 import RaftTransport
 
 extension StoppedNode {
-    /// Serves it to one client, for the time of `body`.
+    /// Serves a copy of the ledger on the loopback interface to one client, while `body` runs.
     package func withClient(_ body: (EstoqueClient) async throws -> Void) async throws {
-        let work = try WorkDirectory.forCopy()
+        let work = try WorkDirectory.selfDeleting()
         defer { work.removeIfTemporary() }
         let loop = MultiThreadedEventLoopGroup.singleton.next()
         let node = try await start(in: DataDirectory(path: work.path), on: loop)

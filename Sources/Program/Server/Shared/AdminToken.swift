@@ -13,7 +13,7 @@ package enum AdminToken {
     package static func prepare(in directory: String) throws -> BearerToken {
         let path = path(in: directory)
         if !FileManager.default.fileExists(atPath: path) {
-            try keep(BearerToken(), in: directory)
+            try save(BearerToken(), in: directory)
         }
         do {
             return try TokenOptions.token(try String(contentsOfFile: path, encoding: .utf8), path)
@@ -23,7 +23,7 @@ package enum AdminToken {
     }
 
     /// Puts one into a node's data directory, where it is found at the start.
-    package static func keep(_ token: BearerToken, in directory: String) throws {
+    package static func save(_ token: BearerToken, in directory: String) throws {
         let path = path(in: directory)
         let made = FileManager.default.createFile(
             atPath: path,

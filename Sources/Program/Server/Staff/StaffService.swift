@@ -11,7 +11,7 @@ import ServiceLifecycle
 
 /// The page on which staff bring in files, as a part of the node's process.
 struct StaffService: Service {
-    private let shelf: ImportShelf
+    private let service: ImportJobService
     private let server: ImportServer
 
     init(
@@ -32,14 +32,14 @@ struct StaffService: Service {
             host: ledger.isWildcard ? "127.0.0.1" : ledger.host,
             port: ledger.port
         )
-        shelf = ImportShelf(
+        service = ImportJobService(
             directory: "\(directory)/imports",
             node: "\(node)",
             certificates: wire?.folder.path,
             hasRoles: doorkeeper != nil
         )
         server = ImportServer(
-            service: shelf,
+            service: service,
             node: ledgerNode,
             doorkeeper: doorkeeper,
             trustedProxies: trustedProxies,
@@ -53,13 +53,13 @@ struct StaffService: Service {
     }
 
     func run() async throws {
-        await shelf.open()
+        await service.open()
         do {
             try await server.run()
         } catch {
-            await shelf.close()
+            await service.close()
             throw error
         }
-        await shelf.close()
+        await service.close()
     }
 }

@@ -64,10 +64,10 @@ struct AccessFile {
         }
     }
 
-    private func grant(_ kept: Contents.Grant) throws(Unusable) -> AccessGrant {
-        let tokens = kept.tokens.compactMap { TokenDigest(bytes: $0) }
-        guard let name = Ledger.Actor(kept.name), tokens.count == kept.tokens.count,
-            let role = AccessRole.allCases.first(where: { "\($0)" == kept.role })
+    private func grant(_ saved: Contents.Grant) throws(Unusable) -> AccessGrant {
+        let tokens = saved.tokens.compactMap { TokenDigest(bytes: $0) }
+        guard let name = Ledger.Actor(saved.name), tokens.count == saved.tokens.count,
+            let role = AccessRole.allCases.first(where: { "\($0)" == saved.role })
         else { throw Unusable(description: "\(path) is damaged") }
         return AccessGrant(
             name: name,
@@ -90,7 +90,7 @@ struct AccessFile {
                 )
             }
         )
-        let file = try FreshFile(path)
+        let file = try AtomicFile(path)
         guard fchmod(file.descriptor.rawValue, 0o600) == 0 else { throw Errno(rawValue: errno) }
         try file.descriptor.writeAll(JSONEncoder().encode(contents))
         try file.finish()

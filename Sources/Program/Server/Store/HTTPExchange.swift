@@ -65,12 +65,12 @@ package struct HTTPExchange: Sendable {
         head.headers.add(name: "connection", value: "close")
         if let token { head.headers.add(name: "authorization", value: token.authorization) }
         let request = head
-        return try await channel.executeThenClose { answers, questions in
+        return try await channel.executeThenClose { answers, outbound in
             var parts = [HTTPClientRequestPart.head(request)]
             if let body { parts.append(.body(.byteBuffer(body))) }
             // All at once: with the last byte the server has its question, and may have answered and
             // closed the connection before a further write.
-            try await questions.write(contentsOf: parts + [.end(nil)])
+            try await outbound.write(contentsOf: parts + [.end(nil)])
             var answer = Answer(status: 0, body: [])
             for try await part in answers {
                 switch part {

@@ -39,7 +39,7 @@ final class StoreAccess: Service {
             as: Ledger.Actor(unchecked: "admin")
         )
         do throws(AccessFile.Unusable) {
-            if let kept = try file.read() { take(kept) }
+            if let saved = try file.read() { take(saved) }
         } catch {
             logger.error(
                 "nobody is known here before the cluster answers",
@@ -62,30 +62,30 @@ final class StoreAccess: Service {
 
     /// Asks the cluster again and again, until the process stops.
     func run() async throws {
-        var kept = isKnown.load(ordering: .acquiring) ? book.all : nil
+        var saved = isKnown.load(ordering: .acquiring) ? book.all : nil
         // The same complaint is told once.
-        var complaint = ""
+        var lastProblem = ""
         while !Task.isShuttingDownGracefully {
-            var trouble = ""
+            var problem = ""
             do {
                 let grants = try await cluster.access()
                 take(grants)
-                if grants != kept {
+                if grants != saved {
                     try file.write(grants)
-                    kept = grants
+                    saved = grants
                 }
             } catch let error as EstoqueError where error.isAbsence {
                 // What it said last holds.
             } catch {
-                trouble = "\(error)"
+                problem = "\(error)"
             }
-            if !trouble.isEmpty, trouble != complaint {
+            if !problem.isEmpty, problem != lastProblem {
                 logger.error(
                     "who may do what here can't be brought up to date",
-                    metadata: ["reason": "\(trouble)"]
+                    metadata: ["reason": "\(problem)"]
                 )
             }
-            complaint = trouble
+            lastProblem = problem
             guard await pause() else { return }
         }
     }

@@ -98,10 +98,10 @@ package struct StoreOptions: ParsableArguments {
     var onShortage = "2/8"
 
     @Option(
-        name: .long,
+        name: .customLong("patience"),
         help: "After so long without an answer the cluster counts as out of reach."
     )
-    var patience = DurationArgument(.seconds(10))
+    var callTimeout = DurationArgument(.seconds(10))
 
     @Option(
         name: .long,
@@ -147,7 +147,7 @@ package struct StoreOptions: ParsableArguments {
         guard ["text", "json"].contains(logFormat) else {
             throw ValidationError("--log-format '\(logFormat)' is neither text nor json")
         }
-        guard (Self.patienceMin...Self.patienceMax).contains(patience.duration) else {
+        guard (Self.callTimeoutMin...Self.callTimeoutMax).contains(callTimeout.duration) else {
             throw ValidationError("--patience must be between 1s and 60s")
         }
         let rpc = try NodeConfiguration.address(rpcAddress, "--rpc-address")
@@ -158,7 +158,7 @@ package struct StoreOptions: ParsableArguments {
         var settings = AgentSettings()
         settings.policy = policy == .block ? .block : .overdraw
         settings.callTimeout = Milliseconds(
-            UInt64(patience.duration / Duration.milliseconds(1))
+            UInt64(callTimeout.duration / Duration.milliseconds(1))
         )
         (settings.watermarks.lowMin, settings.watermarks.highMin) = try marks()
         return StoreConfiguration(
@@ -178,8 +178,8 @@ package struct StoreOptions: ParsableArguments {
     }
 
     private static let nodesMax = 16
-    private static let patienceMin = Duration.seconds(1)
-    private static let patienceMax = Duration.seconds(60)
+    private static let callTimeoutMin = Duration.seconds(1)
+    private static let callTimeoutMax = Duration.seconds(60)
 
     private func marks() throws -> (low: Quantity, high: Quantity) {
         let parts = onShortage.split(separator: "/", omittingEmptySubsequences: false)

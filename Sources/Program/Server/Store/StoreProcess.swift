@@ -41,8 +41,8 @@ package struct StoreProcess {
         }
         var logger = Logger(label: "estoque")
         logger[metadataKey: "location"] = "\(configuration.location)"
-        var shares = ConnectionShares()
-        shares.fit(logger: logger)
+        var budget = ConnectionBudget()
+        budget.fit(logger: logger)
 
         let loops = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         let nodes = configuration.nodes
@@ -66,7 +66,7 @@ package struct StoreProcess {
             EstoqueClient(nodes: nodes, actor: actor, options: options)
         }
         let directory = try takeDirectory()
-        try TakenAddress.refuse(
+        try ListenAddressCheck.refuse(
             "the agent",
             [(configuration.rpc, "--rpc-address"), (configuration.http, "--http-address")]
         )
@@ -84,14 +84,14 @@ package struct StoreProcess {
                 logger: logger
             ) : nil
         let doorkeeper = access?.doorkeeper
-        let rpc = try await startRPC(till, health, doorkeeper, shares.rpc, on: loops)
+        let rpc = try await startRPC(till, health, doorkeeper, budget.rpc, on: loops)
         let rpcAddress =
             "\(configuration.rpc.host):\(rpc.localAddress.port ?? configuration.rpc.port)"
         let http = TillServer(
             agent: desk,
             host: configuration.http.host,
             port: configuration.http.port,
-            limits: TillLimits(listener: shares.people),
+            limits: TillLimits(listener: budget.staffOrTills),
             doorkeeper: doorkeeper,
             prepareChannel: try preparation(of: configuration.http, for: .http),
             forward: forward,
@@ -109,13 +109,14 @@ package struct StoreProcess {
         // Stopped in reverse order: no new work, then the calls in flight, then the agent.
         var running: [any Service] = [
             agent, till, TillRPCService(server: rpc, health: health), http,
-            ShopWatch(cluster: cluster, agent: agent), StateLog(agent: agent, logger: logger),
+            StoreProfilePoller(cluster: cluster, agent: agent),
+            AgentStateLogger(agent: agent, logger: logger),
         ]
         if let access { running.append(access) }
         if let wire = configuration.wire {
-            running.append(CertificateWatch(wire: wire, logger: logger))
+            running.append(CertificateReloader(wire: wire, logger: logger))
         }
-        running.append(StopLimit(logger: logger))
+        running.append(ShutdownDeadline(logger: logger))
         let group = ServiceGroup(
             configuration: ServiceGroupConfiguration(
                 services: running.map { .init(service: $0) },

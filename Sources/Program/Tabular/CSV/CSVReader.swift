@@ -15,10 +15,10 @@ package struct CSVReader<Source: ByteSource>: Sendable {
     /// Bytes of the file that lie behind.
     package private(set) var bytesConsumed = 0
     /// The same as bytes of the file on disk, which may be packed.
-    package var fileBytesConsumed: Int { source.packedBytesRead ?? bytesConsumed }
+    package var fileBytesConsumed: Int { source.compressedBytesRead ?? bytesConsumed }
 
     /// What letters beyond ASCII have been so far.
-    private(set) var letters = LetterEvidence()
+    private(set) var letters = EncodingEvidence()
     /// Rows that are no UTF-8 are Windows-1252.
     private let allowsWindows1252: Bool
 
@@ -121,17 +121,17 @@ package struct CSVReader<Source: ByteSource>: Sendable {
         if buffer.starts(with: [0xEF, 0xBB, 0xBF]) {
             start = 3
             bytesConsumed = 3
-        } else if let packing = Packing(beginning: buffer) {
+        } else if let compression = Compression(beginning: buffer) {
             throw ByteSourceError(
                 description: "what comes through the pipe is packed; unpack it on the way: "
-                    + "\(packing.rawValue) -dc FILE | estoque import … -"
+                    + "\(compression.rawValue) -dc FILE | estoque import … -"
             )
         }
     }
 }
 
-/// What a text's letters beyond ASCII are, as far as it has been read.
-struct LetterEvidence: Equatable, Sendable {
+/// What the non-ASCII bytes read so far show about the encoding of a text.
+struct EncodingEvidence: Equatable, Sendable {
     /// Some row has them as UTF-8.
     var hasUTF8 = false
     /// Some row is no UTF-8.

@@ -4,7 +4,7 @@ import Threads
 
 /// Writes a CSV file (RFC 4180, lines that end with LF) in constant memory.
 package struct CSVWriter {
-    private let file: FreshFile
+    private let file: AtomicFile
     private let name: String
     private var buffer: [UInt8] = []
 
@@ -13,7 +13,7 @@ package struct CSVWriter {
     /// Begins the file, which takes the place of one that is there when it is closed; `-` is standard output.
     package init(_ path: String) throws(FileError) {
         name = path
-        file = try FreshFile(path)
+        file = try AtomicFile(path)
     }
 
     /// Appends a record; fields are quoted where they must be.

@@ -23,8 +23,8 @@ struct TextSource<Source: ByteSource>: ByteSource {
 
     init(_ source: Source) { self.source = source }
 
-    var packedBytesRead: Int? {
-        if let packed = source.packedBytesRead { return packed }
+    var compressedBytesRead: Int? {
+        if let packed = source.compressedBytesRead { return packed }
         if case .utf16? = form { return rawBytesRead }
         return nil
     }
@@ -33,7 +33,7 @@ struct TextSource<Source: ByteSource>: ByteSource {
     var isUTF16: Bool { if case .utf16? = form { true } else { false } }
 
     mutating func read(into buffer: inout [UInt8], max: Int) throws(ByteSourceError) -> Int {
-        if form == nil { try look(max: max) }
+        if form == nil { try detectEncoding(max: max) }
         let start = buffer.count
         switch form {
         case .utf16(let bigEndian)?:
@@ -69,7 +69,7 @@ struct TextSource<Source: ByteSource>: ByteSource {
         return count
     }
 
-    private mutating func look(max: Int) throws(ByteSourceError) {
+    private mutating func detectEncoding(max: Int) throws(ByteSourceError) {
         while head.count < Self.headBytes, try source.read(into: &head, max: max) > 0 {}
         let seen = head.prefix(Self.headBytes)
         if seen.starts(with: [0xFF, 0xFE]) {

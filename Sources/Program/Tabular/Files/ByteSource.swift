@@ -4,11 +4,11 @@ package protocol ByteSource: Sendable {
     mutating func read(into buffer: inout [UInt8], max: Int) throws(ByteSourceError) -> Int
 
     /// How many bytes of a packed file lie behind; nil where what is read is the file itself.
-    var packedBytesRead: Int? { get }
+    var compressedBytesRead: Int? { get }
 }
 
 extension ByteSource {
-    package var packedBytesRead: Int? { nil }
+    package var compressedBytesRead: Int? { nil }
 }
 
 /// The file can't be read.

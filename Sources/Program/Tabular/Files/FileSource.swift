@@ -3,7 +3,7 @@ import SystemPackage
 /// A file, or standard input; a file that gzip or xz has packed is unpacked on the way.
 package struct FileSource: ByteSource {
     private let descriptor: FileDescriptor
-    private let unpacker: Unpacker?
+    private let unpacker: Decompressor?
     private let name: String
     private var chunk: [UInt8] = []
 
@@ -20,12 +20,12 @@ package struct FileSource: ByteSource {
         } catch {
             throw ByteSourceError(description: "\(path) can't be opened: \(error)")
         }
-        guard let packing = Packing(of: descriptor) else {
+        guard let compression = Compression(of: descriptor) else {
             unpacker = nil
             return
         }
         do {
-            unpacker = try Unpacker(packing, descriptor, name: path)
+            unpacker = try Decompressor(compression, descriptor, name: path)
         } catch {
             try? descriptor.close()
             throw error
@@ -41,7 +41,7 @@ package struct FileSource: ByteSource {
         return Int(end)
     }
 
-    package var packedBytesRead: Int? { unpacker?.bytesRead }
+    package var compressedBytesRead: Int? { unpacker?.bytesRead }
 
     package mutating func read(into buffer: inout [UInt8], max: Int) throws(ByteSourceError) -> Int
     {

@@ -5,7 +5,7 @@ import SystemPackage
 struct SheetInput: TableInput {
     let separators = [UInt8(ascii: ",")]
     let notes: [String]
-    private let rows: KeptFile
+    private let rows: AnonymousFile
 
     /// Unpacks the sheet of a name, or the first that is shown.
     init(
@@ -15,18 +15,18 @@ struct SheetInput: TableInput {
     ) throws(ByteSourceError) {
         let workbook = try Workbook(try ZipArchive(file, name: name), name: name)
         let sheet = try workbook.sheet(named: wanted, in: name)
-        let kept = try KeptFile()
+        let spool = try AnonymousFile()
         var sheetRows = SheetRows(workbook)
         var lines: [UInt8] = []
         try workbook.read(sheet.path) { event in
             guard let line = try sheetRows.take(event) else { return }
             lines += line
             guard lines.count > 256 * 1_024 else { return }
-            try kept.append(lines)
+            try spool.append(lines)
             lines.removeAll(keepingCapacity: true)
         }
-        try kept.append(lines)
-        rows = kept
+        try spool.append(lines)
+        rows = spool
         let hidden = sheetRows.hiddenRows
         var notes: [String] = []
         if workbook.sheets.count > 1 {

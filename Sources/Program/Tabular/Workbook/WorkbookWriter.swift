@@ -5,7 +5,7 @@ import ProcessSupport
 /// Whatever is no number by its column is text, and is marked as text, so that spreadsheets neither shorten
 /// codes nor take a title for a formula.
 struct WorkbookWriter {
-    private let rows: KeptFile
+    private let rows: AnonymousFile
     private var buffer: [UInt8] = []
     private var row = 0
 
@@ -14,7 +14,7 @@ struct WorkbookWriter {
     private static let rowsMax = 1_048_576
 
     init() throws(ByteSourceError) {
-        rows = try KeptFile()
+        rows = try AnonymousFile()
         buffer += Self.sheetStart.utf8
     }
 
@@ -59,8 +59,8 @@ struct WorkbookWriter {
         }
         var sheet = try rows.open()
         try archive.add("xl/worksheets/sheet1.xml", to: sink) {
-            var piece: [UInt8] = []
-            return try sheet.read(into: &piece, max: Self.bufferBytes) > 0 ? piece : nil
+            var chunk: [UInt8] = []
+            return try sheet.read(into: &chunk, max: Self.bufferBytes) > 0 ? chunk : nil
         }
         try archive.finish(to: sink)
     }

@@ -10,7 +10,7 @@ struct XMLScanner {
     }
 
     /// It is no XML, or none that a workbook has.
-    struct Flaw: Error {}
+    struct ParseError: Error {}
 
     private var buffer: [UInt8] = []
     private var start = 0
@@ -22,20 +22,20 @@ struct XMLScanner {
     private static let tokenBytesMax = 16 * 1_024 * 1_024
 
     /// Takes further bytes, and tells everything that is whole by now.
-    mutating func take(_ bytes: [UInt8], _ tell: (Event) throws -> Void) throws {
+    mutating func take(_ bytes: [UInt8], _ emit: (Event) throws -> Void) throws {
         buffer.removeSubrange(..<start)
         start = 0
         buffer += bytes
         while start < buffer.count, let end = tokenEnd() {
-            if let event = try token(start..<end, tell) { try tell(event) }
+            if let event = try token(start..<end, emit) { try emit(event) }
             start = end
         }
-        guard buffer.count - start <= Self.tokenBytesMax else { throw Flaw() }
+        guard buffer.count - start <= Self.tokenBytesMax else { throw ParseError() }
     }
 
     /// Checks that the document is complete, because a sheet that was cut off would lose rows unnoticed.
     func finish() throws {
-        guard hasRoot, depth == 0 else { throw Flaw() }
+        guard hasRoot, depth == 0 else { throw ParseError() }
     }
 
     /// Where the tag or text ends that begins here; nil when that is still to come.
@@ -77,7 +77,7 @@ struct XMLScanner {
     /// What a tag or text says; the beginning of an element that ends with its own tag is told before.
     private mutating func token(
         _ range: Range<Int>,
-        _ tell: (Event) throws -> Void
+        _ emit: (Event) throws -> Void
     ) throws -> Event? {
         let bytes = buffer[range]
         guard bytes.first == UInt8(ascii: "<") else { return .text(try Self.unescaped(bytes)) }
@@ -85,11 +85,11 @@ struct XMLScanner {
             return .text(Array(bytes.dropFirst(9).dropLast(3)))
         }
         if bytes.starts(with: "<!--".utf8) || bytes.starts(with: "<?".utf8) { return nil }
-        guard !bytes.starts(with: "<!".utf8) else { throw Flaw() }
+        guard !bytes.starts(with: "<!".utf8) else { throw ParseError() }
         var inner = bytes.dropFirst().dropLast()
         if inner.first == UInt8(ascii: "/") {
             depth -= 1
-            guard depth >= 0 else { throw Flaw() }
+            guard depth >= 0 else { throw ParseError() }
             return .end(Self.name(inner.dropFirst().prefix { !Self.isSpace($0) }))
         }
         let isEmpty = inner.last == UInt8(ascii: "/")
@@ -101,7 +101,7 @@ struct XMLScanner {
             depth += 1
             return .start(name, attributes)
         }
-        try tell(.start(name, attributes))
+        try emit(.start(name, attributes))
         return .end(name)
     }
 
@@ -116,12 +116,12 @@ struct XMLScanner {
         var attributes: [String: String] = [:]
         var rest = bytes.drop(while: isSpace)
         while !rest.isEmpty {
-            guard let equals = rest.firstIndex(of: UInt8(ascii: "=")) else { throw Flaw() }
+            guard let equals = rest.firstIndex(of: UInt8(ascii: "=")) else { throw ParseError() }
             let key = rest[..<equals].prefix { !isSpace($0) }
             rest = rest[(equals + 1)...].drop(while: isSpace)
             guard let quote = rest.first, quote == UInt8(ascii: "\"") || quote == UInt8(ascii: "'"),
                 let end = rest.dropFirst().firstIndex(of: quote)
-            else { throw Flaw() }
+            else { throw ParseError() }
             let value = try unescaped(rest[(rest.startIndex + 1)..<end])
             attributes[name(key)] = String(decoding: value, as: UTF8.self)
             rest = rest[(end + 1)...].drop(while: isSpace)
@@ -137,10 +137,10 @@ struct XMLScanner {
         while let ampersand = rest.firstIndex(of: UInt8(ascii: "&")) {
             text += rest[..<ampersand]
             guard let end = rest[ampersand...].firstIndex(of: UInt8(ascii: ";")) else {
-                throw Flaw()
+                throw ParseError()
             }
             let name = String(decoding: rest[(ampersand + 1)..<end], as: UTF8.self)
-            guard let letter = letter(name) else { throw Flaw() }
+            guard let letter = letter(name) else { throw ParseError() }
             text += UTF8.encode(letter).map { Array($0) } ?? []
             rest = rest[(end + 1)...]
         }

@@ -8,10 +8,10 @@ import SystemPackage
 /// Deflate has no checksum of its own, so each file is compared with the CRC-32 and the size in the directory.
 struct ZipArchive {
     private struct Entry {
-        var isPacked: Bool
+        var isCompressed: Bool
         var checksum: Int
         var bytes: Int
-        var packedBytes: Int
+        var compressedBytes: Int
         var offset: Int
     }
 
@@ -93,10 +93,10 @@ struct ZipArchive {
             numbers[index] = number
         }
         return Entry(
-            isPacked: method == 8,
+            isCompressed: method == 8,
             checksum: header.word(at: 16),
             bytes: numbers[0],
-            packedBytes: numbers[1],
+            compressedBytes: numbers[1],
             offset: numbers[2]
         )
     }
@@ -133,7 +133,7 @@ struct ZipArchive {
         }
         let head = try read(30, at: entry.offset)
         let start = entry.offset + 30 + head.half(at: 26) + head.half(at: 28)
-        guard head.word(at: 0) == 0x0403_4B50, entry.packedBytes <= size - start,
+        guard head.word(at: 0) == 0x0403_4B50, entry.compressedBytes <= size - start,
             entry.bytes <= Self.unpackedBytesMax
         else { throw damaged() }
         let mismatch = damaged("\(shown) doesn't match its checksum")
@@ -160,36 +160,41 @@ struct ZipArchive {
             inflateInit2_(&stream, -15, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK
         else { throw ByteSourceError(description: "\(name) can't be unpacked: no memory") }
         defer { inflateEnd(&stream) }
-        var room = [UInt8](repeating: 0, count: Self.chunkBytes)
-        let end = start + entry.packedBytes
+        var outputBuffer = [UInt8](repeating: 0, count: Self.chunkBytes)
+        let end = start + entry.compressedBytes
         for offset in stride(from: start, to: end, by: Self.chunkBytes) {
             var packed = try read(min(Self.chunkBytes, end - offset), at: offset)
-            guard entry.isPacked else {
+            guard entry.isCompressed else {
                 try take(packed)
                 continue
             }
             var used = 0
             // zlib may hold more output after it has taken all input, so it runs until it makes no progress.
             while true {
-                let (status, taken, given) = Self.inflate(&stream, &packed, from: used, into: &room)
+                let (status, taken, given) = Self.inflate(
+                    &stream,
+                    &packed,
+                    from: used,
+                    into: &outputBuffer
+                )
                 used += taken
                 if status == Z_BUF_ERROR { break }
                 guard status == Z_OK || status == Z_STREAM_END else { throw broken }
-                if given > 0 { try take(Array(room[..<given])) }
+                if given > 0 { try take(Array(outputBuffer[..<given])) }
                 if status == Z_STREAM_END { return }
             }
         }
-        guard !entry.isPacked else { throw broken }
+        guard !entry.isCompressed else { throw broken }
     }
 
     private static func inflate(
         _ stream: inout z_stream,
         _ packed: inout [UInt8],
         from start: Int,
-        into room: inout [UInt8]
+        into outputBuffer: inout [UInt8]
     ) -> (status: Int32, taken: Int, given: Int) {
         packed.withUnsafeMutableBufferPointer { input in
-            room.withUnsafeMutableBufferPointer { output in
+            outputBuffer.withUnsafeMutableBufferPointer { output in
                 stream.next_in = input.baseAddress.map { $0 + start }
                 stream.avail_in = UInt32(input.count - start)
                 stream.next_out = output.baseAddress

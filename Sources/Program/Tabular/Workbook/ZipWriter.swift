@@ -6,13 +6,13 @@ struct ZipWriter {
     private struct Entry {
         var path: String
         var checksum: UInt32
-        var packedBytes: Int
+        var compressedBytes: Int
         var bytes: Int
         var offset: Int
 
         /// Checksum, packed size and size, as both headers have them.
         var sizes: [(UInt64, Int)] {
-            [(UInt64(checksum), 4), (UInt64(packedBytes), 4), (UInt64(bytes), 4)]
+            [(UInt64(checksum), 4), (UInt64(compressedBytes), 4), (UInt64(bytes), 4)]
         }
     }
 
@@ -34,7 +34,7 @@ struct ZipWriter {
         to sink: Sink,
         _ next: () throws -> [UInt8]?
     ) throws {
-        var entry = Entry(path: path, checksum: 0, packedBytes: 0, bytes: 0, offset: offset)
+        var entry = Entry(path: path, checksum: 0, compressedBytes: 0, bytes: 0, offset: offset)
         try write(
             [(0x0403_4B50, 4), (20, 2), (Self.flags, 2), (8, 2), (Self.date, 4), (0, 4), (0, 4)]
                 + [(0, 4), (UInt64(path.utf8.count), 2), (0, 2)],
@@ -56,23 +56,29 @@ struct ZipWriter {
             ) == Z_OK
         else { throw FileError("there is no memory to pack the workbook") }
         defer { deflateEnd(&stream) }
-        var room = [UInt8](repeating: 0, count: Self.chunkBytes)
+        var outputBuffer = [UInt8](repeating: 0, count: Self.chunkBytes)
         var isAtEnd = false
         while !isAtEnd {
-            var piece = try next() ?? []
-            isAtEnd = piece.isEmpty
-            entry.bytes += piece.count
+            var chunk = try next() ?? []
+            isAtEnd = chunk.isEmpty
+            entry.bytes += chunk.count
             entry.checksum = UInt32(
-                truncatingIfNeeded: crc32(UInt(entry.checksum), piece, UInt32(piece.count))
+                truncatingIfNeeded: crc32(UInt(entry.checksum), chunk, UInt32(chunk.count))
             )
             var used = 0
             var packed = 0
             repeat {
-                (used, packed) = Self.deflate(&stream, &piece, from: used, isAtEnd, into: &room)
-                entry.packedBytes += packed
+                (used, packed) = Self.deflate(
+                    &stream,
+                    &chunk,
+                    from: used,
+                    isAtEnd,
+                    into: &outputBuffer
+                )
+                entry.compressedBytes += packed
                 offset += packed
-                if packed > 0 { try sink(Array(room[..<packed])) }
-            } while used < piece.count || packed == room.count
+                if packed > 0 { try sink(Array(outputBuffer[..<packed])) }
+            } while used < chunk.count || packed == outputBuffer.count
         }
         try write(
             [(0x0807_4B50, 4)] + entry.sizes,
@@ -123,13 +129,13 @@ struct ZipWriter {
 
     private static func deflate(
         _ stream: inout z_stream,
-        _ piece: inout [UInt8],
+        _ chunk: inout [UInt8],
         from start: Int,
         _ isAtEnd: Bool,
-        into room: inout [UInt8]
+        into outputBuffer: inout [UInt8]
     ) -> (used: Int, packed: Int) {
-        piece.withUnsafeMutableBufferPointer { input in
-            room.withUnsafeMutableBufferPointer { output in
+        chunk.withUnsafeMutableBufferPointer { input in
+            outputBuffer.withUnsafeMutableBufferPointer { output in
                 stream.next_in = input.baseAddress.map { $0 + start }
                 stream.avail_in = UInt32(input.count - start)
                 stream.next_out = output.baseAddress

@@ -13,13 +13,13 @@ final class DemoStore: Sendable {
     /// Where its tills ask.
     let http: NodeAddress
     let relay: Relay
-    let book = StoreBook()
+    let salesLog = StoreSalesLog()
     /// What the agent prints.
     let log: String
     private let agent: ChildProcess
 
-    private static let stopLimit = Duration.seconds(5)
-    private static let startLimit = Duration.seconds(30)
+    private static let stopTimeout = Duration.seconds(5)
+    private static let startTimeout = Duration.seconds(30)
     /// So soon does an agent notice that nobody answers; a person watches.
     private static let patience = "2s"
 
@@ -69,22 +69,22 @@ final class DemoStore: Sendable {
     }
 
     /// Waits until the agent may sell without asking.
-    func waitForRights() async throws {
-        let deadline = ContinuousClock.now + Self.startLimit
+    func waitForAllotment() async throws {
+        let deadline = ContinuousClock.now + Self.startTimeout
         while ContinuousClock.now < deadline, isRunning {
             if let status = await status(), status.state == "CONNECTED", status.unitsAllotted > 0 {
                 return
             }
             try await Task.sleep(for: .milliseconds(20))
         }
-        let said = (try? String(contentsOfFile: log, encoding: .utf8)) ?? ""
-        let last = said.split(separator: "\n").suffix(5).map { "\n    \($0)" }.joined()
+        let commandOutput = (try? String(contentsOfFile: log, encoding: .utf8)) ?? ""
+        let last = commandOutput.split(separator: "\n").suffix(5).map { "\n    \($0)" }.joined()
         throw CommandFailure("the agent of \(location) has no rights; it said:\(last)")
     }
 
     /// Ends the agent and its line.
     func stop() async {
-        await agent.stop(within: Self.stopLimit)
+        await agent.stop(within: Self.stopTimeout)
         await relay.cut()
     }
 }
@@ -105,8 +105,8 @@ struct DemoStores: Sendable {
             for location in locations {
                 let store = try await DemoStore.start(at: location, of: cluster)
                 stores.append(store)
-                try await store.waitForRights()
-                try await keep(share, at: location, client)
+                try await store.waitForAllotment()
+                try await setOnlineShare(share, at: location, client)
             }
         } catch {
             await client.close()
@@ -118,7 +118,7 @@ struct DemoStores: Sendable {
     }
 
     /// So many percent of the shelf stay out of the agent's rights, for those who order.
-    private static func keep(
+    private static func setOnlineShare(
         _ share: UInt8,
         at location: LocationID,
         _ client: EstoqueClient

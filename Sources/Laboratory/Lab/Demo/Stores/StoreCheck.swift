@@ -26,28 +26,28 @@ struct StoreCheck: Sendable {
 
     /// Every sale again, at its till: the same receipt; and the ledger has it as the receipt says.
     private func checkSales(_ client: EstoqueClient) async -> DemoCheck.Finding {
-        var complaints: [String] = []
-        var (count, asked) = (0, 0)
+        var problems: [String] = []
+        var (count, resent) = (0, 0)
         for store in stores {
-            complaints += store.book.unanswered
-            let sales = store.book.sales
-            count += store.book.count
-            asked += sales.count
+            problems += store.salesLog.unanswered
+            let sales = store.salesLog.sales
+            count += store.salesLog.count
+            resent += sales.count
             for sold in sales {
-                if let complaint = await askAgain(sold, store) { complaints.append(complaint) }
-                if let complaint = await find(sold, store, client) { complaints.append(complaint) }
+                if let problem = await resend(sold, store) { problems.append(problem) }
+                if let problem = await find(sold, store, client) { problems.append(problem) }
             }
         }
-        let which = asked == count ? "each" : "each of \(DemoText.number(asked))"
+        let which = resent == count ? "each" : "each of \(DemoText.number(resent))"
         return DemoCheck.Finding(
             title: "tills",
             text: "\(DemoText.number(count)) sales through agents; \(which) has the same receipt "
                 + "when it is asked again, and is in the ledger as the receipt says",
-            complaints: complaints
+            problems: problems
         )
     }
 
-    private func askAgain(_ sold: StoreBook.Sold, _ store: DemoStore) async -> String? {
+    private func resend(_ sold: StoreSalesLog.Sold, _ store: DemoStore) async -> String? {
         let exchange = HTTPExchange(address: store.http)
         let deadline = ContinuousClock.now + Self.patience
         while true {
@@ -68,7 +68,7 @@ struct StoreCheck: Sendable {
     }
 
     private func find(
-        _ sold: StoreBook.Sold,
+        _ sold: StoreSalesLog.Sold,
         _ store: DemoStore,
         _ client: EstoqueClient
     ) async -> String? {
@@ -100,9 +100,9 @@ struct StoreCheck: Sendable {
         var taken: UInt64 = 0
         for store in stores {
             do throws(EstoqueError) {
-                taken += try await waitUntilTold(store, client, &finding.complaints)
+                taken += try await waitUntilSynced(store, client, &finding.problems)
             } catch {
-                finding.complaints.append("\(store.location) can't be looked at: \(error)")
+                finding.problems.append("\(store.location) can't be looked at: \(error)")
             }
         }
         finding.text =
@@ -112,10 +112,10 @@ struct StoreCheck: Sendable {
     }
 
     /// Waits until the ledger has every fact; gives how many those are.
-    private func waitUntilTold(
+    private func waitUntilSynced(
         _ store: DemoStore,
         _ client: EstoqueClient,
-        _ complaints: inout [String]
+        _ problems: inout [String]
     ) async throws(EstoqueError) -> UInt64 {
         let deadline = ContinuousClock.now + Self.limit
         while true {
@@ -128,11 +128,11 @@ struct StoreCheck: Sendable {
             if let status, let report, status.outboxDepth == 0,
                 report.agent.factCount == status.sequence
             {
-                complaints += Self.complaints(status, report, store)
+                problems += Self.problems(status, report, store)
                 return report.agent.factCount
             }
             guard ContinuousClock.now < deadline else {
-                complaints.append(
+                problems.append(
                     "\(store.location) wrote \(status?.sequence ?? 0) facts and has "
                         + "\(status?.outboxDepth ?? 0) to tell; the ledger took in "
                         + "\(report?.agent.factCount ?? 0)"
@@ -143,19 +143,19 @@ struct StoreCheck: Sendable {
         }
     }
 
-    private static func complaints(
+    private static func problems(
         _ status: AgentReport,
         _ report: StoreReport,
         _ store: DemoStore
     ) -> [String] {
-        var complaints: [String] = []
+        var problems: [String] = []
         let agent = report.agent
-        func expect(_ isSo: Bool, _ complaint: String) {
-            if !isSo { complaints.append("\(store.location): \(complaint)") }
+        func expect(_ isSo: Bool, _ problem: String) {
+            if !isSo { problems.append("\(store.location): \(problem)") }
         }
         expect(
-            Int(clamping: status.sinceStart.sales) == store.book.count,
-            "the agent made \(status.sinceStart.sales) sales, its tills know of \(store.book.count)"
+            Int(clamping: status.sinceStart.sales) == store.salesLog.count,
+            "the agent made \(status.sinceStart.sales) sales, its tills know of \(store.salesLog.count)"
         )
         expect(agent.state == .active, "the ledger has frozen it")
         expect(
@@ -170,6 +170,6 @@ struct StoreCheck: Sendable {
             status.sinceStart.overdrawnUnits == 0,
             "\(status.sinceStart.overdrawnUnits) units were sold without rights"
         )
-        return complaints
+        return problems
     }
 }

@@ -10,7 +10,7 @@ struct StoreTill: Sendable {
     let store: DemoStore
     /// The store's place on the scoreboard.
     let index: Int
-    let books: DemoBooks
+    let records: DemoRecords
     let scoreboard: Scoreboard
     /// Between customers, at most.
     let pauseMax: Duration
@@ -59,14 +59,14 @@ struct StoreTill: Sendable {
                 case .other(let text):
                     reason = text
                     // Only what is the agent's state of the moment is worth another question.
-                    if answer.status < 500 { return store.book.recordUnanswered(key, text) }
+                    if answer.status < 500 { return store.salesLog.recordUnanswered(key, text) }
                 }
             } catch {
                 reason = "\(error)"
             }
             await Uncancelled.sleep(for: .milliseconds(50))
         }
-        store.book.recordUnanswered(key, reason)
+        store.salesLog.recordUnanswered(key, reason)
     }
 
     private func record(
@@ -76,10 +76,10 @@ struct StoreTill: Sendable {
         _ receipt: StoreReceipt,
         _ isCutOff: Bool
     ) {
-        store.book.record(
-            StoreBook.Sold(key: key, request: request, receipt: receipt, body: body)
+        store.salesLog.record(
+            StoreSalesLog.Sold(key: key, request: request, receipt: receipt, body: body)
         )
-        books.sold(
+        records.sold(
             receipt.lines.map { line in
                 StockLine(
                     sku: SKU(unchecked: line.sku),

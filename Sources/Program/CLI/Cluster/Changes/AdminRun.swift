@@ -19,9 +19,9 @@ struct AdminRun<Admin: ClusterAdmin> {
     private let start = ContinuousClock.now
 
     /// So long a leader may be looked for before the task is begun.
-    private static var askingMax: Duration { .seconds(15) }
+    private static var requestTimeout: Duration { .seconds(15) }
     /// So long nobody need say anything before the watch ends.
-    private static var silenceMax: Duration { .seconds(30) }
+    private static var idleTimeout: Duration { .seconds(30) }
     private static var pause: Duration { .milliseconds(100) }
 
     init(
@@ -70,7 +70,7 @@ struct AdminRun<Admin: ClusterAdmin> {
                 try await admin.change(
                     change,
                     expecting: seen.map { Position($0.configuration) },
-                    timeout: min(limit, Self.askingMax)
+                    timeout: min(limit, Self.requestTimeout)
                 ).rawValue
         } catch {
             guard let position = Self.begun(error, after: seen) else {
@@ -119,11 +119,11 @@ struct AdminRun<Admin: ClusterAdmin> {
             var phase: ChangePhase?
             for report in reports {
                 switch goal.verdict(in: report, accepted: accepted) {
-                case .goingOn(let its): phase = phase ?? its
+                case .inProgress(let its): phase = phase ?? its
                 case let verdict: return .over(verdict, report)
                 }
             }
-            return .goingOn(phase ?? .silence)
+            return .inProgress(phase ?? .silence)
         }
         switch end {
         case .over(.done, let report):
@@ -165,7 +165,7 @@ struct AdminRun<Admin: ClusterAdmin> {
         do throws(EstoqueError) {
             target = try await admin.transferLeadership(
                 to: wanted,
-                timeout: min(limit, Self.askingMax)
+                timeout: min(limit, Self.requestTimeout)
             )
         } catch {
             return result(of: error, seen)
@@ -184,7 +184,7 @@ struct AdminRun<Admin: ClusterAdmin> {
             {
                 return .over(.undone, report)
             }
-            return .goingOn(reports.isEmpty ? .silence : .transferring(to: target))
+            return .inProgress(reports.isEmpty ? .silence : .transferring(to: target))
         }
         switch end {
         case .over(.done, let report): return result(.done, "\(target) leads.", report)
@@ -203,9 +203,9 @@ struct AdminRun<Admin: ClusterAdmin> {
 
     // MARK: - Watching
 
-    /// What is seen in a look.
-    private enum Sight {
-        case goingOn(ChangePhase)
+    /// The result of one poll of the cluster.
+    private enum Observation {
+        case inProgress(ChangePhase)
         case over(ChangeVerdict, NodeReport)
     }
 
@@ -215,23 +215,23 @@ struct AdminRun<Admin: ClusterAdmin> {
     }
 
     /// Looks again and again, by the leader's word or else by anybody's, until it is over or the time is.
-    private mutating func follow(_ read: ([NodeReport]) -> Sight) async -> End {
-        var heardAt = elapsed
+    private mutating func follow(_ read: ([NodeReport]) -> Observation) async -> End {
+        var lastSeenAt = elapsed
         var last: NodeReport?
         while true {
             var reports = await admin.leaderReport().map { [$0] } ?? []
             if reports.isEmpty { reports = await admin.nodes().compactMap(\.report) }
             if let report = reports.first {
-                heardAt = elapsed
+                lastSeenAt = elapsed
                 last = report
             }
             let phase: ChangePhase
             switch read(reports) {
             case .over(let verdict, let report): return .over(verdict, report)
-            case .goingOn(let its): phase = its
+            case .inProgress(let its): phase = its
             }
             progress.show(phase, after: elapsed)
-            let isOver = elapsed >= limit || elapsed - heardAt >= Self.silenceMax
+            let isOver = elapsed >= limit || elapsed - lastSeenAt >= Self.idleTimeout
             guard !isOver, (try? await Task.sleep(for: Self.pause)) != nil else {
                 return .outOfTime(phase, last)
             }

@@ -109,14 +109,14 @@ struct AdminResult: Equatable, Sendable {
             Terminal.out(json.rendered)
         } else if failure == nil {
             let tables =
-                outcome == .done ? report.map { [ClusterView(ClusterLook($0)).table] } ?? [] : []
+                outcome == .done ? report.map { [ClusterView(ClusterReports($0)).table] } ?? [] : []
             Report(json: json, tables: tables, notes: [message] + warnings).print(as: output)
         }
         if let failure { throw failure }
     }
 }
 
-extension ClusterLook {
+extension ClusterReports {
     /// One node's word.
-    init(_ report: NodeReport) { self.init(asked: [], leader: report) }
+    init(_ report: NodeReport) { self.init(queried: [], leader: report) }
 }

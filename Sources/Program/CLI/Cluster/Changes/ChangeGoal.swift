@@ -66,7 +66,7 @@ enum ChangeGoal: Equatable, Sendable {
 
 /// What a node's status says of a change.
 enum ChangeVerdict: Equatable, Sendable {
-    case goingOn(ChangePhase)
+    case inProgress(ChangePhase)
     case done
     /// The leader gave up waiting for the new voter, which stays a learner.
     case givenUp(NodeReport.GivenUp)
@@ -80,25 +80,27 @@ extension ChangeGoal {
     func verdict(in report: NodeReport, accepted: UInt64) -> ChangeVerdict {
         // What a removed node last knew is older than what it was told at the door.
         if report.isRemoved, report.role != "leader" {
-            return leaver == report.node ? .done : .goingOn(.unseen(by: report.node))
+            return leaver == report.node ? .done : .inProgress(.unseen(by: report.node))
         }
-        guard report.commit >= accepted else { return .goingOn(.begun(at: accepted)) }
+        guard report.commit >= accepted else { return .inProgress(.begun(at: accepted)) }
         if report.isJoint {
-            return .goingOn(.deciding(old: report.outgoingVoters, new: report.voters))
+            return .inProgress(.deciding(old: report.outgoingVoters, new: report.voters))
         }
         if let joining = report.joining, joining.node == newVoter {
-            return .goingOn(.catchingUp(joining, in: report))
+            return .inProgress(.catchingUp(joining, in: report))
         }
         guard report.isConfigurationCommitted else {
-            return .goingOn(.begun(at: report.configuration))
+            return .inProgress(.begun(at: report.configuration))
         }
         if isReached(in: report) {
             guard let leader = report.leader, leader == voteless else { return .done }
-            return .goingOn(.handingOver(from: leader))
+            return .inProgress(.handingOver(from: leader))
         }
         if let newVoter, report.part(of: newVoter) == .learner, report.configuration > accepted {
-            if let told = report.givenUp, told.node == newVoter, told.configuration > accepted {
-                return .givenUp(told)
+            if let reported = report.givenUp, reported.node == newVoter,
+                reported.configuration > accepted
+            {
+                return .givenUp(reported)
             }
             return .givenUp(
                 NodeReport.GivenUp(

@@ -21,10 +21,10 @@ enum ChangePhase: Equatable, Sendable {
         var match: UInt64?
         var target: UInt64?
         /// The log no longer has what it lacks: it is brought a copy of the state first.
-        var isBroughtState = false
-        var state: NodeReport.StateOnItsWay?
+        var isReceivingSnapshot = false
+        var state: NodeReport.SnapshotProgress?
         /// Why it isn't reached, if it isn't.
-        var trouble: String?
+        var connectionError: String?
     }
 
     static func catchingUp(_ joining: NodeReport.Joining, in report: NodeReport) -> ChangePhase {
@@ -36,15 +36,15 @@ enum ChangePhase: Equatable, Sendable {
                 round: joining.round,
                 match: peer?.match,
                 target: joining.target,
-                isBroughtState: peer?.mode == "snapshot",
+                isReceivingSnapshot: peer?.mode == "snapshot",
                 state: peer?.state,
-                trouble: isReached ? nil : peer.map { "\($0.address): \($0.connection)" }
+                connectionError: isReached ? nil : peer.map { "\($0.address): \($0.connection)" }
             )
         )
     }
 
     /// For example `n4 is brought a copy of the state, 120 of 280 MB`.
-    static func bringingState(to node: String, _ state: NodeReport.StateOnItsWay?) -> String {
+    static func snapshotText(to node: String, _ state: NodeReport.SnapshotProgress?) -> String {
         let text = "\(node) is brought a copy of the state"
         guard let state else { return text }
         return text + ", \(state.sentBytes / 1_000_000) of \(state.bytes / 1_000_000) MB"
@@ -54,8 +54,8 @@ enum ChangePhase: Equatable, Sendable {
     var kind: String {
         switch self {
         case .begun: "begun"
-        case .catchingUp(let way):
-            "catching up \(way.round ?? 0) \(way.isBroughtState) \(way.trouble == nil)"
+        case .catchingUp(let progress):
+            "catching up \(progress.round ?? 0) \(progress.isReceivingSnapshot) \(progress.connectionError == nil)"
         case .deciding: "deciding"
         case .handingOver: "handing over"
         case .transferring: "transferring"
@@ -67,7 +67,7 @@ enum ChangePhase: Equatable, Sendable {
     var text: String {
         switch self {
         case .begun(let position): return "begun at position \(position)"
-        case .catchingUp(let way): return way.text
+        case .catchingUp(let progress): return progress.text
         case .deciding(let old, let new):
             return
                 "the old voters (\(old.joined(separator: ", "))) and the new ones "
@@ -83,13 +83,13 @@ enum ChangePhase: Equatable, Sendable {
 extension ChangePhase.CatchingUp {
     var text: String {
         var text = "\(node) catches up"
-        if isBroughtState {
-            text = ChangePhase.bringingState(to: node, state)
+        if isReceivingSnapshot {
+            text = ChangePhase.snapshotText(to: node, state)
         } else {
             if let round { text += ", round \(round)" }
             if let match, let target { text += ", at \(match) of \(target)" }
         }
-        if let trouble { text += "; it isn't reached at \(trouble)" }
+        if let connectionError { text += "; it isn't reached at \(connectionError)" }
         return text
     }
 }

@@ -4,15 +4,15 @@ import ProcessSupport
 /// Says on standard error how a change goes on: one line that changes on a terminal, a line for each step
 /// elsewhere, nothing where programs read.
 struct ChangeProgress {
-    /// Where it is said.
-    enum Manner {
+    /// How progress is displayed.
+    enum Style {
         case line
         case steps
         case silent
     }
 
-    private let manner: Manner
-    private let say: (String) -> Void
+    private let style: Style
+    private let log: (String) -> Void
     private let rewrite: (String) -> Void
     private var lastKind: String?
     private var isLineShown = false
@@ -20,12 +20,12 @@ struct ChangeProgress {
     private var bytes = CatchUpSpeed()
 
     init(
-        _ manner: Manner,
-        say: @escaping (String) -> Void = Terminal.err,
+        _ style: Style,
+        log: @escaping (String) -> Void = Terminal.err,
         rewrite: @escaping (String) -> Void = Terminal.rewriteLine
     ) {
-        self.manner = manner
-        self.say = say
+        self.style = style
+        self.log = log
         self.rewrite = rewrite
     }
 
@@ -36,16 +36,16 @@ struct ChangeProgress {
     }
 
     mutating func show(_ phase: ChangePhase, after elapsed: Duration) {
-        if case .catchingUp(let way) = phase {
-            entries.note(way.isBroughtState ? nil : way.match, at: elapsed)
-            bytes.note(way.state?.sentBytes, at: elapsed)
+        if case .catchingUp(let progress) = phase {
+            entries.note(progress.isReceivingSnapshot ? nil : progress.match, at: elapsed)
+            bytes.note(progress.state?.sentBytes, at: elapsed)
         }
-        switch manner {
+        switch style {
         case .silent: break
         case .steps:
             guard phase.kind != lastKind else { return }
             lastKind = phase.kind
-            say(Printable.text(phase.text))
+            log(Printable.text(phase.text))
         case .line:
             isLineShown = true
             rewrite(Printable.text(phase.text) + rate(phase) + "  \(Self.clock(elapsed))")
@@ -53,8 +53,8 @@ struct ChangeProgress {
     }
 
     private func rate(_ phase: ChangePhase) -> String {
-        guard case .catchingUp(let way) = phase else { return "" }
-        guard way.isBroughtState else {
+        guard case .catchingUp(let progress) = phase else { return "" }
+        guard progress.isReceivingSnapshot else {
             return entries.perSecond.map { "  \($0) entries/s" } ?? ""
         }
         // Nothing moves while the copy is verified and exchanged: that is no speed.

@@ -7,7 +7,7 @@ import ProcessSupport
 /// A cluster as its admin's commands see it.
 protocol ClusterAdmin: Sendable {
     /// What each node that was given says of itself.
-    func nodes() async -> [AskedNode]
+    func nodes() async -> [QueriedNode]
     /// What the leader says, whichever node passes it on; nil when there is none, or nobody answers.
     func leaderReport() async -> NodeReport?
     func change(
@@ -23,26 +23,26 @@ protocol ClusterAdmin: Sendable {
 
 extension ClusterAdmin {
     /// What each node that was given says, and what the leader does.
-    func look() async -> ClusterLook {
+    func clusterReports() async -> ClusterReports {
         async let leader = leaderReport()
-        let asked = await nodes()
-        return await ClusterLook(asked: asked, leader: leader)
+        let queried = await nodes()
+        return await ClusterReports(queried: queried, leader: leader)
     }
 }
 
-/// What was seen of a cluster at one time.
-struct ClusterLook: Sendable {
-    var asked: [AskedNode]
+/// The status reports of a cluster's nodes, collected at one time.
+struct ClusterReports: Sendable {
+    var queried: [QueriedNode]
     /// What the leader says of itself and of the others.
     var leader: NodeReport?
 
     /// Everything that was said, the leader's word first.
-    var reports: [NodeReport] { (leader.map { [$0] } ?? []) + asked.compactMap(\.report) }
+    var reports: [NodeReport] { (leader.map { [$0] } ?? []) + queried.compactMap(\.report) }
 
     /// The failure to tell of when nobody says anything.
     var silence: CommandFailure {
-        if let refusal = asked.compactMap(\.refusal).first { return CommandFailure(refusal) }
-        let reasons = asked.compactMap { node in
+        if let refusal = queried.compactMap(\.refusal).first { return CommandFailure(refusal) }
+        let reasons = queried.compactMap { node in
             node.failure.map { "\(node.address): \($0)" }
         }
         return CommandFailure(
@@ -52,8 +52,8 @@ struct ClusterLook: Sendable {
     }
 }
 
-/// A node that was asked, with its report or why there is none.
-struct AskedNode: Sendable {
+/// A node that was queried, with its report or the reason why it gave none.
+struct QueriedNode: Sendable {
     var address: NodeAddress
     var report: NodeReport?
     var failure: String?
@@ -70,21 +70,21 @@ struct ClientClusterAdmin: ClusterAdmin {
 
     /// How long a leader may take to tell how it stands, through another node; then the nodes themselves are
     /// asked, who know nearly as much.
-    private static let leaderPatience = Duration.milliseconds(500)
+    private static let leaderTimeout = Duration.milliseconds(500)
 
-    func nodes() async -> [AskedNode] {
-        await withTaskGroup(of: (Int, AskedNode).self) { group in
+    func nodes() async -> [QueriedNode] {
+        await withTaskGroup(of: (Int, QueriedNode).self) { group in
             for (index, address) in addresses.enumerated() {
                 group.addTask { (index, await ask(address)) }
             }
-            var asked: [(Int, AskedNode)] = []
-            for await answer in group { asked.append(answer) }
-            return asked.sorted { $0.0 < $1.0 }.map(\.1)
+            var queried: [(Int, QueriedNode)] = []
+            for await answer in group { queried.append(answer) }
+            return queried.sorted { $0.0 < $1.0 }.map(\.1)
         }
     }
 
     func leaderReport() async -> NodeReport? {
-        let status = try? await client.leaderStatus(timeout: min(patience, Self.leaderPatience))
+        let status = try? await client.leaderStatus(timeout: min(patience, Self.leaderTimeout))
         return status.map(NodeReport.init)
     }
 
@@ -103,7 +103,7 @@ struct ClientClusterAdmin: ClusterAdmin {
         try await client.transferLeadership(to: node, timeout: timeout)
     }
 
-    private func ask(_ address: NodeAddress) async -> AskedNode {
+    private func ask(_ address: NodeAddress) async -> QueriedNode {
         do throws(EstoqueError) {
             let answer: ProtoGetStatusResponse = try await client.ask(
                 ServicePath.getStatus,
@@ -111,9 +111,9 @@ struct ClientClusterAdmin: ClusterAdmin {
                 of: address,
                 timeout: patience
             )
-            return AskedNode(address: address, report: NodeReport(answer))
+            return QueriedNode(address: address, report: NodeReport(answer))
         } catch {
-            return AskedNode(
+            return QueriedNode(
                 address: address,
                 failure: "\(error.reason): \(error.explanation)",
                 refusal: error.isUnavailable ? nil : error

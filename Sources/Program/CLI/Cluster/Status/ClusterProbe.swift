@@ -13,9 +13,9 @@ package final class ClusterProbe: Sendable {
     private let client: EstoqueClient
 
     /// How long a node may take to tell its state; one that is down doesn't hold up the others.
-    private static let statusLimit = Duration.milliseconds(500)
+    private static let statusTimeout = Duration.milliseconds(500)
     /// A digest reads the whole database.
-    static let digestLimit = Duration.seconds(3_600)
+    static let digestTimeout = Duration.seconds(3_600)
 
     package init(
         _ addresses: [NodeAddress],
@@ -25,9 +25,9 @@ package final class ClusterProbe: Sendable {
         self.addresses = addresses
         self.certificates = certificates
         var options = ClientOptions()
-        options.connectTimeout = Self.statusLimit
+        options.connectTimeout = Self.statusTimeout
         // A second attempt at a digest would begin anew, so the first has all the time that there is.
-        options.attemptTimeout = Self.digestLimit
+        options.attemptTimeout = Self.digestTimeout
         options.backoffMax = .milliseconds(100)
         options.certificates = certificates
         options.token = token
@@ -64,7 +64,7 @@ package final class ClusterProbe: Sendable {
             ServicePath.getStatus,
             ProtoGetStatusRequest(),
             of: addresses[index],
-            timeout: Self.statusLimit
+            timeout: Self.statusTimeout
         )
     }
 
@@ -74,11 +74,11 @@ package final class ClusterProbe: Sendable {
         at position: UInt64?,
         within limit: Duration
     ) async throws -> ProtoGetDigestResponse {
-        var question = ProtoGetDigestRequest()
-        if let position { question.position = position }
+        var request = ProtoGetDigestRequest()
+        if let position { request.position = position }
         return try await client.ask(
             ServicePath.getDigest,
-            question,
+            request,
             of: addresses[index],
             timeout: limit
         )

@@ -23,12 +23,12 @@ struct ClusterStatus: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let look = try await connection.withClusterAdmin { admin in
-            let look = await admin.look()
-            guard !look.reports.isEmpty else { throw look.silence }
-            return look
+        let clusterReports = try await connection.withClusterAdmin { admin in
+            let clusterReports = await admin.clusterReports()
+            guard !clusterReports.reports.isEmpty else { throw clusterReports.silence }
+            return clusterReports
         }
-        let view = ClusterView(look)
+        let view = ClusterView(clusterReports)
         Report(json: view.json, tables: [view.table], notes: view.notes)
             .print(as: connection.output)
     }

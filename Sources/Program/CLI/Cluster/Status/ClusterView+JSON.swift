@@ -16,7 +16,7 @@ extension ClusterView {
             "transferTarget": .text(best?.transferTarget),
             "warnings": .array(warnings.map(JSONValue.string)),
             "members": .array(members.map { $0.json + ["version": .text(version(of: $0.node))] }),
-            "asked": .array(asked.map(\.json)),
+            "asked": .array(queried.map(\.json)),
         ]
     }
 }
@@ -65,7 +65,7 @@ extension NodeReport.GivenUp {
     }
 }
 
-extension AskedNode {
+extension QueriedNode {
     fileprivate var json: JSONValue {
         let head: JSONValue = ["address": .string("\(address)")]
         guard let report else { return head + ["error": .text(failure)] }

@@ -15,12 +15,12 @@ extension ClusterView {
         }
         if let versionNote { notes.append(versionNote) }
         if let certificateNote { notes.append(certificateNote) }
-        notes += goingOn + warnings
+        notes += inProgress + warnings
         for member in members {
-            guard let complaint = member.complaint else { continue }
-            notes.append("\(member.node) refuses writes or reads: \(complaint)")
+            guard let problem = member.problem else { continue }
+            notes.append("\(member.node) refuses writes or reads: \(problem)")
         }
-        return notes + aboutAsked
+        return notes + queriedNodeNotes
     }
 
     /// What is wrong with the cluster as it is built.
@@ -41,7 +41,7 @@ extension ClusterView {
         ]
     }
 
-    private var goingOn: [String] {
+    private var inProgress: [String] {
         guard let best, !best.isRemoved else { return [] }
         var notes: [String] = []
         if best.isJoint {
@@ -55,7 +55,7 @@ extension ClusterView {
             notes.append(ChangePhase.catchingUp(joining, in: best).text + ".")
         }
         for member in members where member.mode == "snapshot" && !member.isJoining {
-            notes.append(ChangePhase.bringingState(to: member.node, member.state) + ".")
+            notes.append(ChangePhase.snapshotText(to: member.node, member.state) + ".")
         }
         if let target = best.transferTarget {
             notes.append("Leadership is on its way to \(target).")
@@ -68,9 +68,9 @@ extension ClusterView {
         return notes
     }
 
-    private var aboutAsked: [String] {
+    private var queriedNodeNotes: [String] {
         var notes: [String] = []
-        for node in asked {
+        for node in queried {
             if let failure = node.failure {
                 notes.append("\(node.address) doesn't answer: \(failure)")
             }

@@ -21,17 +21,17 @@ struct ClusterView {
         var match: UInt64?
         var mode: String?
         /// How much of a copy of the state it has been sent.
-        var state: NodeReport.StateOnItsWay?
+        var state: NodeReport.SnapshotProgress?
         /// So long the leader has heard nothing of it.
         var silentMilliseconds: UInt64?
         /// As the leader sees it, or else the node that answered first.
         var connection: String
         var stalenessMilliseconds: UInt64?
         /// What is wrong with it, by its own account.
-        var complaint: String?
+        var problem: String?
     }
 
-    let asked: [AskedNode]
+    let queried: [QueriedNode]
     let reports: [NodeReport]
     /// Who knows best: the leader, or else whoever has the newest configuration.
     let best: NodeReport?
@@ -41,13 +41,13 @@ struct ClusterView {
     let members: [Member]
     let now: Date
 
-    init(_ look: ClusterLook, now: Date = Date()) {
+    init(_ clusterReports: ClusterReports, now: Date = Date()) {
         self.now = now
-        asked = look.asked
-        let said = look.reports
+        queried = clusterReports.queried
+        let allReports = clusterReports.reports
         // A node that was removed knows the cluster as it was.
-        let current = said.filter { !$0.isRemoved }
-        let reports = current.isEmpty ? said : current
+        let current = allReports.filter { !$0.isRemoved }
+        let reports = current.isEmpty ? allReports : current
         self.reports = reports
         term = reports.map(\.term).max() ?? 0
         let commit = reports.map(\.commit).max() ?? 0
@@ -79,9 +79,9 @@ struct ClusterView {
             ? reports.lazy.flatMap(\.members)
                 .first { $0.node == peer.node && $0.connection != "self" }?.connection ?? "self"
             : peer.connection
-        var complaint: String?
-        if let own, !own.isReady { complaint = "not ready" }
-        if let own, !own.writeRefusal.isEmpty { complaint = own.writeRefusal }
+        var problem: String?
+        if let own, !own.isReady { problem = "not ready" }
+        if let own, !own.writeRefusal.isEmpty { problem = own.writeRefusal }
         let otherwise = peer.part == .learner ? "learner" : "follower"
         return Member(
             node: peer.node,
@@ -99,7 +99,7 @@ struct ClusterView {
             silentMilliseconds: peer.silentMilliseconds,
             connection: connection,
             stalenessMilliseconds: own?.stalenessMilliseconds,
-            complaint: complaint
+            problem: problem
         )
     }
 }

@@ -42,7 +42,7 @@ extension NodeReport.Peer {
             match: proto.hasMatchPosition ? proto.matchPosition : nil
         )
         if proto.hasStateSentBytes, proto.hasStateBytes {
-            state = NodeReport.StateOnItsWay(
+            state = NodeReport.SnapshotProgress(
                 sentBytes: proto.stateSentBytes,
                 bytes: proto.stateBytes
             )

@@ -18,11 +18,11 @@ struct NodeReport: Equatable, Sendable {
         /// So long nothing has been heard of it, if a leader says so.
         var silentMilliseconds: UInt64?
         /// How much of a copy of the state it has been sent, if a leader says so.
-        var state: StateOnItsWay?
+        var state: SnapshotProgress?
     }
 
-    /// A copy of the state that is being brought to a member.
-    struct StateOnItsWay: Equatable, Sendable {
+    /// How much of a snapshot the leader has sent to a member.
+    struct SnapshotProgress: Equatable, Sendable {
         var sentBytes: UInt64
         var bytes: UInt64
     }

@@ -32,8 +32,8 @@ extension NodeReport.Ports {
     /// What an admin should do about a node's certificates and open doors.
     func warnings(of node: String, at now: Date) -> [String] {
         var warnings: [String] = []
-        if let days = days(at: now), days < CertificateWatch.daysToAct {
-            let end = days < 0 ? "have expired" : "end \(CertificateWatch.end(inDays: days))"
+        if let days = days(at: now), days < CertificateReloader.daysToAct {
+            let end = days < 0 ? "have expired" : "end \(CertificateReloader.end(inDays: days))"
             warnings.append(
                 "The certificates of \(node) \(end): put new ones into its folder; it takes them "
                     + "without a restart."
@@ -59,16 +59,16 @@ extension ClusterView {
     /// The reports of nodes that were asked themselves, each once.
     private var own: [NodeReport] {
         var seen: Set<String> = []
-        return asked.compactMap(\.report).filter { seen.insert($0.node).inserted }
+        return queried.compactMap(\.report).filter { seen.insert($0.node).inserted }
     }
 
     /// How long the certificates last; nil where there are none.
     var certificateNote: String? {
-        let told = own.compactMap { report in
+        let entries = own.compactMap { report in
             report.ports?.days(at: now).map { "\(report.node) \($0)" }
         }
-        guard !told.isEmpty else { return nil }
-        return "Days left of the certificates: \(told.joined(separator: ", "))."
+        guard !entries.isEmpty else { return nil }
+        return "Days left of the certificates: \(entries.joined(separator: ", "))."
     }
 
     var portWarnings: [String] {

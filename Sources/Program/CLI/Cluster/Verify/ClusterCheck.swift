@@ -32,7 +32,7 @@ struct ClusterCheck {
                     try await client.verify(at: node) { onProgress(node, $0) }
                 }
             } catch {
-                result.silence[index] = Self.reason(error)
+                result.errors[index] = Self.reason(error)
                 if !CommandFailure.isUnavailability(error) { result.hasLastingFailure = true }
             }
         }
@@ -54,16 +54,16 @@ struct ClusterCheck {
                 probe,
                 startingWith: first,
                 among: answering,
-                within: ClusterProbe.digestLimit,
+                within: ClusterProbe.digestTimeout,
                 patience: patience
             )
             result.digestPosition = comparison.position
             result.digests = comparison.digests
-            result.complaints += comparison.complaints
+            result.problems += comparison.problems
             if comparison.hasLastingFailure { result.hasLastingFailure = true }
         } catch {
             if !CommandFailure.isUnavailability(error) { result.hasLastingFailure = true }
-            result.complaints.append(
+            result.problems.append(
                 "\(nodes[first]) gave no digest to compare with: \(Self.reason(error))"
             )
         }
@@ -81,19 +81,19 @@ struct ClusterCheckResult {
     /// By node; nil for one that did not answer.
     var reports: [ProtoVerifyReport?]
     /// By node: why there is no report.
-    var silence: [String?]
+    var errors: [String?]
     var digestPosition: UInt64?
     /// By node, at `digestPosition`.
     var digests: [String?]
     /// Why the digests don't show that all hold the same.
-    var complaints: [String] = []
+    var problems: [String] = []
     /// Whether a node refused or failed, as opposed to being unreachable or without a leader.
     var hasLastingFailure = false
 
     init(nodes: [NodeAddress]) {
         self.nodes = nodes
         reports = Array(repeating: nil, count: nodes.count)
-        silence = Array(repeating: nil, count: nodes.count)
+        errors = Array(repeating: nil, count: nodes.count)
         digests = Array(repeating: nil, count: nodes.count)
     }
 
@@ -107,7 +107,7 @@ struct ClusterCheckResult {
             return CommandFailure("the books are wrong, as named above")
         }
         let missing = nodes.indices.filter { reports[$0] == nil }
-        let reasons = missing.map { "\(nodes[$0]): \(silence[$0] ?? "no report")" } + complaints
+        let reasons = missing.map { "\(nodes[$0]): \(errors[$0] ?? "no report")" } + problems
         guard !reasons.isEmpty else { return nil }
         return CommandFailure(
             (hasLastingFailure ? "failed: " : "unavailable: ") + reasons.joined(separator: "; "),
@@ -136,12 +136,12 @@ struct ClusterCheckResult {
                         "journalRows": .number(report?.journalRows),
                         "unchecked": .array((report?.unchecked ?? []).map(JSONValue.string)),
                         "digest": .text(digests[index]),
-                        "error": .text(silence[index]),
+                        "error": .text(errors[index]),
                     ]
                 }
             ),
             "digestPosition": .number(digestPosition),
-            "complaints": .array(complaints.map(JSONValue.string)),
+            "complaints": .array(problems.map(JSONValue.string)),
             "isWell": .bool(failure == nil),
         ]
     }
@@ -201,11 +201,11 @@ struct ClusterCheckResult {
     }
 
     var notes: [String] {
-        var notes = complaints
+        var notes = problems
         for (index, node) in nodes.enumerated() {
-            if let silence = silence[index] { notes.append("\(node): \(silence)") }
+            if let errors = errors[index] { notes.append("\(node): \(errors)") }
         }
-        if violationCount == 0, complaints.isEmpty, let digestPosition {
+        if violationCount == 0, problems.isEmpty, let digestPosition {
             let who = reports.contains { $0 == nil } ? "those that answer" : "all nodes"
             notes.append(
                 "All invariants hold, and \(who) hold the same at position \(digestPosition)."

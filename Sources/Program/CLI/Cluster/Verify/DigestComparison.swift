@@ -9,7 +9,7 @@ package struct DigestComparison: Sendable {
     /// By node; nil for one that didn't tell.
     package var digests: [String?]
     /// Why some are missing.
-    package var complaints: [String] = []
+    package var problems: [String] = []
     /// Whether a digest is missing for another reason than that its node was unavailable.
     var hasLastingFailure = false
     /// A node that has no digest of this position, and may well have one of a later.
@@ -79,13 +79,13 @@ package struct DigestComparison: Sendable {
                 let other = try await digest(index, position)
                 digests[index] = other.digest
                 if other.digest != answer.digest {
-                    complaints.append(
+                    problems.append(
                         "at position \(position), \(addresses[first]) has digest "
                             + "\(answer.digest) and \(addresses[index]) \(other.digest)"
                     )
                 }
             } catch {
-                complaints.append("\(addresses[index]) gave no digest at \(position): \(error)")
+                problems.append("\(addresses[index]) gave no digest at \(position): \(error)")
                 if !CommandFailure.isUnavailability(error) { hasLastingFailure = true }
                 if Self.isLack(error) { lacking = index }
             }

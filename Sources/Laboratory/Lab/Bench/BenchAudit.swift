@@ -1,0 +1,101 @@
+import CLI
+import Ledger
+import LedgerClient
+
+/// Checks after a benchmark that every node holds exactly the acknowledged reservations.
+struct BenchAudit: Sendable {
+    let stock: BenchStock
+    let client: EstoqueClient
+    let probe: ClusterProbe
+
+    struct Result: Sendable {
+        /// Asked again and again, and no answer.
+        var unknown = 0
+        /// Why the books don't balance; empty when they do.
+        var problems: [String] = []
+    }
+
+    private static let readsInFlightMax = 32
+
+    /// Compares what the tally says with what the ledger says.
+    func check(_ tally: LoadTally) async -> Result {
+        var result = Result()
+        var acknowledged = tally.acknowledged
+        for pending in tally.unknown {
+            do {
+                _ = try await client.send(stock.request(pending), timeout: .seconds(15))
+                acknowledged += 1
+            } catch {
+                guard error.refused == nil else { continue }
+                result.unknown += 1
+                if result.unknown == 1 { result.problems.append("no answer: \(error)") }
+            }
+        }
+        if result.unknown > 0 {
+            result.problems.append("\(result.unknown) reservations have no answer")
+        }
+        await checkLevels(acknowledged, &result)
+        await checkDigests(&result)
+        return result
+    }
+
+    private func checkLevels(_ acknowledged: Int, _ result: inout Result) async {
+        var reserved: Quantity = 0
+        var levelCount = 0
+        do {
+            for skus in stock.skus.chunks(of: Self.readsInFlightMax) {
+                for view in try await levels(of: Array(skus)) {
+                    let level = view.level
+                    reserved += level.reserved
+                    levelCount += 1
+                    if level.reserved > level.onHand || level.onHand != BenchSetup.unitsPerLevel {
+                        result.problems.append(
+                            "\(view.sku) at \(view.location): \(level.reserved) reserved of "
+                                + "\(level.onHand) on hand"
+                        )
+                    }
+                }
+            }
+        } catch {
+            result.problems.append("the levels can't be read: \(error)")
+            return
+        }
+        if levelCount != stock.levelCount {
+            result.problems.append("\(levelCount) levels instead of \(stock.levelCount)")
+        }
+        if reserved != Quantity(acknowledged) {
+            result.problems.append(
+                "\(acknowledged) reservations were acknowledged, \(reserved) units are reserved"
+            )
+        }
+    }
+
+    /// Linearizable: everything acknowledged before is in it.
+    private func levels(of skus: [SKU]) async throws -> [LevelView] {
+        try await withThrowingTaskGroup(of: [LevelView].self) { group in
+            for sku in skus {
+                group.addTask {
+                    try await client.item(sku, .linearizable, timeout: .seconds(30)).value.levels
+                }
+            }
+            return try await group.reduce(into: []) { $0 += $1 }
+        }
+    }
+
+    private func checkDigests(_ result: inout Result) async {
+        guard let leader = await probe.leader() else {
+            result.problems.append("none of the nodes leads")
+            return
+        }
+        do {
+            let comparison = try await DigestComparison.take(
+                probe,
+                startingWith: leader.node,
+                within: .seconds(60)
+            )
+            result.problems += comparison.problems
+        } catch {
+            result.problems.append("no digest: \(error)")
+        }
+    }
+}

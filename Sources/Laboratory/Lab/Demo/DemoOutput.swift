@@ -1,0 +1,123 @@
+import Foundation
+import ProcessSupport
+import Server
+
+/// Prints the introduction and the conclusion of the demo.
+enum DemoOutput {
+    /// Where the nodes are and how to look at them.
+    static func introduce(_ cluster: LocalCluster, _ stores: [DemoStore], keeping keepsFiles: Bool)
+    {
+        let count = cluster.nodes.count
+        Terminal.out("\(count == 1 ? "A node runs" : "\(count) nodes run") on this machine:")
+        let scheme = cluster.clientFolder == nil ? "http" : "https"
+        for node in cluster.nodes {
+            Terminal.out("  \(node.id)  RPC grpc://\(node.rpc)  HTTP \(scheme)://\(node.http)")
+        }
+        Terminal.out("Stores with an agent of their own, which sells even while it is cut off:")
+        for store in stores { Terminal.out("  \(store.location)  till http://\(store.http)/") }
+        let removal = keepsFiles ? "" : ", removed at the end"
+        Terminal.out("Their files are in \(cluster.directory.path)\(removal).")
+        guard let last = cluster.nodes.last, let sku = DemoCatalogue.products.first?.sku else {
+            return
+        }
+        Terminal.out(
+            "Open \(scheme)://\(last.http)/ to shop, and \(scheme)://\(last.http)/ops to watch."
+        )
+        var curl = "curl -i"
+        if let folder = cluster.clientFolder {
+            Terminal.out(
+                """
+                The nodes let in whom they know. Pages ask for a token: \(AdminToken.path(in: last.data)) has one;
+                a browser also has to trust \(folder)/authority.pem, or be told to go on.
+                """
+            )
+            curl =
+                "curl -i --cacert \(folder)/authority.pem --cert \(folder)/certificate.pem --key \(folder)/key.pem"
+        }
+        Terminal.out(
+            """
+            In another terminal:
+            \(cluster.clientFolder.map { "  export ESTOQUE_CERTIFICATES=\($0)\n" } ?? "")\
+              \(curl) '\(scheme)://\(last.http)/v1/availability?sku=\(sku)'
+              estoque cluster status --node \(last.rpc)
+
+            """
+        )
+    }
+
+    /// The pages to open in a browser, one on each line.
+    static func addresses(_ cluster: LocalCluster, _ stores: [DemoStore]) -> [String] {
+        guard let node = cluster.nodes.last else { return [] }
+        let scheme = cluster.clientFolder == nil ? "http" : "https"
+        return [
+            "  storefront    \(scheme)://\(node.http)/",
+            "  operations    \(scheme)://\(node.http)/ops",
+        ] + stores.map { "  till          http://\($0.http)/ (\($0.location))" }
+    }
+
+    /// What was found, and whether all is well.
+    static func conclude(
+        _ score: Score,
+        _ faults: DemoFaults,
+        _ findings: [DemoCheck.Finding]
+    ) {
+        Terminal.out("The books:")
+        for finding in findings {
+            print(finding.isGood, finding.title, finding.text, finding.problems)
+        }
+        if !score.problems.isEmpty { print(false, "run", "", score.problems) }
+        Terminal.out("")
+        if let fault = faults.leader {
+            Terminal.out(describe(fault, score.longestPause))
+        }
+        if let cut = faults.store { Terminal.out(describe(cut)) }
+        Terminal.out(
+            "Followers answered \(DemoText.number(score.reads)) reads over HTTP; the greatest age "
+                + "that one claimed was \(DemoText.number(score.stalenessMax)) ms."
+        )
+        let isGood = score.problems.isEmpty && findings.allSatisfy(\.isGood)
+        Terminal.out(isGood ? "The books balance." : "THE BOOKS DO NOT BALANCE.")
+    }
+
+    private static func describe(_ cut: StoreOutageFault.Outcome) -> String {
+        var text =
+            "\(cut.score.location) was cut off for \(DemoText.seconds(cut.length)): "
+            + "\(cut.score.meanwhileText); \(DemoText.number(cut.outboxDepth)) facts waited"
+        if let syncTime = cut.syncTime {
+            text += ", and were told within \(DemoText.seconds(syncTime)) of the connection"
+        }
+        return text + "."
+    }
+
+    /// Where to look when something went wrong.
+    static func showFiles(_ cluster: LocalCluster) {
+        Terminal.out("The nodes' logs and data are in \(cluster.directory.path).")
+    }
+
+    private static func print(
+        _ isGood: Bool,
+        _ title: String,
+        _ text: String,
+        _ problems: [String]
+    ) {
+        let mark = isGood ? "ok  " : "BAD "
+        Terminal.out("  \(mark)\(title.padding(toLength: 10, withPad: " ", startingAt: 0))\(text)")
+        for problem in problems.prefix(10) { Terminal.out("        \(problem)") }
+        if problems.count > 10 { Terminal.out("        and \(problems.count - 10) more") }
+    }
+
+    private static func describe(
+        _ fault: LeaderKillFault.Outcome,
+        _ longestPause: Duration
+    ) -> String {
+        var text = "\(fault.killed) was killed at \(DemoText.clock(fault.at))"
+        if let election = fault.election {
+            text += "; another node led after \(DemoText.seconds(election))"
+        }
+        text += "; the longest time without an answer was \(DemoText.seconds(longestPause))"
+        if let catchingUp = fault.catchingUp {
+            text += "; it came back and caught up in \(DemoText.seconds(catchingUp))"
+        }
+        return text + "."
+    }
+}

@@ -1,0 +1,88 @@
+import CChecksum
+import CZlib
+import ProcessSupport
+import SystemPackage
+import Threads
+
+/// Writes a backup file as a gzip stream of the database, with the label in its header.
+final class BackupWriter {
+    let label: BackupLabel
+    private let output: FileDescriptor
+    // zlib remembers where its structures are.
+    private let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
+    private let header = UnsafeMutablePointer<gz_header>.allocate(capacity: 1)
+    private let comment: UnsafeMutableBufferPointer<UInt8>
+    private var outputBuffer = [UInt8](repeating: 0, count: 256 * 1_024)
+    private(set) var byteCount: UInt64 = 0
+    private var checksum: UInt32 = 0
+
+    init(_ label: BackupLabel, to output: FileDescriptor) throws(CommandFailure) {
+        self.label = label
+        self.output = output
+        let text = Array(label.text.utf8) + [0]
+        comment = .allocate(capacity: text.count)
+        _ = comment.initialize(from: text)
+        header.initialize(to: gz_header())
+        header.pointee.comment = comment.baseAddress
+        // The label has a checksum, too.
+        header.pointee.hcrc = 1
+        header.pointee.os = 255
+        stream.initialize(to: z_stream())
+        let gzip: Int32 = 15 + 16
+        guard
+            deflateInit2_(
+                stream,
+                Z_BEST_SPEED,
+                Z_DEFLATED,
+                gzip,
+                8,
+                Z_DEFAULT_STRATEGY,
+                ZLIB_VERSION,
+                Int32(MemoryLayout<z_stream>.size)
+            ) == Z_OK, deflateSetHeader(stream, header) == Z_OK
+        else { throw CommandFailure("there is no memory to pack the backup") }
+    }
+
+    deinit {
+        deflateEnd(stream)
+        stream.deallocate()
+        header.deallocate()
+        comment.deallocate()
+    }
+
+    func add(_ bytes: [UInt8]) throws {
+        byteCount += UInt64(bytes.count)
+        checksum = bytes.withUnsafeBytes {
+            estoque_crc32c(checksum, $0.baseAddress, $0.count)
+        }
+        try pack(bytes, Z_NO_FLUSH)
+    }
+
+    /// All bytes have come: proves that, and writes the end.
+    func finish() throws {
+        guard byteCount == label.byteCount, checksum == label.checksum else {
+            throw CommandFailure(
+                "the backup came damaged, or not to its end; nothing was kept of it"
+            )
+        }
+        try pack([], Z_FINISH)
+    }
+
+    private func pack(_ bytes: [UInt8], _ flush: Int32) throws {
+        var bytes = bytes
+        try bytes.withUnsafeMutableBufferPointer { input in
+            stream.pointee.next_in = input.baseAddress
+            stream.pointee.avail_in = UInt32(input.count)
+            repeat {
+                let count = outputBuffer.withUnsafeMutableBufferPointer { output in
+                    stream.pointee.next_out = output.baseAddress
+                    stream.pointee.avail_out = UInt32(output.count)
+                    deflate(stream, flush)
+                    return output.count - Int(stream.pointee.avail_out)
+                }
+                try output.writeAll(outputBuffer[..<count])
+            } while stream.pointee.avail_out == 0
+        }
+        Writeback.begin(output.rawValue)
+    }
+}

@@ -1,0 +1,25 @@
+import ArgumentParser
+import CLIOutput
+import Node
+import Raft
+import RaftTransport
+
+/// The options that name the first node of a restored or recovered cluster.
+struct BootstrapOptions: ParsableArguments {
+    @Option(name: .long, help: "The node's name, such as n1.")
+    var id: String
+
+    @Option(name: .long, help: "HOST:PORT on which other nodes will reach it.")
+    var peerAddress: String
+
+    @Option(name: .long, help: "table for people, json for programs.")
+    var output: OutputFormat = .table
+
+    func cluster() throws -> NewCluster {
+        guard let node = NodeID(id) else { throw ValidationError("--id \(id) is no node's name") }
+        guard let address = PeerAddress(peerAddress) else {
+            throw ValidationError("--peer-address \(peerAddress) is not HOST:PORT")
+        }
+        return NewCluster(node: node, address: address)
+    }
+}

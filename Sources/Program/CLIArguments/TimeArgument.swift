@@ -1,0 +1,140 @@
+import ArgumentParser
+import CLIOutput
+import Foundation
+package import Ledger
+import ProcessSupport
+
+/// A time that the user has typed, with a note on how it was interpreted.
+package struct TimeArgument: Equatable, Sendable {
+    package let time: LogTime
+    /// How it was understood, where the text left that open: no zone was said.
+    package let note: String?
+
+    private static let form =
+        "a time such as 2026-11-25T18:00:00Z, 2026-11-25 18:00 or 2026-11-25"
+
+    /// Reads `2026-11-25`, with or without `18:00`, `18:00:30` or `18:00:30.5` behind a T or a space, and
+    /// with or without `Z` or `+01:00` behind that.
+    ///
+    /// Where the text names no zone, `zone` counts. A date alone is the first moment of that day. A time that occurs
+    /// twice, because the clocks go back, is the earlier one. A time that the clocks skip is refused.
+    init(_ text: String, zone: TimeZone) throws {
+        let pattern =
+            #/
+            (\d{4}) - (\d{2}) - (\d{2})
+            (?: [Tt\x20] (\d{2}) : (\d{2}) (?: : (\d{2}) (?: [.,] (\d{1,6}) )? )?
+                \x20? ( [Zz] | [+\-] \d{2} :? \d{2} )? )?
+            /#
+        guard let match = text.wholeMatch(of: pattern) else {
+            throw ValidationError("'\(Printable.shortened(text))' must be \(Self.form)")
+        }
+        let (_, year, month, day, hour, minute, second, fraction, offset) = match.output
+        let parts =
+            [year, month, day].map { Int($0) } + [hour, minute, second].map { Int($0 ?? "0") }
+        var calendar = Calendar(identifier: .gregorian)
+        calendar.timeZone = .gmt
+        let zone = try offset.map { try Self.zone(String($0), of: text) } ?? zone
+        let missing = "'\(Printable.text(text))': there is no such time"
+        // What doesn't come back as it was isn't on the calendar.
+        guard let date = calendar.date(from: Self.components(parts)),
+            Self.parts(of: date, calendar) == parts
+        else { throw ValidationError(missing) }
+        let clock = WallClock(seconds: Int(date.timeIntervalSince1970), zone: zone)
+        let moments = hour == nil ? [clock.startOfDay].compactMap(\.self) : clock.moments
+        guard let first = moments.first else {
+            throw ValidationError(
+                missing + " in this machine's time zone (\(zone.identifier)), because the clocks "
+                    + "skip it; choose another time, or add an offset such as Z or +01:00"
+            )
+        }
+        guard first >= 0 else { throw ValidationError(missing + "; the earliest is in 1970") }
+        let micros = fraction.map { String($0).padding(toLength: 6, withPad: "0", startingAt: 0) }
+        time = LogTime(
+            microseconds: UInt64(first) * 1_000_000 + (micros.flatMap { UInt64($0) } ?? 0)
+        )
+        let repeated = moments.dropFirst().map {
+            " That time occurs twice, because the clocks go back; for the later one, add "
+                + "\(clock.offsetText(at: $0))."
+        }
+        note =
+            offset == nil
+            ? "\(text) is \(time.text), by this machine's time zone (\(zone.identifier))."
+                + repeated.joined() : nil
+    }
+
+    /// Reads a time of this machine's zone, or of the one that it names.
+    package static func parsed(_ text: String) throws -> TimeArgument {
+        try TimeArgument(text, zone: .autoupdatingCurrent)
+    }
+
+    private static func components(_ parts: [Int?]) -> DateComponents {
+        DateComponents(
+            year: parts[0],
+            month: parts[1],
+            day: parts[2],
+            hour: parts[3],
+            minute: parts[4],
+            second: parts[5]
+        )
+    }
+
+    private static func parts(of date: Date, _ calendar: Calendar) -> [Int?] {
+        let parts = calendar.dateComponents(
+            [.year, .month, .day, .hour, .minute, .second],
+            from: date
+        )
+        return [parts.year, parts.month, parts.day, parts.hour, parts.minute, parts.second]
+    }
+
+    private static func zone(_ offset: String, of text: String) throws -> TimeZone {
+        let digits = offset.filter(\.isNumber)
+        guard let number = Int(digits.isEmpty ? "0" : digits), number / 100 < 24, number % 100 < 60,
+            let zone = TimeZone(
+                secondsFromGMT: (offset.hasPrefix("-") ? -60 : 60)
+                    * (number / 100 * 60 + number % 100)
+            )
+        else { throw ValidationError("'\(Printable.text(text))': there is no such time zone") }
+        return zone
+    }
+}
+
+/// What the clocks of a time zone show, which may happen once, twice or never.
+///
+/// Moments are seconds since 1970.
+private struct WallClock {
+    /// The moment at which a clock in UTC shows the same.
+    var seconds: Int
+    var zone: TimeZone
+
+    private static let day = 86_400
+
+    /// The moments at which the clocks show this time, earliest first.
+    var moments: [Int] { candidates.filter { shown(at: $0) == seconds } }
+
+    /// The first moment of the day that begins at this time, or nil if the zone skips the whole day.
+    var startOfDay: Int? {
+        if let midnight = moments.first { return midnight }
+        // The clocks jump over midnight at some minute between the candidates.
+        guard let first = candidates.first, let last = candidates.last else { return nil }
+        return stride(from: first, through: last, by: 60).first {
+            seconds..<seconds + Self.day ~= shown(at: $0)
+        }
+    }
+
+    /// The zone's offset at a moment, such as `+01:00`.
+    func offsetText(at moment: Int) -> String {
+        let minutes = (shown(at: moment) - moment) / 60
+        return (minutes < 0 ? "-" : "+")
+            + String(format: "%02d:%02d", abs(minutes) / 60, abs(minutes) % 60)
+    }
+
+    /// The moments that result from the offsets of the day before and of the day after.
+    private var candidates: [Int] {
+        let around = [seconds - Self.day, seconds + Self.day]
+        return Set(around.map { seconds - (shown(at: $0) - $0) }).sorted()
+    }
+
+    private func shown(at moment: Int) -> Int {
+        moment + zone.secondsFromGMT(for: Date(timeIntervalSince1970: Double(moment)))
+    }
+}

@@ -1,0 +1,114 @@
+package import Ledger
+import LedgerClient
+
+/// The current ledger rows that the commands of a batch refer to.
+package struct CurrentState: Sendable {
+    /// Those that were asked for, there or not.
+    private(set) var skus: Set<SKU> = []
+    private(set) var items: [SKU: Item] = [:]
+    private(set) var levels: [LevelName: StockLevel] = [:]
+    private var locations: [LocationID: Location] = [:]
+    private var offers: [LevelName: Offer] = [:]
+    private var reservations: [ReservationID: Reservation] = [:]
+
+    /// Asks for what is there.
+    ///
+    /// With `exactly`, each reservation is read. Otherwise they are taken for new ones, which is quick; where that is
+    /// wrong, the ledger refuses it.
+    package init(
+        of commands: [Command],
+        _ reader: some LedgerReader,
+        from position: Position,
+        exactly: Bool,
+        callSize: Int = ImportLimits.initialCallSize
+    ) async throws {
+        var counted: Set<LevelName> = []
+        var locationIDs: Set<LocationID> = []
+        var keys: Set<LevelName> = []
+        var holds: Set<ReservationID> = []
+        for command in commands {
+            switch command {
+            case .upsertItem(let item): skus.insert(item.sku)
+            case .upsertLocation(let location): locationIDs.insert(location.id)
+            case .setOffer(let offer):
+                keys.insert(LevelName(sku: offer.sku, location: offer.location))
+            case .reserve(let reserve): holds.insert(reserve.reservation)
+            case .count(let count):
+                // Only those can take away more than there is.
+                for line in count.lines where line.counted < line.book {
+                    counted.insert(LevelName(sku: line.sku, location: line.location))
+                }
+            default: continue
+            }
+        }
+        items = try await reader.items(skus, from: position, callSize: callSize)
+        levels = try await reader.read(counted) {
+            try await $0.level($1, from: position)
+        }
+        locations = try await reader.read(locationIDs) {
+            try await $0.location($1, from: position)
+        }
+        offers = try await reader.read(keys) {
+            try await $0.offer($1.sku, at: $1.location, from: position)
+        }
+        guard exactly else { return }
+        reservations = try await reader.read(holds) {
+            try await $0.reservation($1, from: position)
+        }
+    }
+
+    /// What is to be sent of a command; nil when it is so already.
+    package func remaining(of command: Command) throws(Rejection) -> Command? {
+        switch command {
+        case .upsertItem(let item):
+            return try item.completed(over: items[item.sku]).map(Command.upsertItem)
+        case .upsertLocation(let location):
+            return try location.completed(over: locations[location.id])
+                .map(Command.upsertLocation)
+        case .setOffer(let offer):
+            let key = LevelName(sku: offer.sku, location: offer.location)
+            return offer.completed(over: offers[key]).map(Command.setOffer)
+        case .count(let count):
+            for line in count.lines { try check(line) }
+            return command
+        case .reserve(let reserve):
+            guard let present = reservations[reserve.reservation] else { return command }
+            guard reserve.isSame(as: present) else {
+                throw Rejection(.reservationExists(reserve.reservation))
+            }
+            return nil
+        default: return command
+        }
+    }
+
+    /// Refuses a count whose book value can't have been right, since less than nothing would be left.
+    private func check(_ line: CountLine) throws(Rejection) {
+        let name = LevelName(sku: line.sku, location: line.location)
+        guard line.counted < line.book, let level = levels[name] else { return }
+        // Of another version, it is the ledger's to refuse.
+        guard line.bookVersion == nil || line.bookVersion == level.version,
+            level.onHand + line.counted - line.book < 0
+        else { return }
+        throw Rejection(
+            .belowZero,
+            "counted \(line.counted) of \(line.book) on the books, but the books have \(level.onHand), "
+                + "and would have \(level.onHand + line.counted - line.book): correct what they had, "
+                + "or export the list again"
+        )
+    }
+}
+
+extension Reserve {
+    /// Whether the reservation was taken for the same.
+    fileprivate func isSame(as present: Reservation) -> Bool {
+        var units: [PastLine: Quantity] = [:]
+        func key(_ sku: SKU, _ location: LocationID) -> PastLine {
+            PastLine(kind: "RESERVE", sku: sku, location: location, change: 0)
+        }
+        for line in lines { units[key(line.sku, line.location), default: 0] += line.quantity }
+        for line in present.lines {
+            units[key(line.sku, line.location), default: 0] -= line.requested
+        }
+        return owner == present.owner && units.values.allSatisfy { $0 == 0 }
+    }
+}

@@ -1,0 +1,184 @@
+import Ledger
+import LedgerClient
+import ProcessSupport
+
+/// Applies the ledger's rules to in-memory copies of the rows that an import names.
+struct DryRunLedger {
+    private var rows = InMemoryLedgerState()
+    /// Whether the ledger has them.
+    private var queriedItems: [SKU: Bool] = [:]
+    /// Those that were asked for one by one.
+    private var queriedLevels: Set<LevelName> = []
+    /// Of each item whose levels were all asked for, those that no line has named yet.
+    private var unnamedLevels: [SKU: [LocationID: StockLevel]] = [:]
+    private var queriedLocations: Set<LocationID> = []
+
+    /// Items and locations that are kept in mind at most.
+    private static let knownMax = 1_000_000
+
+    /// Whether the item's row is here, as earlier lines would have left it.
+    func has(_ sku: SKU) -> Bool { rows.itemKey(sku) != nil }
+
+    mutating func perform(_ command: Command, noting effects: inout DryRunEffects) throws(Rejection)
+    {
+        // Where a version has moved on, an import compares anew: that refuses no line.
+        switch command {
+        case .upsertItem(var edit):
+            edit.expectedVersion = nil
+            let present = rows.itemKey(edit.sku).flatMap { rows.item($0) }
+            try rehearse(edit.command)
+            effects.note(edit.edited(present), over: present)
+        case .upsertLocation(var edit):
+            edit.expectedVersion = nil
+            let present = rows.locationKey(edit.id).flatMap { rows.location($0) }
+            try rehearse(edit.command)
+            effects.note(edit.edited(present), over: present)
+        case .setOffer(var edit):
+            edit.expectedVersion = nil
+            let present = key(LevelName(sku: edit.sku, location: edit.location)).flatMap {
+                rows.offer($0)
+            }
+            if case .offer(let offer) = try rehearse(.setOffer(edit)) {
+                effects.note(offer, over: present)
+            }
+        default:
+            let before = Set(Self.levels(of: command)).map { ($0, onHand($0)) }
+            if case .reservation = try rehearse(command) { return }
+            for (name, units) in before {
+                let line = StockLine(
+                    sku: name.sku,
+                    location: name.location,
+                    quantity: onHand(name) - units
+                )
+                effects.move(line, before: units)
+            }
+        }
+    }
+
+    @discardableResult
+    private mutating func rehearse(_ command: Command) throws(Rejection) -> Outcome {
+        let outcome = rows.rehearse(command)
+        if case .refused(let refusal) = outcome { throw Rejection(refusal) }
+        return outcome
+    }
+
+    private func key(_ name: LevelName) -> LevelKey? {
+        guard let item = rows.itemKey(name.sku), let location = rows.locationKey(name.location)
+        else { return nil }
+        return LevelKey(location: location, item: item)
+    }
+
+    /// Brings the level among the rows, the first time.
+    private mutating func onHand(_ name: LevelName) -> Quantity {
+        guard let key = key(name) else { return 0 }
+        if let level = unnamedLevels[name.sku]?.removeValue(forKey: name.location) {
+            rows.setLevel(level, key: key)
+        }
+        return rows.level(key).onHand
+    }
+
+    private static func levels(of command: Command) -> [LevelName] {
+        func name(_ line: StockLine) -> LevelName {
+            LevelName(sku: line.sku, location: line.location)
+        }
+        return switch command {
+        case .receive(let receive): receive.lines.map(name)
+        case .adjust(let adjust): adjust.lines.map(name)
+        case .reserve(let reserve): reserve.lines.map(name)
+        case .count(let count): count.lines.map { LevelName(sku: $0.sku, location: $0.location) }
+        default: []
+        }
+    }
+
+    /// Copies what the commands name and isn't here yet.
+    mutating func load(
+        of commands: [Command],
+        beside read: CurrentState?,
+        _ reader: some LedgerReader,
+        from position: Position
+    ) async throws {
+        let levels = Set(commands.flatMap(Self.levels))
+        var (skus, ids) = (Set<SKU>(), Set<LocationID>())
+        var offers = Set<LevelName>()
+        for command in commands {
+            if case .upsertItem(let edit) = command { skus.insert(edit.sku) }
+            if case .upsertLocation(let edit) = command { ids.insert(edit.id) }
+            if case .setOffer(let edit) = command {
+                offers.insert(LevelName(sku: edit.sku, location: edit.location))
+            }
+        }
+        for name in levels.union(offers) {
+            skus.insert(name.sku)
+            ids.insert(name.location)
+        }
+        skus = skus.filter { queriedItems[$0] == nil }
+        ids = ids.filter { queriedLocations.insert($0).inserted }
+        guard max(queriedItems.count + skus.count, queriedLocations.count) <= Self.knownMax else {
+            throw FileError(
+                "a dry run keeps at most \(Self.knownMax) items in mind; split the file"
+            )
+        }
+        let unread = skus.subtracting(read?.skus ?? [])
+        let items = try await reader.items(unread, from: position)
+        for sku in skus {
+            let item = items[sku] ?? read?.items[sku]
+            queriedItems[sku] = item != nil
+            guard let item else { continue }
+            rows.header.lastItemKey += 1
+            rows.setItem(item, key: ItemKey(rows.header.lastItemKey))
+        }
+        let locations = try await reader.read(ids) {
+            try await $0.location($1, from: position)
+        }
+        for location in locations.values {
+            rows.header.lastLocationKey += 1
+            rows.setLocation(location, key: LocationKey(rows.header.lastLocationKey))
+        }
+        let found = try await reader.read(offers) {
+            try await $0.offer($1.sku, at: $1.location, from: position)
+        }
+        for (name, offer) in found {
+            if let key = key(name), rows.offer(key) == nil { rows.setOffer(offer, key: key) }
+        }
+        let unknown = levels.filter {
+            queriedItems[$0.sku] == true && unnamedLevels[$0.sku] == nil
+                && !queriedLevels.contains($0)
+        }
+        // One shop's file needs nothing of the others; a chain's would ask for each item again and again.
+        if queriedLocations.count == 1 {
+            try await load(levels: unknown, beside: read?.levels ?? [:], reader, position)
+        } else {
+            try await loadLevels(of: Set(unknown.map(\.sku)), reader, position)
+        }
+    }
+
+    private mutating func load(
+        levels names: Set<LevelName>,
+        beside read: [LevelName: StockLevel],
+        _ reader: some LedgerReader,
+        _ position: Position
+    ) async throws {
+        let found = try await reader.read(names.subtracting(read.keys)) {
+            try await $0.level($1, from: position)
+        }
+        queriedLevels.formUnion(names)
+        for name in names {
+            guard let level = found[name] ?? read[name], let key = key(name) else { continue }
+            rows.setLevel(level, key: key)
+        }
+    }
+
+    private mutating func loadLevels(
+        of skus: Set<SKU>,
+        _ reader: some LedgerReader,
+        _ position: Position
+    ) async throws {
+        let found = try await reader.read(skus) { try await $0.item($1, from: position) }
+        for sku in skus {
+            let levels = (found[sku]?.levels ?? [])
+                .filter { !queriedLevels.contains(LevelName(sku: sku, location: $0.location)) }
+                .map { ($0.location, $0.level) }
+            unnamedLevels[sku] = Dictionary(levels) { first, _ in first }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+import CProgram
+import Foundation
+
+/// Lets `estoque` and `estoque-lab` find each other, as git finds its commands.
+package enum SiblingProgram {
+    private static let laboratoryCommands = ["demo", "bench", "simulate", "replay"]
+
+    /// Beside this program, or else in `PATH`.
+    package static func path(of name: String) -> String? {
+        let own = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
+            .deletingLastPathComponent()
+        let others = ProcessInfo.processInfo.environment["PATH"]?.split(separator: ":") ?? []
+        return ([own.path] + others.map(String.init)).map { "\($0)/\(name)" }
+            .first(where: FileManager.default.isExecutableFile)
+    }
+
+    /// Becomes the laboratory, if the command is one of its own.
+    package static func execLaboratoryIfNeeded(_ arguments: [String]) throws {
+        guard let noun = arguments.first(where: { $0 != "help" }), laboratoryCommands.contains(noun)
+        else { return }
+        guard let program = path(of: "estoque-lab") else {
+            throw CommandFailure(
+                "\(noun) needs estoque-lab, which is neither beside this program nor in PATH: install that "
+                    + "package, or build it as this one was built, with --product estoque-lab"
+            )
+        }
+        estoque_become(program, ([program] + arguments).map { strdup($0) } + [nil])
+        throw CommandFailure("\(program) can't be started: \(String(cString: strerror(errno)))")
+    }
+}

@@ -1,0 +1,383 @@
+import CLIArguments
+import Foundation
+import LedgerAPI
+import NIOCore
+import NodeHTTP
+import ProcessSupport
+import Threads
+
+/// Runs the imports that staff upload, each in a directory with its file, options and results.
+///
+/// Each job runs `estoque import` in a child process, so the page reports what the command line would, and a large
+/// file takes no memory from the node. An interrupted job restarts with the node and skips the lines already imported.
+///
+/// With roles, the child gets the caller's token through its environment, so the ledger decides what may be imported.
+/// Tokens are never saved, so after a restart a signed-in user must resume the job.
+actor ImportJobService: ImportService {
+    private let directory: String
+    /// Where the ledger is asked.
+    private let node: String
+    private let certificates: String?
+    private let hasRoles: Bool
+    private let program: String
+    private var orders: [String: StaffImportJob] = [:]
+    private var running: [String: ChildProcess] = [:]
+    private var isStopping = false
+
+    /// Imports that are kept; the oldest go.
+    private static let retainedMax = 50
+    /// Files that are worked on at once.
+    private static let runningMax = 4
+    static let bytesMax = 1 << 30
+
+    init(
+        directory: String,
+        node: String,
+        certificates: String? = nil,
+        hasRoles: Bool = false,
+        program: String = "/proc/self/exe"
+    ) {
+        self.directory = directory
+        self.node = node
+        self.certificates = certificates
+        self.hasRoles = hasRoles
+        self.program = program
+    }
+
+    // MARK: - Beginning and end
+
+    /// Finds what there is, and goes on with what was under way, if it may.
+    func open() {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+        for name in names {
+            guard let data = FileManager.default.contents(atPath: "\(path(name))/order.json"),
+                let order = try? JSONDecoder().decode(StaffImportJob.self, from: data),
+                order.id == name
+            else {
+                // A file that never came to its end.
+                try? FileManager.default.removeItem(atPath: path(name))
+                continue
+            }
+            orders[name] = order
+            guard order.phase == .checking || order.phase == .importing else { continue }
+            if hasRoles {
+                breakOff(order)
+            } else {
+                begin(order, isResumed: order.phase == .importing, by: nil)
+            }
+        }
+    }
+
+    /// Leaves it to somebody with a token.
+    private func breakOff(_ order: StaffImportJob) {
+        var order = order
+        if order.phase == .checking {
+            order.phase = .needsInput
+            writeError("the node ended during the check; check the file again", of: order)
+        } else {
+            order.phase = .stopped
+        }
+        try? save(order)
+    }
+
+    /// Ends what is under way; the next start goes on with it.
+    func close() async {
+        isStopping = true
+        for child in running.values { await child.stop(within: .seconds(2)) }
+    }
+
+    // MARK: - Files
+
+    func take(
+        _ name: String,
+        kind: String,
+        by caller: ImportCaller?
+    ) async throws(ImportRefusal) -> any ImportUpload {
+        guard StaffImportJob.kinds.contains(kind) else {
+            throw .malformed("kind is one of \(StaffImportJob.kinds.joined(separator: ", "))")
+        }
+        guard !name.isEmpty, name.utf8.count <= 255 else {
+            throw .malformed("name is 1 to 255 bytes long")
+        }
+        try checkCapacity()
+        let order = StaffImportJob(
+            id: UUID().uuidString.lowercased(),
+            name: name,
+            kind: kind,
+            owner: caller?.name,
+            takenAt: Int64(Date().timeIntervalSince1970)
+        )
+        do {
+            let path = path(order.id)
+            try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
+            let file = "\(path)/\(order.file)"
+            guard FileManager.default.createFile(atPath: file, contents: nil),
+                let handle = FileHandle(forWritingAtPath: file)
+            else { throw ImportRefusal.failed("\(file) can't be made") }
+            return Upload(order: order, caller: caller, service: self, handle: handle)
+        } catch {
+            throw (error as? ImportRefusal) ?? .failed("\(error.localizedDescription)")
+        }
+    }
+
+    /// A file that is being written.
+    private actor Upload: ImportUpload {
+        private let order: StaffImportJob
+        private let caller: ImportCaller?
+        private let service: ImportJobService
+        private let handle: FileHandle
+        private var bytes = 0
+
+        init(
+            order: StaffImportJob,
+            caller: ImportCaller?,
+            service: ImportJobService,
+            handle: FileHandle
+        ) {
+            self.order = order
+            self.caller = caller
+            self.service = service
+            self.handle = handle
+        }
+
+        func write(_ chunk: ByteBuffer) async throws(ImportRefusal) {
+            bytes += chunk.readableBytes
+            guard bytes <= ImportJobService.bytesMax else {
+                throw .tooLong(max: ImportJobService.bytesMax)
+            }
+            do {
+                try handle.write(contentsOf: Data(chunk.readableBytesView))
+                Writeback.begin(handle.fileDescriptor)
+            } catch {
+                throw .failed("the file can't be kept here: \(error.localizedDescription)")
+            }
+        }
+
+        func finish() async throws(ImportRefusal) -> String {
+            guard bytes > 0 else { throw .malformed("the file is empty") }
+            try? handle.close()
+            return try await service.add(order, by: caller)
+        }
+
+        func abandon() async {
+            try? handle.close()
+            await service.forget(order.id)
+        }
+    }
+
+    private func add(
+        _ order: StaffImportJob,
+        by caller: ImportCaller?
+    ) throws(ImportRefusal) -> String {
+        try save(order)
+        let old = orders.values.filter { running[$0.id] == nil }
+            .sorted { $0.takenAt < $1.takenAt }
+        for order in old.prefix(max(0, orders.count - Self.retainedMax)) { forget(order.id) }
+        begin(order, isResumed: false, by: caller)
+        return try state(of: order.id, for: caller)
+    }
+
+    private func forget(_ id: String) {
+        orders[id] = nil
+        try? FileManager.default.removeItem(atPath: path(id))
+    }
+
+    private func save(_ order: StaffImportJob) throws(ImportRefusal) {
+        orders[order.id] = order
+        do {
+            try JSONEncoder().encode(order)
+                .write(to: URL(filePath: "\(path(order.id))/order.json"), options: .atomic)
+        } catch {
+            throw .failed("the import can't be kept: \(error.localizedDescription)")
+        }
+    }
+
+    private func path(_ id: String) -> String { "\(directory)/\(id)" }
+
+    // MARK: - Work
+
+    func check(
+        _ id: String,
+        _ options: [String: String],
+        by caller: ImportCaller?
+    ) throws(ImportRefusal) -> String {
+        if let problem = StaffImportJob.problem(about: options) { throw .malformed(problem) }
+        var order = try idle(id, for: caller)
+        guard order.phase != .imported else { throw .busy("the file is imported already") }
+        order.phase = .checking
+        order.options = options
+        return try start(order, isResumed: false, by: caller)
+    }
+
+    func run(_ id: String, by caller: ImportCaller?) throws(ImportRefusal) -> String {
+        var order = try idle(id, for: caller)
+        guard order.phase == .checked || order.phase == .stopped else {
+            throw .busy("the file has to be checked first")
+        }
+        let isResumed = order.phase == .stopped
+        order.phase = .importing
+        return try start(order, isResumed: isResumed, by: caller)
+    }
+
+    /// One that the caller may know of.
+    private func order(
+        _ id: String,
+        for caller: ImportCaller?
+    ) throws(ImportRefusal) -> StaffImportJob {
+        guard let order = orders[id], order.isSeen(by: caller) else { throw .unknown }
+        return order
+    }
+
+    private func idle(
+        _ id: String,
+        for caller: ImportCaller?
+    ) throws(ImportRefusal) -> StaffImportJob {
+        let order = try order(id, for: caller)
+        guard running[id] == nil else { throw .busy("the file is being worked on") }
+        return order
+    }
+
+    private func checkCapacity() throws(ImportRefusal) {
+        guard running.count < Self.runningMax, !isStopping else {
+            throw .busy("\(Self.runningMax) files are being worked on; wait for one of them")
+        }
+    }
+
+    private func start(
+        _ order: StaffImportJob,
+        isResumed: Bool,
+        by caller: ImportCaller?
+    ) throws(ImportRefusal) -> String {
+        try checkCapacity()
+        try save(order)
+        begin(order, isResumed: isResumed, by: caller)
+        return try state(of: order.id, for: caller)
+    }
+
+    private func begin(_ order: StaffImportJob, isResumed: Bool, by caller: ImportCaller?) {
+        let path = path(order.id)
+        for name in ["said", "errors", "progress"] {
+            try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
+        }
+        var environment = ProcessInfo.processInfo.environment
+            .filter { !$0.key.hasPrefix("ESTOQUE_") }
+        environment["SWIFT_BACKTRACE"] = "enable=no"
+        environment[CertificateOptions.variable] = certificates
+        environment[TokenOptions.variable] = caller?.token.text
+        do {
+            let child = try ChildProcess.start(
+                program,
+                order.arguments(in: path, node: node, isResumed: isResumed),
+                environment: environment,
+                output: "\(path)/said",
+                errors: "\(path)/errors"
+            )
+            running[order.id] = child
+            Task {
+                while child.isRunning { try? await Task.sleep(for: .milliseconds(20)) }
+                ended(order, child.exitCode ?? -1)
+            }
+        } catch {
+            writeError("\(error)", of: order)
+            ended(order, -1)
+        }
+    }
+
+    /// Tells something in the program's place.
+    private func writeError(_ text: String, of order: StaffImportJob) {
+        try? Data(text.utf8).write(to: URL(filePath: "\(path(order.id))/errors"))
+    }
+
+    private func ended(_ order: StaffImportJob, _ code: Int32) {
+        running[order.id] = nil
+        guard !isStopping else { return }
+        var order = order
+        let isCheck = order.phase == .checking
+        order.phase =
+            code == 0 ? (isCheck ? .checked : .imported) : (isCheck ? .needsInput : .stopped)
+        // What can't be written down now is known until the node ends, and found out again then.
+        try? save(order)
+    }
+
+    // MARK: - What is told
+
+    func list(for caller: ImportCaller?) -> String {
+        let newest = orders.values.filter { $0.isSeen(by: caller) }
+            .sorted { ($0.takenAt, $0.id) > ($1.takenAt, $1.id) }
+        return JSONValue.object([
+            .init(key: "imports", value: .array(newest.map { .object($0.members) }))
+        ]).rendered + "\n"
+    }
+
+    func state(of id: String, for caller: ImportCaller?) throws(ImportRefusal) -> String {
+        var members = try order(id, for: caller).members
+        let progress = (text("progress", id) ?? "").split(separator: " ").compactMap { Int64($0) }
+        if progress.count == 3 {
+            members.append(.init(key: "bytes", value: .integer(progress[0])))
+            members.append(.init(key: "bytesTotal", value: .integer(progress[1])))
+            members.append(.init(key: "lines", value: .integer(progress[2])))
+        }
+        if running[id] == nil, let errors = text("errors", id), !errors.isEmpty {
+            members.append(.init(key: "message", value: .string(Self.message(errors))))
+        }
+        var rendered = JSONValue.object(members).rendered
+        // The report is an object already, on one line; a failure in its place is in the message.
+        if running[id] == nil, let report = text("said", id), report.hasPrefix("{"),
+            !report.hasPrefix(#"{"outcome":"#)
+        {
+            rendered.removeLast()
+            rendered += ",\"report\":\(report.split(separator: "\n").first ?? "{}")}"
+        }
+        return rendered + "\n"
+    }
+
+    func refusedRows(
+        of id: String,
+        for caller: ImportCaller?
+    ) throws(ImportRefusal) -> ByteBuffer {
+        _ = try order(id, for: caller)
+        guard let data = FileManager.default.contents(atPath: "\(path(id))/refused.csv") else {
+            throw .unknown
+        }
+        return ByteBuffer(bytes: data)
+    }
+
+    private func text(_ name: String, _ id: String) -> String? {
+        FileManager.default.contents(atPath: "\(path(id))/\(name)")
+            .map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    /// What the program said at last, without its own name before it.
+    private static func message(_ errors: String) -> String {
+        let text = errors.trimmingCharacters(in: .whitespacesAndNewlines)
+        return String(text.suffix(4_000)).replacingOccurrences(of: "estoque: ", with: "")
+    }
+}
+
+extension StaffImportJob {
+    /// Everybody sees their own, and admins see all; without roles nobody is asked who they are.
+    fileprivate func isSeen(by caller: ImportCaller?) -> Bool {
+        guard let caller else { return true }
+        return caller.isAdmin || owner == caller.name
+    }
+
+    /// What is told of it in any case.
+    fileprivate var members: [JSONValue.Member] {
+        var members: [JSONValue.Member] = [
+            .init(key: "id", value: .string(id)),
+            .init(key: "name", value: .string(name)),
+            .init(key: "kind", value: .string(kind)),
+            .init(key: "phase", value: .string(phase.rawValue)),
+            .init(key: "takenAt", value: .integer(takenAt)),
+            .init(
+                key: "wishes",
+                value: .object(
+                    options.sorted { $0.key < $1.key }
+                        .map { .init(key: $0.key, value: .string($0.value)) }
+                )
+            ),
+        ]
+        if let owner { members.append(.init(key: "owner", value: .string(owner))) }
+        return members
+    }
+}

@@ -1,0 +1,29 @@
+import Dispatch
+import Glibc
+import Logging
+import ServiceLifecycle
+
+/// Exits the process when a shutdown takes longer than a supervisor would wait.
+///
+/// Everything that was acknowledged is on disk, so only unsent replies are lost. This must be the last service of
+/// its group, because services are stopped in reverse order.
+struct ShutdownDeadline: Service {
+    static let limit = 5
+    let logger: Logger
+
+    func run() async throws {
+        let code: Int32
+        do {
+            try await gracefulShutdown()
+            code = EXIT_SUCCESS
+        } catch {
+            // The group was cancelled, since one of its services failed.
+            code = EXIT_FAILURE
+        }
+        // On a thread that nobody else can hold up.
+        DispatchQueue.global().asyncAfter(deadline: .now() + .seconds(Self.limit)) { [logger] in
+            logger.warning("stopped without waiting any longer for what is still under way")
+            _exit(code)
+        }
+    }
+}

@@ -1,0 +1,258 @@
+import Foundation
+import LedgerClient
+import Testing
+
+@testable import CLI
+
+@Suite struct `The cluster's view` {
+    private let three: KeyValuePairs<String, NodeReport.Part> = [
+        "n1": .voter, "n2": .voter, "n3": .voter,
+    ]
+
+    private func queried(_ report: NodeReport, at host: String) -> QueriedNode {
+        QueriedNode(address: NodeAddress(host: host, port: 1), report: report)
+    }
+
+    private func following(_ node: String, _ leader: NodeReport) -> NodeReport {
+        leader.changed { report in
+            report.node = node
+            report.role = "follower"
+            report.applied = 90
+            for index in report.members.indices {
+                report.members[index].connection =
+                    report.members[index].node == node ? "self" : "connected"
+                report.members[index].match = nil
+                report.members[index].mode = nil
+            }
+        }
+    }
+
+    @Test func `it takes from each node what only it can know`() {
+        let leader = NodeReport.leading(
+            ["n1": .voter, "n2": .voter, "n3": .learner],
+            by: "n2",
+            configuration: 7
+        )
+        let clusterReports = ClusterReports(
+            queried: [
+                queried(following("n1", leader), at: "n1"),
+                QueriedNode(
+                    address: NodeAddress(host: "n4", port: 1),
+                    failure: "UNREACHABLE: gone"
+                ),
+            ],
+            leader: leader
+        )
+        let view = ClusterView(clusterReports)
+        #expect(view.leader == "n2")
+        #expect(view.members.map(\.role) == ["follower", "leader", "learner"])
+        #expect(view.members.map(\.position) == [90, 100, 80])
+        #expect(view.members.map(\.lag) == [10, 0, 20])
+        #expect(view.members.map(\.term) == [3, 3, nil])
+        #expect(view.members.map(\.connection) == ["connected", "connected", "connected"])
+        #expect(view.members.map(\.match) == [80, 80, 80])
+        #expect(view.notes.first == "Cluster f5c1b947, members as of position 7.")
+        #expect(view.notes.last == "n4:1 doesn't answer: UNREACHABLE: gone")
+        let json = view.json.rendered
+        #expect(json.hasPrefix(#"{"leader":"n2","term":3,"commitPosition":100,"#))
+        #expect(json.contains(#""clusterID":"f5c1b947","configurationPosition":7,"joint":false"#))
+    }
+
+    @Test(arguments: [("aa", false), (nil, false), ("bb", true)] as [(String?, Bool)])
+    func `a node that holds another ledger is named`(ledger: String?, isNamed: Bool) {
+        let leader = NodeReport.leading(three, configuration: 7).changed { $0.ledger = "aa" }
+        let other = following("n2", leader).changed { $0.ledger = ledger }
+        let view = ClusterView(ClusterReports(queried: [queried(other, at: "n2")], leader: leader))
+        #expect(view.notes.contains { $0.hasPrefix("n2 at n2:1 holds another ledger") } == isNamed)
+        #expect(view.json.rendered.contains(#""ledgerID":"aa""#))
+    }
+
+    @Test func `a change that is half-way is told, with who decides`() {
+        let leader = NodeReport.leading(
+            ["n1": .voter, "n2": .outgoing, "n4": .incoming],
+            configuration: 9
+        )
+        let view = ClusterView(ClusterReports(leader))
+        #expect(
+            view.notes.contains {
+                $0.contains("old ones (n1, n2) and one of the new ones (n1, n4)")
+            }
+        )
+        let table = view.table.rendered(colour: false)
+        #expect(table.contains("n2    follower, outgoing"))
+        #expect(table.contains("n4    follower, incoming"))
+        #expect(view.json.rendered.contains(#""joint":true"#))
+        // Two voters in the old set are on their way out: nothing to warn of yet.
+        #expect(view.warnings.isEmpty)
+    }
+
+    @Test func `who joins is told, how far it is, and why it isn't reached`() {
+        var leader = NodeReport.leading(
+            ["n1": .voter, "n2": .voter, "n3": .voter, "n4": .learner],
+            configuration: 9,
+            joining: NodeReport.Joining(node: "n4", replacing: "n2", round: 2, target: 90)
+        )
+        leader.members[1].mode = "snapshot"
+        leader.members[1].state = NodeReport.SnapshotProgress(
+            sentBytes: 1_000_000,
+            bytes: 3_000_000
+        )
+        leader.members[3].connection = "closed"
+        let view = ClusterView(ClusterReports(leader))
+        #expect(
+            view.notes.dropFirst().prefix(2) == [
+                "n4 catches up, round 2, at 80 of 90; it isn't reached at n4:1: closed.",
+                "n2 is brought a copy of the state, 1 of 3 MB.",
+            ]
+        )
+        #expect(view.table.rendered(colour: false).contains("n4    learner, joining"))
+        #expect(
+            view.json.rendered.contains(
+                #""joining":{"node":"n4","replacing":"n2","round":2,"targetPosition":90}"#
+            )
+        )
+    }
+
+    @Test(arguments: [
+        (NodeReport.GivenUp.Reason.noProgress, "made no progress"),
+        (.tooSlow, "can't follow the load"), (.unknown, "log says why"),
+    ])
+    func `who was given up is told for as long as it is a learner`(
+        reason: NodeReport.GivenUp.Reason,
+        words: String
+    ) {
+        var leader = NodeReport.leading(
+            ["n1": .voter, "n2": .voter, "n3": .voter, "n4": .learner],
+            configuration: 9
+        )
+        leader.givenUp = NodeReport.GivenUp(node: "n4", reason: reason, configuration: 9)
+        let givenUpNotes = ClusterView(ClusterReports(leader)).notes.filter {
+            $0.hasPrefix("Given up: n4")
+        }
+        #expect(givenUpNotes.count == 1)
+        #expect(givenUpNotes.allSatisfy { $0.contains(words) && $0.contains("cluster promote n4") })
+        leader.members[3].part = .voter
+        #expect(!ClusterView(ClusterReports(leader)).notes.contains { $0.contains("Given up") })
+    }
+
+    @Test func `a removed node, a waiting one and a foreign one are told apart`() {
+        let leader = NodeReport.leading(three, configuration: 9)
+        let gone = following("n9", leader).changed { report in
+            report.isRemoved = true
+            report.configuration = 20
+            report.term = 9
+            report.leader = "n9"
+        }
+        let waiting = following("n4", leader).changed { report in
+            report.members = []
+            report.leader = nil
+        }
+        let foreign = following("n1", leader).changed { $0.cluster = "0000" }
+        let clusterReports = ClusterReports(
+            queried: [
+                queried(gone, at: "a"), queried(waiting, at: "b"), queried(foreign, at: "c"),
+            ],
+            leader: leader
+        )
+        let view = ClusterView(clusterReports)
+        #expect(view.leader == "n1")
+        #expect(view.members.map(\.node) == ["n1", "n2", "n3"])
+        #expect(
+            view.notes.contains(
+                "n9 at a:1 was removed from the cluster: stop it, and delete its data."
+            )
+        )
+        #expect(view.notes.contains { $0.hasPrefix("n4 at b:1, of cluster f5c1b947, waits to be") })
+        #expect(view.notes.contains("n1 at c:1 belongs to another cluster, 0000."))
+    }
+
+    @Test func `a removed node that alone is asked shows what was, and says so`() {
+        let gone = NodeReport.leading(["n1": .voter, "n2": .outgoing], configuration: 9)
+            .changed { report in
+                report.node = "n2"
+                report.role = "candidate"
+                report.isRemoved = true
+                report.leader = nil
+            }
+        let view = ClusterView(ClusterReports(queried: [queried(gone, at: "a")]))
+        #expect(
+            view.notes == [
+                "n2 shows the cluster as it was when n2 was removed.",
+                "n2 at a:1 was removed from the cluster: stop it, and delete its data.",
+            ]
+        )
+        #expect(view.warnings.isEmpty)
+    }
+
+    @Test func `without a leader the newest configuration is shown`() {
+        let old = NodeReport.leading(three, configuration: 9)
+        let new = NodeReport.leading(["n1": .voter, "n2": .voter], configuration: 12)
+        let reports = [following("n3", old), following("n2", new)].map { report in
+            report.changed { $0.leader = nil }
+        }
+        let view = ClusterView(
+            ClusterReports(queried: reports.map { queried($0, at: $0.node) })
+        )
+        #expect(view.members.map(\.node) == ["n1", "n2"])
+        #expect(view.notes.contains { $0.hasPrefix("No leader is known") })
+        #expect(view.notes.contains { $0.hasPrefix("n3 at n3:1") })
+    }
+
+    @Test(arguments: [(1, false), (2, true), (3, false), (4, true), (5, false), (6, true)])
+    func `an even number of voters warns`(count: Int, warns: Bool) {
+        #expect(ClusterView.warnings(voters: count).isEmpty != warns)
+    }
+
+    @Test func `wrong clocks are named, and what becomes of the ledger's time`() {
+        let day: Int64 = 86_400_000
+        let leader = NodeReport.leading(three, configuration: 9).changed { report in
+            report.clocks.wrong = [
+                .init(node: "n1", aheadMilliseconds: 3 * day),
+                .init(node: "n3", aheadMilliseconds: -1_400),
+            ]
+            report.clocks.isDisputed = true
+            report.clocks.ledgerAheadMilliseconds = UInt64(3 * day)
+        }
+        let view = ClusterView(ClusterReports(leader))
+        #expect(view.warnings.count == 4)
+        #expect(view.warnings[0].hasPrefix("The clock of n1 is 3 days ahead of the others"))
+        #expect(view.warnings[1].hasPrefix("The clock of n3 is 1 s behind the others"))
+        #expect(view.warnings[2].hasPrefix("No majority of clocks agrees"))
+        #expect(
+            view.warnings[3].contains("3 days ahead") && view.warnings[3].contains("in 30 days")
+        )
+        #expect(view.warnings.allSatisfy(view.notes.contains))
+    }
+
+    @Test func `certificates that end and open doors are named, for nodes that say so themselves`()
+    {
+        let now = Date(timeIntervalSince1970: 1_000 * 86_400)
+        let leader = NodeReport.leading(three, configuration: 9)
+        let first = following("n1", leader).changed { report in
+            report.ports = .init(certificatesEnd: 1_013 * 86_400 + 5)
+        }
+        let second = following("n2", leader).changed { report in
+            report.ports = .init(
+                certificatesEnd: 1_090 * 86_400,
+                plaintext: ["10.0.0.2:7001"],
+                unguarded: ["10.0.0.2:7001", "10.0.0.2:7002"]
+            )
+        }
+        let third = following("n3", leader).changed { report in
+            report.ports = .init(certificatesEnd: 999 * 86_400)
+        }
+        let clusterReports = ClusterReports(
+            queried: [first, second, third].map { queried($0, at: $0.node) },
+            leader: leader
+        )
+        let view = ClusterView(clusterReports, now: now)
+        #expect(view.notes.contains("Days left of the certificates: n1 13, n2 90, n3 -1."))
+        let begins = [
+            "The certificates of n1 end in 13 days", "n2 speaks plain text at 10.0.0.2:7001",
+            "n2 lets everybody do everything at 10.0.0.2:7001, 10.0.0.2:7002",
+            "The certificates of n3 have expired",
+        ]
+        #expect(view.warnings.count == begins.count)
+        for (warning, begin) in zip(view.warnings, begins) { #expect(warning.hasPrefix(begin)) }
+    }
+}

@@ -1,0 +1,129 @@
+import Foundation
+import SystemPackage
+import TestSupport
+import Testing
+
+@testable import ProcessSupport
+
+@Suite struct `A file that is written anew` {
+    private let directory: TemporaryDirectory
+    private let path: String
+
+    init() throws {
+        directory = try TemporaryDirectory()
+        path = directory.path("export.csv")
+    }
+
+    private func put(_ text: String, at path: String) throws {
+        try Data(text.utf8).write(to: URL(filePath: path))
+    }
+
+    private func text(_ path: String) throws -> String {
+        try String(contentsOfFile: path, encoding: .utf8)
+    }
+
+    private func names() throws -> [String] {
+        try FileManager.default.contentsOfDirectory(atPath: directory.path).sorted()
+    }
+
+    private func write(_ text: String, to path: String) throws {
+        let file = try AtomicFile(path)
+        try file.descriptor.writeAll(text.utf8)
+        try file.finish()
+    }
+
+    @Test func `stays as it was until all is there, and when that never comes`() throws {
+        try put("good", at: path)
+        do {
+            let file = try AtomicFile(path)
+            try file.descriptor.writeAll("half of".utf8)
+            #expect(try text(path) == "good")
+        }
+        #expect(try text(path) == "good")
+        #expect(try names() == ["export.csv"])
+
+        _ = try AtomicFile(directory.path("never.csv"))
+        #expect(try names() == ["export.csv"])
+
+        try write("new", to: path)
+        #expect(try text(path) == "new")
+        #expect(try names() == ["export.csv"])
+    }
+
+    @Test func `keeps its permissions and its owner`() throws {
+        try put("old", at: path)
+        #expect(chmod(path, 0o640) == 0)
+        // Root alone can give a file away.
+        let owner: uid_t = getuid() == 0 ? 1_234 : getuid()
+        #expect(chown(path, owner, getgid()) == 0)
+        try write("new", to: path)
+        let attributes = try FileManager.default.attributesOfItem(atPath: path)
+        #expect(attributes[.posixPermissions] as? Int == 0o640)
+        #expect(attributes[.ownerAccountID] as? Int == Int(owner))
+    }
+
+    @Test func `is what a link leads to, whether it is there or not`() throws {
+        let link = directory.path("latest.csv")
+        try FileManager.default.createSymbolicLink(
+            atPath: link,
+            withDestinationPath: "export.csv"
+        )
+        for content in ["first", "second"] {
+            try write(content, to: link)
+            #expect(try text(path) == content)
+        }
+        #expect(try FileManager.default.destinationOfSymbolicLink(atPath: link) == "export.csv")
+    }
+
+    @Test func `goes on having all of its names`() throws {
+        try put("a longer text than the new one", at: path)
+        let other = directory.path("other.csv")
+        try FileManager.default.linkItem(atPath: path, toPath: other)
+        do {
+            let file = try AtomicFile(path)
+            try file.descriptor.writeAll("half of".utf8)
+        }
+        #expect(try text(other) == "a longer text than the new one")
+        try write("new", to: path)
+        #expect(try text(other) == "new")
+        #expect(try names() == ["export.csv", "other.csv"])
+    }
+
+    @Test func `may be a descriptor of this process, which stays open`() throws {
+        let (readEnd, writeEnd) = try FileDescriptor.pipe()
+        defer { try? readEnd.close() }
+        try write("one,", to: "/dev/fd/\(writeEnd.rawValue)")
+        try write("two", to: "/proc/self/fd/\(writeEnd.rawValue)")
+        try writeEnd.close()
+        var bytes = [UInt8](repeating: 0, count: 16)
+        let count = try bytes.withUnsafeMutableBytes { try readEnd.read(into: $0) }
+        #expect(String(decoding: bytes[..<count], as: UTF8.self) == "one,two")
+    }
+
+    @Test func `may be no file at all`() throws {
+        try write("gone", to: "/dev/null")
+        #expect(throws: Errno.noSpace) { try write("x", to: "/dev/full") }
+    }
+
+    @Test(arguments: ["", "/nowhere/export.csv"])
+    func `that can't be there is an error that names it`(path: String) throws {
+        let path = path.isEmpty ? directory.path : path
+        let error = #expect(throws: FileError.self) { _ = try AtomicFile(path) }
+        #expect(error?.description.hasPrefix("\(path) can't be written") == true)
+    }
+
+    @Test(.enabled(if: SmallDisk.isAvailable), arguments: [1, 2])
+    func `keeps its content when the disk has no room for more`(names: Int) throws {
+        let disk = try SmallDisk(bytes: 1 << 20)
+        let path = disk.path + "/export.csv"
+        try put("good", at: path)
+        if names > 1 {
+            try FileManager.default.linkItem(atPath: path, toPath: disk.path + "/other")
+        }
+        try disk.fill()
+        #expect(throws: (any Error).self) {
+            try write(String(repeating: "x", count: 64 << 10), to: path)
+        }
+        #expect(try text(path) == "good")
+    }
+}

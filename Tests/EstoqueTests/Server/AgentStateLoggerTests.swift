@@ -1,0 +1,40 @@
+import Foundation
+import SecureWire
+import TestSupport
+import Testing
+
+@testable import Server
+
+@Suite struct `What a process logs of its state` {
+    @Test func `an agent tells each state once, and each cause within it`() {
+        var filter = AgentStateLogger.ChangeFilter()
+        let seen: [(String, String?)] = [
+            ("CONNECTED", nil), ("CONNECTED", nil), ("CUT_OFF", nil), ("CUT_OFF", "n1"),
+            ("CUT_OFF", "n2"), ("CUT_OFF", "n1"), ("CONNECTED", nil), ("CUT_OFF", "n1"),
+        ]
+        let lines = seen.map { filter.note($0, cause: $1) }
+        #expect(lines == [true, false, true, true, true, false, true, true])
+    }
+
+    @Test func `causes that never repeat don't fill the log`() {
+        var filter = AgentStateLogger.ChangeFilter()
+        #expect((0..<100).count { filter.note("CUT_OFF", cause: "\($0)") } == 8)
+    }
+
+    @Test(arguments: [
+        (-14.5, nil), (-13.5, "end in 13 days"), (-1.5, "end in a day"), (-0.5, "end within a day"),
+        (0.5, "expired on"), (-400, "are not valid before"),
+    ])
+    func `certificates are asked for in time`(daysFromEnd: Double, words: String?) throws {
+        let directory = try TemporaryDirectory()
+        try CertificateAuthority.make(named: "ca", in: directory.path("ca"), days: 60)
+        try CertificateAuthority(in: directory.path("ca"))
+            .issue(to: .client("till", hosts: []), in: directory.path("till"), days: 30)
+        let wire = try SecureWire(folder: CertificateFolder(path: directory.path("till")))
+        let warning = CertificateReloader.warning(
+            of: wire,
+            at: wire.validUntil + daysFromEnd * 86_400
+        )
+        #expect(words.map { warning?.contains($0) == true } ?? (warning == nil))
+    }
+}

@@ -1,0 +1,42 @@
+import GRPCWire
+import NodeHTTP
+import Testing
+
+@testable import Server
+
+@Suite struct `Connections and the limit of files` {
+    private static func node(hasStaff: Bool, visitors: Int = 16_384) -> ConnectionBudget {
+        var http = HTTPLimits()
+        http.connectionsMax = visitors
+        return ConnectionBudget(http: http, rpc: GRPCLimits(), hasStaff: hasStaff)
+    }
+
+    private static let kinds = [
+        node(hasStaff: false), node(hasStaff: true), node(hasStaff: true, visitors: 200_000),
+        ConnectionBudget(),
+    ]
+
+    private func limits(_ budget: ConnectionBudget) -> [Int] {
+        [
+            budget.http.heldConnectionsMax, 2 * budget.staffOrTills.connectionsMax,
+            budget.rpc.connectionsMax, budget.rpc.overflowConnectionsMax,
+        ]
+    }
+
+    @Test(arguments: kinds, [256, 1_024, 4_096, 10_000, 65_536])
+    func `all ports serve, and together leave files free`(asked: ConnectionBudget, files: Int) {
+        var budget = asked
+        budget.fit(files: files)
+        #expect(files - limits(budget).reduce(0, +) >= min(384, files / 4))
+        for (got, wanted) in zip(limits(budget), limits(asked)) {
+            #expect(got <= wanted && (got > 0) == (wanted > 0))
+        }
+    }
+
+    @Test(arguments: kinds)
+    func `with the files that it asks for nothing is cut down`(asked: ConnectionBudget) {
+        var budget = asked
+        budget.fit(files: asked.filesWanted)
+        #expect(limits(budget) == limits(asked))
+    }
+}
