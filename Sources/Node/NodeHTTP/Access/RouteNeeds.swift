@@ -11,9 +11,7 @@ extension Route {
         case .reservation: .holds
         case .holds, .hold: .carts
         // What exactly is asked is looked at once it is read.
-        case .sales, .receipts, .returns, .counts, .damage, .writeOffs, .adjustments, .prices,
-            .pickUp, .newTransfer, .shipment, .arrival, .itemUpsert, .locationUpsert:
-            .commands
+        case .command: .commands
         case .movements, .transfer, .sale, .stores, .store, .conflicts: .books
         case .cluster, .clusterHistory, .metrics: .operations
         // Pages have nothing in them but what they ask for; probes come from machines.

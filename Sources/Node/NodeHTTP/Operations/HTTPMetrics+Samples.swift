@@ -12,7 +12,7 @@ extension HTTPMetrics {
                     NodeMetrics.Sample(
                         "estoque_http_requests_total",
                         .counter,
-                        Double(counts.requests[route.rawValue * Self.classes + index]),
+                        Double(counts.requests[route.index * Self.classes + index]),
                         help: "Requests answered, by route and class of status.",
                         labels: [("route", route.label), ("class", "\(index + 1)xx")]
                     )
@@ -71,7 +71,7 @@ extension HTTPMetrics {
         let counts = snapshot
         let width = Self.bounds.count + 1
         return Route.allCases.compactMap { route in
-            let start = route.rawValue * width
+            let start = route.index * width
             let buckets = Array(counts.buckets[start..<(start + width)])
             guard buckets.contains(where: { $0 > 0 }) else { return nil }
             return NodeMetrics.Histogram(
@@ -79,7 +79,7 @@ extension HTTPMetrics {
                 help: "Time from a request's head to its answer, by route.",
                 bounds: Self.bounds,
                 counts: buckets,
-                sum: Double(counts.nanoseconds[route.rawValue]) / 1_000_000_000,
+                sum: Double(counts.nanoseconds[route.index]) / 1_000_000_000,
                 labels: [("route", route.label)]
             )
         }

@@ -63,7 +63,7 @@ final class HTTPMetrics: Sendable {
         let duration = max((now - request.startedAt).nanoseconds, 0)
         let bucket =
             Self.boundsNanoseconds.firstIndex { duration <= $0 } ?? Self.bounds.count
-        let route = request.route.rawValue
+        let route = request.route.index
         let statusClass = min(max(status / 100, 1), Self.classes) - 1
         counts.withLock {
             $0.inFlight -= 1

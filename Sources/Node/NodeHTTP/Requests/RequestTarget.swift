@@ -68,21 +68,7 @@ struct RequestTarget {
             case ("stores", 2): .store
             case ("offers", 3): .offer
             case ("holds", 2): .hold
-            case ("sales", 1): .sales
-            case ("receipts", 1): .receipts
-            case ("returns", 1): .returns
-            case ("counts", 1): .counts
-            case ("damage", 1): .damage
-            case ("write-offs", 1): .writeOffs
-            case ("adjustments", 1): .adjustments
-            case ("prices", 1): .prices
-            case ("pickups", 3) where segments[1].elementsEqual("fulfill".utf8): .pickUp
-            case ("items:upsert", 1): .itemUpsert
-            case ("locations:upsert", 1): .locationUpsert
-            case ("transfers", 1): .newTransfer
-            case ("transfers", 3) where segments[1].elementsEqual("ship".utf8): .shipment
-            case ("transfers", 3) where segments[1].elementsEqual("arrive".utf8): .arrival
-            default: nil
+            default: CommandRoute.route(for: parts)
             }
         guard let route else { return (.other, []) }
         return (route, segments)

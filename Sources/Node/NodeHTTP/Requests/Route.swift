@@ -1,5 +1,5 @@
 /// The resources that are served; the bounded set of labels in the metrics.
-enum Route: Int, CaseIterable, Sendable {
+enum Route: Hashable, CaseIterable, Sendable {
     case availability
     case availabilityBatch
     case item
@@ -20,20 +20,8 @@ enum Route: Int, CaseIterable, Sendable {
     case changesPoll
     case holds
     case hold
-    case sales
-    case receipts
-    case returns
-    case counts
-    case damage
-    case writeOffs
-    case adjustments
-    case prices
-    case pickUp
-    case newTransfer
-    case shipment
-    case arrival
-    case itemUpsert
-    case locationUpsert
+    /// The route at this index of ``CommandRoute/all``.
+    case command(Int)
     case cluster
     case clusterHistory
     case session
@@ -49,6 +37,24 @@ enum Route: Int, CaseIterable, Sendable {
     case metrics
     /// Every path that is none of the above.
     case other
+
+    static let allCases: [Route] =
+        [
+            .availability, .availabilityBatch, .item, .itemLocations, .items, .location, .locations,
+            .stock, .offer, .movements, .reservation, .transfer, .sale, .stores, .store, .conflicts,
+            .changes, .changesPoll, .holds, .hold,
+        ] + CommandRoute.all.indices.map(Route.command) + [
+            .cluster, .clusterHistory, .session, .page, .pageFile, .openAPI, .docs, .docsStyle,
+            .live, .ready, .caughtUp, .readyForWrites, .metrics, .other,
+        ]
+
+    private static let indices = Dictionary(uniqueKeysWithValues: zip(allCases, 0...))
+
+    /// Its index in ``allCases``, by which the metrics count it.
+    var index: Int {
+        guard let index = Self.indices[self] else { preconditionFailure("\(self) is not listed") }
+        return index
+    }
 
     /// The label in the metrics.
     var label: String {
@@ -73,20 +79,7 @@ enum Route: Int, CaseIterable, Sendable {
         case .changesPoll: "changes_poll"
         case .holds: "holds"
         case .hold: "hold"
-        case .sales: "sales"
-        case .receipts: "receipts"
-        case .returns: "returns"
-        case .counts: "counts"
-        case .damage: "damage"
-        case .writeOffs: "write_offs"
-        case .adjustments: "adjustments"
-        case .prices: "prices"
-        case .pickUp: "pickup"
-        case .newTransfer: "new_transfer"
-        case .shipment: "shipment"
-        case .arrival: "arrival"
-        case .itemUpsert: "item_upsert"
-        case .locationUpsert: "location_upsert"
+        case .command(let index): CommandRoute.all[index].label
         case .cluster: "cluster"
         case .clusterHistory: "cluster_history"
         case .session: "session"
@@ -134,15 +127,8 @@ enum Route: Int, CaseIterable, Sendable {
     /// Whether it changes something: then pages of other origins may not ask for it.
     var isWrite: Bool { self == .holds || self == .hold || self == .session || isShopWrite }
 
-    /// Whether it is what shops write: a command of its own for the ledger.
-    var isShopWrite: Bool {
-        switch self {
-        case .sales, .receipts, .returns, .counts, .damage, .writeOffs, .adjustments, .prices,
-            .pickUp, .newTransfer, .shipment, .arrival, .itemUpsert, .locationUpsert:
-            true
-        default: false
-        }
-    }
+    /// Whether it is one of the ``CommandRoute``s.
+    var isShopWrite: Bool { if case .command = self { true } else { false } }
 
     /// Whether a hub of the feed answers it.
     var isFeed: Bool { self == .changes || self == .changesPoll }

@@ -41,7 +41,7 @@ final class WriteResponder: Sendable {
                 throw HTTPProblem(.overloaded, detail: "too many writes are under way")
             }
             let value = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
-            let command = try NodeWrite(target).command(value)
+            let command = try CommandRoute.command(of: target, value)
             let actor = grant?.name ?? Self.anonymousActor
             let ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
             try ledgerRequest.check()

@@ -11,8 +11,8 @@ import Testing
 
 @Suite struct `the description of the API` {
     @Test func `every route is described once, and nothing else is`() {
-        let described = APIOperation.all.map(\.route.rawValue)
-        let routes = Route.allCases.filter { $0 != .other }.map(\.rawValue)
+        let described = APIOperation.all.map(\.route.index)
+        let routes = Route.allCases.filter { $0 != .other }.map(\.index)
         #expect(described.sorted() == routes.sorted())
         #expect(Set(APIOperation.all.map(\.id)).count == APIOperation.all.count)
         #expect(Set(APIOperation.all.map(\.path)).count == APIOperation.all.count)
@@ -192,6 +192,9 @@ import Testing
             for sample in samples {
                 let operation = APIOperation.all.first { $0.route == sample.route }
                 check.check(try parse(sample.body), by: operation?.body ?? "")
+                #expect(
+                    CommandRoute.all.first { $0.id == operation?.id }?.kind == sample.command.kind
+                )
                 node.with { $0.submitResult = .answered(HoldTests.answer(sample.outcome)) }
                 let answer = try await server.get(
                     sample.path,

@@ -5,12 +5,13 @@ import Node
 
 /// One of each thing that shops write, with all that its body may have.
 struct WriteSample: Sendable {
-    let route: Route
     let path: String
     let body: String
     let command: Command
     /// What the ledger answers.
     let outcome: Outcome
+
+    var route: Route { RequestTarget(path).route }
 
     private static let stock = Outcome.levels([
         LevelView(sku: "tea", location: "s1", level: level("s1", onHand: 7).level)
@@ -23,7 +24,6 @@ struct WriteSample: Sendable {
 
     static let ofAdmins = [
         WriteSample(
-            route: .itemUpsert,
             path: "/v1/items:upsert",
             body: """
                 {"sku":"tea","title":"Tea","attributes":{"b":"2","a":"1"},"state":"ARCHIVED",\
@@ -44,7 +44,6 @@ struct WriteSample: Sendable {
             outcome: .version(3)
         ),
         WriteSample(
-            route: .locationUpsert,
             path: "/v1/locations:upsert",
             body: """
                 {"location":"s1","name":"Lisbon","kind":"WAREHOUSE","priority":7,\
@@ -63,7 +62,6 @@ struct WriteSample: Sendable {
             outcome: .version(3)
         ),
         WriteSample(
-            route: .itemUpsert,
             path: "/v1/items:upsert",
             body:
                 #"{"sku":"tea","barcodes":["96385074"],"image":"https://a.example/b","cases":["196385074=6"],"only":["barcodes","image","cases"]}"#,
@@ -71,14 +69,12 @@ struct WriteSample: Sendable {
             outcome: .version(4)
         ),
         WriteSample(
-            route: .locationUpsert,
             path: "/v1/locations:upsert",
             body: #"{"location":"s1","quantityBound":500,"only":["quantityBound"]}"#,
             command: bounded.command,
             outcome: .version(4)
         ),
         WriteSample(
-            route: .locationUpsert,
             path: "/v1/locations:upsert",
             body: #"{"location":"s1","priority":7,"only":["priority"]}"#,
             command: UpsertLocation(id: "s1", name: "", priority: 7, fields: .priority).command,
@@ -107,28 +103,24 @@ struct WriteSample: Sendable {
         else { return [] }
         return [
             WriteSample(
-                route: .sales,
                 path: "/v1/sales",
                 body: "{\(written),\"sale\":\"r-1\",\"document\":\"d\"}",
                 command: .sell(Sell(lines: lines, document: "d", sale: "r-1")),
                 outcome: stock
             ),
             WriteSample(
-                route: .receipts,
                 path: "/v1/receipts",
                 body: "{\(written),\"really\":true}",
                 command: .receive(Receive(lines: lines, really: true)),
                 outcome: stock
             ),
             WriteSample(
-                route: .adjustments,
                 path: "/v1/adjustments",
                 body: "{\(written)\(why),\"really\":true}",
                 command: .adjust(Adjust(lines: lines, reason: "torn", document: "d", really: true)),
                 outcome: stock
             ),
             WriteSample(
-                route: .counts,
                 path: "/v1/counts",
                 body:
                     #"{"location":"s1","lines":[{"sku":"tea","counted":9,"book":1}],"really":true}"#,
@@ -141,14 +133,12 @@ struct WriteSample: Sendable {
                 outcome: stock
             ),
             WriteSample(
-                route: .receipts,
                 path: "/v1/receipts",
                 body: "{\(written),\"document\":\"d\"}",
                 command: .receive(Receive(lines: lines, document: "d")),
                 outcome: stock
             ),
             WriteSample(
-                route: .damage,
                 path: "/v1/damage",
                 body: "{\(written)\(why)}",
                 command: .markUnavailable(
@@ -157,21 +147,18 @@ struct WriteSample: Sendable {
                 outcome: stock
             ),
             WriteSample(
-                route: .writeOffs,
                 path: "/v1/write-offs",
                 body: "{\(written)\(why)}",
                 command: .writeOff(WriteOff(lines: lines, reason: "torn", document: "d")),
                 outcome: stock
             ),
             WriteSample(
-                route: .adjustments,
                 path: "/v1/adjustments",
                 body: "{\(written)\(why)}",
                 command: .adjust(Adjust(lines: lines, reason: "torn", document: "d")),
                 outcome: stock
             ),
             WriteSample(
-                route: .counts,
                 path: "/v1/counts",
                 body: """
                     {"location":"s1","lines":[{"sku":"tea","counted":7,"book":8}],"document":"d"}
@@ -190,7 +177,6 @@ struct WriteSample: Sendable {
                 )
             ),
             WriteSample(
-                route: .returns,
                 path: "/v1/returns",
                 body: """
                     {"location":"s1","sale":"till-1","disposition":"DAMAGED"\(why),\
@@ -208,7 +194,6 @@ struct WriteSample: Sendable {
                 outcome: .sale(sale)
             ),
             WriteSample(
-                route: .returns,
                 path: "/v1/returns",
                 body: "{\(written),\"reservation\":\"r/1\"}",
                 command: .returnGoods(
@@ -220,7 +205,6 @@ struct WriteSample: Sendable {
                 outcome: .reservation(reservation)
             ),
             WriteSample(
-                route: .prices,
                 path: "/v1/prices",
                 body: """
                     {"location":"s1","sku":"tea","price":{"amount":399,"currency":"EUR"}}
@@ -236,14 +220,12 @@ struct WriteSample: Sendable {
                 outcome: .offer(offer)
             ),
             WriteSample(
-                route: .pickUp,
                 path: "/v1/pickups/r%2F1/fulfill",
                 body: "{\(written)}",
                 command: .fulfill(Fulfill(reservation: "r/1", lines: lines)),
                 outcome: .reservation(reservation)
             ),
             WriteSample(
-                route: .newTransfer,
                 path: "/v1/transfers",
                 body: """
                     {"transfer":"t2","from":"s1","to":"w1","document":"d",\
@@ -261,7 +243,6 @@ struct WriteSample: Sendable {
                 outcome: .transfer(transfer)
             ),
             WriteSample(
-                route: .arrival,
                 path: "/v1/transfers/t1/arrive",
                 body: """
                     {"lines":[{"sku":"tea","ok":2,"rejected":1,"lost":1}],"document":"d"}
@@ -276,7 +257,6 @@ struct WriteSample: Sendable {
                 outcome: .transfer(transfer)
             ),
             WriteSample(
-                route: .shipment,
                 path: "/v1/transfers/t1/ship",
                 body: "{\"lines\":[{\"sku\":\"tea\",\"quantity\":2}],\"document\":\"d\"}",
                 command: .shipTransfer(

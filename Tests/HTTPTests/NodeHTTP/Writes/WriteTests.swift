@@ -46,7 +46,7 @@ import Testing
     @Test func `a sale is answered with its name, its place in the log and the stock`()
         async throws
     {
-        let sample = try #require(WriteSample.all().first { $0.route == .sales })
+        let sample = try #require(WriteSample.all().first { $0.path == "/v1/sales" })
         let node = FakeNode()
         node.with { $0.submitResult = .answered(HoldTests.answer(sample.outcome)) }
         try await withServer(node, doorkeeper: staff.doorkeeper) { server in
