@@ -12,7 +12,8 @@ import Bytes
 /// then, in format 2:  the fact's payment
 /// ```
 /// The kind tells which cause it is, with a flag for a part of a batch, one for a fact or a cure, and
-/// one for the name of a sale. With all three it is a kind from 32 on, in a byte of its own. A one-line reservation with UUIDs takes some 140 bytes.
+/// one for the name of a sale. A kind from 32 on has all three flags, then its number in a byte of its own; bit 0x80 of
+/// that number says that a byte with its real flags follows. A one-line reservation with UUIDs takes some 140 bytes.
 extension JournalRow: LedgerRecord {
     /// Version 2 has a payment.
     public static var newestFormat: UInt8 { 2 }
@@ -67,35 +68,32 @@ extension JournalRow: LedgerRecord {
         if let payment { bytes.append(payment: payment) }
     }
 
-    /// The kind, and what else the row has.
-    private var flaggedKind: UInt8 {
-        var flagged = kind.rawValue
-        guard flagged <= RowFlag.kindMax else {
+    private var flags: UInt8 {
+        let flags: UInt8 =
             switch cause {
-            case .request where kind != .reopen && sale == nil, .part where kind == .reopen:
-                return flagged
-            default: preconditionFailure("\(kind) has no flags")
+            case .part: RowFlag.part
+            case .fact, .cure: RowFlag.fact
+            case .request, .expiry: 0
             }
-        }
-        switch cause {
-        case .part: flagged |= RowFlag.part
-        case .fact, .cure: flagged |= RowFlag.fact
-        case .request, .expiry: break
-        }
-        if sale != nil { flagged |= RowFlag.sale }
-        return flagged
+        return sale == nil ? flags : flags | RowFlag.sale
     }
 
     private func appendHead(to bytes: inout [UInt8]) {
         // Only what is used is captured: the closure would copy the whole row.
         bytes.append(addingCapacity: FieldBytes.rowHead) {
             [
-                isLate = kind.rawValue > RowFlag.kindMax, kind = flaggedKind, sequence, position,
-                logTime, count = movements.count, isPaid = payment != nil
+                kind, flags, sequence, position, logTime, count = movements.count,
+                isPaid = payment != nil
             ] in
             $0.append(isPaid ? 2 : 1)
-            if isLate { $0.append(RowFlag.all) }
-            $0.append(kind)
+            if kind.rawValue <= RowFlag.kindMax {
+                $0.append(kind.rawValue | flags)
+            } else {
+                let hasFlags = flags != RowFlag.implied(by: kind)
+                $0.append(RowFlag.all)
+                $0.append(kind.rawValue | (hasFlags ? RowFlag.follow : 0))
+                if hasFlags { $0.append(flags) }
+            }
             $0.append(varint: sequence)
             $0.append(varint: position.rawValue)
             $0.append(fixed64: logTime.microseconds)
@@ -167,10 +165,15 @@ private enum RowFlag {
     static let all = part | sale | fact
     /// Kinds beyond it have no room beside flags.
     static let kindMax = ~all
+    /// Set in the number of such a kind when a byte of flags follows.
+    static let follow: UInt8 = 0x80
+
+    /// The flags of such a kind when none follow.
+    static func implied(by kind: JournalRow.Kind) -> UInt8 { kind == .reopen ? part : 0 }
 }
 
 extension FieldBytes {
-    fileprivate static let rowHead = 3 + 2 * varint + fixed64 + varint
+    fileprivate static let rowHead = 4 + 2 * varint + fixed64 + varint
 }
 
 extension ByteCursor {
@@ -180,13 +183,19 @@ extension ByteCursor {
 
     fileprivate mutating func rowHead(_ bytes: RawSpan) throws(LedgerCodecError) -> RowHead {
         var flags = try byte(bytes)
-        var number = flags & ~RowFlag.all
-        if flags == RowFlag.all {
-            number = try byte(bytes)
-            flags = number == JournalRow.Kind.reopen.rawValue ? RowFlag.part : 0
-            guard number > RowFlag.kindMax else { throw .notCanonical }
+        let hasOwnByte = flags == RowFlag.all
+        let tag = hasOwnByte ? try byte(bytes) : flags & ~RowFlag.all
+        let number = tag & ~RowFlag.follow
+        guard hasOwnByte == (number > RowFlag.kindMax) else { throw .notCanonical }
+        guard let kind = JournalRow.Kind(rawValue: number) else { throw .unknownKind(tag) }
+        if tag != number {
+            flags = try byte(bytes)
+            guard flags != RowFlag.implied(by: kind), flags & ~RowFlag.all == 0 else {
+                throw .notCanonical
+            }
+        } else if hasOwnByte {
+            flags = RowFlag.implied(by: kind)
         }
-        guard let kind = JournalRow.Kind(rawValue: number) else { throw .unknownKind(number) }
         return (
             kind, flags, sequence: try varint(bytes), position: Position(try varint(bytes)),
             time: LogTime(microseconds: try fixed64(bytes))
