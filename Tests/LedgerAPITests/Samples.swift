@@ -145,8 +145,14 @@ enum Samples {
         ),
     ]
 
+    private static let paid: Outcome = {
+        var order = held(.confirmed)
+        order.payment = OrderPayment(reference: document, time: LogTime(microseconds: 99))
+        return .reservation(order)
+    }()
+
     static let outcomes: [Outcome] =
-        [.version(7), .levels(levels), .levels([])]
+        [.version(7), .levels(levels), .levels([]), paid, .batch([paid])]
         + [.held, .confirmed, .fulfilled, .released, .expired].map { .reservation(held($0)) }
         + furtherOutcomes + storeOutcomes + [.batch([.version(1)] + furtherOutcomes), .batch([])]
         + [.batch([.version(0), .levels(levels), .levels([]), .reservation(held(.held))])]

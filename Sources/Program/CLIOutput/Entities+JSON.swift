@@ -36,12 +36,21 @@ extension Reservation {
             "lines": .array(lines.map(\.json)),
             "version": .number(version),
         ]
-        guard let recipient, case .object(let members) = plain else { return plain }
-        let who: JSONValue = [
-            "name": .string(recipient.name), "contact": .string(recipient.contact),
-            "address": .string(recipient.address),
-        ]
-        return .object(members + [.init(key: "recipient", value: who)])
+        guard case .object(var members) = plain else { return plain }
+        if let recipient {
+            let value: JSONValue = [
+                "name": .string(recipient.name), "contact": .string(recipient.contact),
+                "address": .string(recipient.address),
+            ]
+            members.append(.init(key: "recipient", value: value))
+        }
+        if let payment {
+            let value: JSONValue = [
+                "reference": .string(payment.reference.text), "time": .string(payment.time.text),
+            ]
+            members.append(.init(key: "payment", value: value))
+        }
+        return .object(members)
     }
 }
 

@@ -39,24 +39,29 @@ extension Table {
         reservations([reservation])
     }
 
+    /// It has columns about payments only if one of the reservations is paid.
     package static func reservations(_ reservations: [Reservation]) -> Table {
+        let hasPaid = reservations.contains { $0.payment != nil }
         var table = Table(
-            ("RESERVATION", .left),
-            ("OWNER", .left),
-            ("STATE", .left),
-            ("EXPIRES", .left),
-            ("ORDER", .left),
-            ("VERSION", .right)
+            columns: [
+                ("RESERVATION", .left), ("OWNER", .left), ("STATE", .left), ("EXPIRES", .left),
+                ("ORDER", .left), ("VERSION", .right),
+            ] + (hasPaid ? [("PAID", .left), ("PAYMENT", .left)] : [])
         )
         for reservation in reservations {
-            table.add(
+            var cells = [
                 Cell(reservation.id.text),
                 Cell("\(reservation.owner.kind.word.lowercased()):\(reservation.owner.reference)"),
                 Cell(reservation.state.word, reservation.state.tone),
                 Cell(reservation.state == .held ? reservation.expireTime.text : ""),
                 Cell(reservation.orderReference?.text ?? ""),
-                Cell("\(reservation.version)")
-            )
+                Cell("\(reservation.version)"),
+            ]
+            if hasPaid {
+                let payment = reservation.payment
+                cells += [Cell(payment?.time.text ?? ""), Cell(payment?.reference.text ?? "")]
+            }
+            table.add(row: cells)
         }
         return table
     }

@@ -80,7 +80,7 @@ struct Samples {
     }
 
     mutating func reservation() -> Reservation {
-        Reservation(
+        var reservation = Reservation(
             id: identifier(),
             owner: owner(),
             state: random.pick([.held, .confirmed, .fulfilled, .released, .expired]),
@@ -90,6 +90,8 @@ struct Samples {
             orderReference: maybe { $0.identifier() },
             version: number()
         )
+        reservation.payment = maybe { OrderPayment(reference: $0.identifier(), time: $0.time()) }
+        return reservation
     }
 
     private mutating func reservationLine() -> ReservationLine {

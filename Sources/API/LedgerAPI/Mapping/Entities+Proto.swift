@@ -54,6 +54,12 @@ extension Reservation {
             version: proto.version
         )
         if proto.hasRecipient { recipient = proto.recipient.value }
+        guard proto.hasPayment else { return }
+        guard let reference = Reference(proto.payment.reference) else { return nil }
+        payment = OrderPayment(
+            reference: reference,
+            time: LogTime(microseconds: proto.payment.timeUs)
+        )
     }
 }
 

@@ -87,6 +87,10 @@ extension ProtoReservation {
         maxExpireTimeUs = reservation.maxExpireTime.microseconds
         orderReference = reservation.orderReference?.text ?? ""
         version = reservation.version
+        if let paid = reservation.payment {
+            payment.reference = paid.reference.text
+            payment.timeUs = paid.time.microseconds
+        }
     }
 }
 

@@ -20,7 +20,8 @@ extension Answer {
     /// It is one of those that are written here: the answers to what happens all day.
     var isPlain: Bool {
         switch outcome {
-        case .version, .levels, .reservation, .facts: !validated
+        case .version, .levels, .facts: !validated
+        case .reservation(let reservation): !validated && reservation.payment == nil
         case .batch(let outcomes): !validated && outcomes.allSatisfy { part($0).isPlain }
         case .counted, .sale, .transfer, .offer, .store, .allotments, .done, .refused:
             false

@@ -4,6 +4,8 @@ import Bytes
 private let returnsFlag: UInt8 = 0x80
 /// Set there when a recipient follows.
 private let recipientFlag: UInt8 = 0x40
+/// Set there when a payment follows, after any recipient.
+private let paymentFlag: UInt8 = 0x20
 
 /// Reservations; their times are written as distances, which are shorter than dates.
 extension [UInt8] {
@@ -13,6 +15,10 @@ extension [UInt8] {
             $0.append(reservation: reservation, at: time)
         }
         if let recipient = reservation.recipient { append(recipient: recipient) }
+        if let payment = reservation.payment {
+            append(identifier: payment.reference)
+            append(distanceFrom: time, to: payment.time)
+        }
     }
 
     mutating func append(recipient: Recipient) {
@@ -25,12 +31,13 @@ extension [UInt8] {
 }
 
 extension OutputSpan<UInt8> {
-    /// All but its recipient.
+    /// All but its recipient and its payment.
     fileprivate mutating func append(reservation: Reservation, at time: LogTime) {
         let lines = reservation.lines
         let hasReturns = lines.contains { $0.returned != 0 }
         let flags =
             (hasReturns ? returnsFlag : 0) | (reservation.recipient == nil ? 0 : recipientFlag)
+            | (reservation.payment == nil ? 0 : paymentFlag)
         append(identifier: reservation.id)
         append(owner: reservation.owner)
         append(reservation.state.rawValue | flags)
@@ -56,7 +63,7 @@ extension OutputSpan<UInt8> {
 }
 
 extension FieldBytes {
-    /// Without its lines and its recipient.
+    /// Without its lines, its recipient and its payment.
     fileprivate static let reservation = 2 * identifier + owner + 1 + 4 * varint
     fileprivate static let reservationLine = 2 * identifier + 4 * varint
 }
@@ -69,8 +76,8 @@ extension ByteCursor {
         let id: ReservationID = try identifier(bytes)
         let owner = try owner(bytes)
         let flaggedState = try byte(bytes)
-        guard let state = Reservation.State(rawValue: flaggedState & ~(returnsFlag | recipientFlag))
-        else {
+        let flags = returnsFlag | recipientFlag | paymentFlag
+        guard let state = Reservation.State(rawValue: flaggedState & ~flags) else {
             throw .unknownKind(flaggedState)
         }
         let hasReturns = flaggedState & returnsFlag != 0
@@ -90,6 +97,12 @@ extension ByteCursor {
             version: try varint(bytes)
         )
         if flaggedState & recipientFlag != 0 { reservation.recipient = try recipient(bytes) }
+        if flaggedState & paymentFlag != 0 {
+            reservation.payment = OrderPayment(
+                reference: try identifier(bytes),
+                time: try self.time(bytes, after: time)
+            )
+        }
         return reservation
     }
 

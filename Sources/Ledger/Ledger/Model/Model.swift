@@ -92,6 +92,18 @@ public struct ReservationLine: Equatable, Sendable {
     }
 }
 
+/// The record that an order was paid; the ledger itself takes no money.
+public struct OrderPayment: Equatable, Sendable {
+    /// The payment's identifier in the system that took the money.
+    public var reference: Reference
+    /// When the order was marked as paid.
+    public var time: LogTime
+    public init(reference: Reference, time: LogTime) {
+        self.reference = reference
+        self.time = time
+    }
+}
+
 /// A promise of stock.
 public struct Reservation: Equatable, Sendable {
     public enum State: UInt8, Sendable {
@@ -116,6 +128,8 @@ public struct Reservation: Equatable, Sendable {
     public var orderReference: Reference?
     /// Clients get it in the journal and in lists, not in answers or by the reservation's id.
     public var recipient: Recipient?
+    /// Nil until the order is marked as paid.
+    public var payment: OrderPayment?
     /// 1 at creation, one more with each change.
     public var version: UInt64
 

@@ -35,6 +35,11 @@ extension ByteBuffer {
                 writeStaticString("}")
             }
         }
+        if let payment = reservation.payment {
+            writeText(",\"payment\":{\"reference\":", payment.reference.text)
+            writeText(",\"time\":", payment.time.rfc3339)
+            writeStaticString("}")
+        }
         writeVersion(reservation.version)
     }
 

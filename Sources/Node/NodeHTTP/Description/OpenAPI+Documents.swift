@@ -62,9 +62,10 @@ extension OpenAPI {
             "maxExpireTime": ref("Time"),
             "order": optionalText,
             "handover": oneOf(["PICKUP", "DELIVERY"]),
+            "payment": closed(["reference": ref("Identifier"), "time": ref("Time")]),
             "version": ref("Version"),
         ],
-        optional: ["handover"]
+        optional: ["handover", "payment"]
     )
 
     private static let transfer: JSONValue = closed([
