@@ -73,6 +73,20 @@ struct RefusalCase: Sendable, CustomTestStringConvertible {
                 metadata: ["reservation_id": Samples.reservation.text, "state": "FULFILLED"]
             ),
             .init(
+                refusal: .reservationNotConfirmed(Samples.reservation),
+                code: 9,
+                reason: "RESERVATION_NOT_CONFIRMED",
+                metadata: ["reservation_id": Samples.reservation.text]
+            ),
+            .init(
+                refusal: .alreadyPaid(Samples.reservation, Samples.document),
+                code: 6,
+                reason: "ALREADY_PAID",
+                metadata: [
+                    "reservation_id": Samples.reservation.text, "payment_reference": "note-12",
+                ]
+            ),
+            .init(
                 refusal: .maxTTLReached(Samples.reservation, latest: LogTime(microseconds: 99)),
                 code: 9,
                 reason: "MAX_TTL_REACHED",

@@ -58,6 +58,10 @@ public enum Refusal: Equatable, Sendable {
     case barcodeTaken(Reference, by: SKU)
     /// A line changes stock by more than the location's bound, and doesn't say that it is meant.
     case quantityUnusual(SKU, LocationID, bound: Int32)
+    /// The reservation is still a hold, and so not yet an order.
+    case reservationNotConfirmed(ReservationID)
+    /// The order is already marked as paid, with this payment.
+    case alreadyPaid(ReservationID, Reference)
 }
 
 extension Refusal {
@@ -104,6 +108,8 @@ extension Refusal {
         case factNotFound
         case barcodeTaken
         case quantityUnusual
+        case reservationNotConfirmed
+        case alreadyPaid
     }
 
     /// Why, without the details.
@@ -150,6 +156,8 @@ extension Refusal {
         case .factNotFound: .factNotFound
         case .barcodeTaken: .barcodeTaken
         case .quantityUnusual: .quantityUnusual
+        case .reservationNotConfirmed: .reservationNotConfirmed
+        case .alreadyPaid: .alreadyPaid
         }
     }
 }
@@ -179,7 +187,8 @@ extension Refusal {
         switch self {
         case .reservationNotFound(let id), .reservationExists(let id),
             .reservationExpired(let id), .reservationClosed(let id, _),
-            .maxTTLReached(let id, latest: _):
+            .maxTTLReached(let id, latest: _), .reservationNotConfirmed(let id),
+            .alreadyPaid(let id, _):
             id
         case .batchRefused(index: _, let refusal): refusal.reservation
         default: nil

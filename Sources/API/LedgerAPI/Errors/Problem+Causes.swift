@@ -153,6 +153,7 @@ package enum MetadataName {
     package static let location = "location_id"
     package static let reservation = "reservation_id"
     package static let state = "state"
+    package static let payment = "payment_reference"
     package static let latestExpireTime = "latest_expire_time_us"
     package static let ownerKind = "owner_kind"
     package static let ownerReference = "owner_reference"

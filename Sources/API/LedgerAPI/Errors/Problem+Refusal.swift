@@ -70,6 +70,13 @@ extension Problem {
                 "reservation \(id) is \(state.word)",
                 [Name.reservation: id, Name.state: state.word]
             )
+        case .reservationNotConfirmed(let id):
+            describe("reservation \(id) is a hold; confirm it first", [Name.reservation: id])
+        case .alreadyPaid(let id, let payment):
+            describe(
+                "reservation \(id) is already marked as paid, with payment \(payment)",
+                [Name.reservation: id, Name.payment: payment]
+            )
         case .maxTTLReached(let id, let latest):
             describe(
                 "reservation \(id) cannot be held any longer",
@@ -196,6 +203,10 @@ extension Refusal {
             case .reservationExpired: metadata.reservation.map(Self.reservationExpired)
             case .reservationClosed:
                 metadata.both(metadata.reservation, metadata.state).map(Self.reservationClosed)
+            case .reservationNotConfirmed: metadata.reservation.map(Self.reservationNotConfirmed)
+            case .alreadyPaid:
+                metadata.both(metadata.reservation, metadata.identifier(MetadataName.payment))
+                    .map(Self.alreadyPaid)
             case .maxTTLReached:
                 metadata.both(metadata.reservation, metadata.latestExpireTime)
                     .map { .maxTTLReached($0, latest: $1) }

@@ -15,6 +15,8 @@ extension Reason {
     public static let reservationExists = refusal("RESERVATION_EXISTS", .alreadyExists, 409, .change, "There is such a reservation already", of: [.reserve], pt: "Essa reserva já existe")
     public static let reservationExpired = refusal("RESERVATION_EXPIRED", .failedPrecondition, 409, .change, "The hold has run out, and its stock has gone", of: [.extend, .confirm, .release, .fulfill], pt: "A reserva venceu, e seu estoque acabou")
     public static let reservationClosed = refusal("RESERVATION_CLOSED", .failedPrecondition, 409, .change, "The reservation has ended or is confirmed", of: [.reserve, .extend, .confirm, .release, .fulfill], pt: "A reserva terminou ou está confirmada")
+    public static let reservationNotConfirmed = refusal("RESERVATION_NOT_CONFIRMED", .failedPrecondition, 409, .change, "The hold must be confirmed first", of: [], pt: "É preciso confirmar a reserva primeiro")
+    public static let alreadyPaid = refusal("ALREADY_PAID", .alreadyExists, 409, .change, "The order is already marked as paid", of: [], pt: "O pedido já está marcado como pago")
     public static let maxTTLReached = refusal("MAX_TTL_REACHED", .failedPrecondition, 409, .change, "The hold can't be kept any longer", of: [.extend], pt: "A reserva não pode durar mais")
     public static let holdQuotaExceeded = refusal("HOLD_QUOTA_EXCEEDED", .resourceExhausted, 429, .wait(seconds: 1), "The cart has too many open holds", of: [.reserve, .confirm], pt: "O carrinho tem reservas abertas demais")
     public static let exceedsOpenQuantity = refusal("EXCEEDS_OPEN_QUANTITY", .failedPrecondition, 409, .change, "That is more than is open", of: [.fulfill], pt: "É mais do que está em aberto")
@@ -123,7 +125,7 @@ extension Reason {
 extension Reason {
     package static let all: [Reason] = [
         .insufficientStock, .itemNotFound, .itemArchived, .barcodeTaken, .locationNotFound, .locationClosed, .reservationNotFound,
-        .reservationExists, .reservationExpired, .reservationClosed, .maxTTLReached, .holdQuotaExceeded, .exceedsOpenQuantity,
+        .reservationExists, .reservationExpired, .reservationClosed, .reservationNotConfirmed, .alreadyPaid, .maxTTLReached, .holdQuotaExceeded, .exceedsOpenQuantity,
         .versionMismatch, .exceedsUnavailable, .saleNotFound, .saleExists, .exceedsSoldQuantity, .countOutdated,
         .transferNotFound, .transferExists, .transferClosed, .exceedsRequested, .exceedsInTransit, .batchRefused, .reasonRequired,
         .quantityOverflow, .quantityUnusual, .stockRemains, .idempotencyKeyReused, .storeNotRegistered, .storeTaken, .storeFrozen, .epochFenced,

@@ -45,6 +45,8 @@ private enum RefusalTag: UInt8 {
     case quantityUnusual = 41
     /// As `insufficientStock`, followed by the unreachable units of each line.
     case unreachableStock = 42
+    case reservationNotConfirmed = 43
+    case alreadyPaid = 44
 }
 
 extension [UInt8] {
@@ -64,6 +66,10 @@ extension [UInt8] {
         case .reservationClosed(let id, let state):
             append(.reservationClosed, id)
             append(state.rawValue)
+        case .reservationNotConfirmed(let id): append(.reservationNotConfirmed, id)
+        case .alreadyPaid(let id, let payment):
+            append(.alreadyPaid, id)
+            append(identifier: payment)
         case .maxTTLReached(let id, let latest):
             append(.maxTTLReached, id)
             append(distanceFrom: time, to: latest)
@@ -186,6 +192,8 @@ extension ByteCursor {
         case .reservationExpired: return .reservationExpired(try identifier(bytes))
         case .reservationClosed:
             return .reservationClosed(try identifier(bytes), try enumeration(bytes))
+        case .reservationNotConfirmed: return .reservationNotConfirmed(try identifier(bytes))
+        case .alreadyPaid: return .alreadyPaid(try identifier(bytes), try identifier(bytes))
         case .maxTTLReached:
             return .maxTTLReached(
                 try identifier(bytes),
