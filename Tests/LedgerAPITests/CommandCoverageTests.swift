@@ -45,6 +45,7 @@ import Testing
         .setRetention: (33, "SET_RETENTION", .admin),
         .reopen: (34, "REOPEN", .nobody),
         .disconnectStore: (35, "DISCONNECT_STORE", .nobody),
+        .markPaid: (36, "MARK_PAID", .store),
     ]
 
     static let samples: [Command] =

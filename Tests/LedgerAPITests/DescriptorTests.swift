@@ -16,7 +16,8 @@ import Testing
             "estoque.v1.LedgerService",
             [
                 "UpsertItem", "UpsertLocation", "Receive", "Adjust", "Sell", "Reserve", "Extend",
-                "Confirm", "Fulfill", "Release", "MarkUnavailable", "WriteOff", "SetStockPolicy",
+                "Confirm", "Fulfill", "Release", "MarkPaid", "MarkUnavailable", "WriteOff",
+                "SetStockPolicy",
                 "Return", "Count", "CreateTransfer", "ShipTransfer", "ReceiveTransfer",
                 "CancelTransfer", "SetOffer", "AtomicBatch", "Batch", "Session",
             ]

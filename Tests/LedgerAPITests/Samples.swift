@@ -72,6 +72,7 @@ enum Samples {
                     reason: Reference(unchecked: "changed")
                 )
             ),
+            .markPaid(MarkPaid(reservation: reservation, payment: document)),
         ] + furtherCommands
 
     static func request(_ command: Command) -> Request {

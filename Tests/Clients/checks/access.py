@@ -74,6 +74,7 @@ METHODS = {
     "Confirm": (CARTS, lambda p: tried("Confirm", reservation_id=p.hold)),
     "Fulfill": (SHOP, lambda p: tried("Fulfill", reservation_id=p.hold)),
     "Release": (CARTS, lambda p: tried("Release", reservation_id=p.hold)),
+    "MarkPaid": (SHOP, lambda p: tried("MarkPaid", reservation_id=p.hold, payment_reference="pi_1")),
     "MarkUnavailable": (SHOP, lambda p: tried("MarkUnavailable", lines=lines(p), reason="torn")),
     "WriteOff": (SHOP, lambda p: tried("WriteOff", lines=lines(p), reason="torn")),
     "SetStockPolicy": (SHOP, lambda p: tried("SetStockPolicy", sku=p.sku, location_id=p.location, safety_stock=1)),
@@ -168,6 +169,7 @@ WRITES = {
     "/v1/write-offs": (SHOP, lambda p: shelf(p, reason="torn")),
     "/v1/adjustments": (SHOP, lambda p: shelf(p, reason="found")),
     "/v1/prices": (SHOP, lambda p: {"location": p.location, "sku": p.sku, "price": None}),
+    "/v1/reservations/{hold}/mark-paid": (SHOP, lambda p: {"payment": "pi_1"}),
     "/v1/pickups/{hold}/fulfill": (SHOP, lambda p: {}),
     "/v1/transfers": (SHOP, lambda p: {
         "transfer": new_id(), "from": p.location, "to": p.neighbour, "lines": [{"sku": p.sku, "quantity": 1}]}),

@@ -30,7 +30,7 @@ TWINS = {
     "/v1/damage": "MarkUnavailable", "/v1/write-offs": "WriteOff", "/v1/adjustments": "Adjust",
     "/v1/prices": "SetOffer", "/v1/pickups/{hold}/fulfill": "Fulfill", "/v1/transfers": "CreateTransfer",
     "/v1/transfers/{outgoing}/ship": "ShipTransfer", "/v1/transfers/{incoming}/arrive": "ReceiveTransfer",
-    "/v1/items:upsert": "UpsertItem", "/v1/locations:upsert": "UpsertLocation",
+    "/v1/reservations/{hold}/mark-paid": "MarkPaid", "/v1/items:upsert": "UpsertItem", "/v1/locations:upsert": "UpsertLocation",
 }
 DENIALS = ("UNAUTHENTICATED", "ROLE", "STORE_SCOPE")
 CHANNEL, READER = 4, 5

@@ -181,6 +181,7 @@ import Testing
         ["location", "edit"], ["location", "list"], ["offer", "set"], ["offer", "get"],
         ["offer", "list"], ["stock", "count"], ["stock", "mark-unavailable"],
         ["stock", "write-off"], ["stock", "policy"], ["stock", "as-of"],
+        ["reservation", "mark-paid"],
         ["reservation", "return"], ["reservation", "list"], ["sale", "get"], ["sale", "return"],
         ["transfer", "create"], ["transfer", "get"], ["transfer", "list"], ["transfer", "ship"],
         ["transfer", "receive"], ["transfer", "cancel"], ["history"], ["search"],

@@ -104,7 +104,9 @@ struct RandomHistory {
             return .confirm(
                 Confirm(reservation: known(), order: Reference(unchecked: "order-7"))
             )
-        case 60..<68: return .fulfill(Fulfill(reservation: known()))
+        case 60..<62:
+            return .markPaid(MarkPaid(reservation: known(), payment: Reference(unchecked: "pi_7")))
+        case 62..<68: return .fulfill(Fulfill(reservation: known()))
         case 68..<75: return .release(Release(reservation: known()))
         case 75..<94: return laterCommand()
         default:

@@ -48,7 +48,7 @@ enum NaiveForm {
                 || command.price.map { !["EUR", "USD"].contains($0.currency) } ?? false
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
             .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
-            .disconnectStore:
+            .disconnectStore, .markPaid:
             preconditionFailure("stores have tests of their own")
         }
     }

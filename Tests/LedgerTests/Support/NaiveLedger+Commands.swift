@@ -53,7 +53,7 @@ extension NaiveLedger {
         case .batch: preconditionFailure("a batch in a batch is malformed")
         case .registerStore, .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment,
             .resolveConflict, .replayFact, .returnAllotment, .setAccess, .setRetention,
-            .disconnectStore:
+            .disconnectStore, .markPaid:
             preconditionFailure("stores have tests of their own")
         }
     }

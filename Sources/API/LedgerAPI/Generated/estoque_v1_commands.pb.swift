@@ -409,6 +409,29 @@ package nonisolated struct ProtoReleaseRequest: Sendable {
   package init() {}
 }
 
+/// Records that an order has been paid: once, while it is confirmed or after it was fulfilled. A
+/// second attempt under another request_id is refused with ALREADY_PAID, which names the payment.
+package nonisolated struct ProtoMarkPaidRequest: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  package var requestID: String = String()
+
+  package var actor: String = String()
+
+  package var reservationID: String = String()
+
+  /// The payment's identifier in the system that took the money.
+  package var paymentReference: String = String()
+
+  package var validateOnly: Bool = false
+
+  package var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  package init() {}
+}
+
 /// Units that are there but damaged or on hold. Quantities are differences: not zero, and may be
 /// negative.
 package nonisolated struct ProtoMarkUnavailableRequest: Sendable {
@@ -1106,6 +1129,14 @@ package nonisolated struct ProtoCommand: Sendable {
     set {command = .atomicBatch(newValue)}
   }
 
+  package var markPaid: ProtoMarkPaidRequest {
+    get {
+      if case .markPaid(let v)? = command {return v}
+      return ProtoMarkPaidRequest()
+    }
+    set {command = .markPaid(newValue)}
+  }
+
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
   package nonisolated enum OneOf_Command: Equatable, Sendable {
@@ -1130,6 +1161,7 @@ package nonisolated struct ProtoCommand: Sendable {
     case cancelTransfer(ProtoCancelTransferRequest)
     case setOffer(ProtoSetOfferRequest)
     case atomicBatch(ProtoAtomicBatchRequest)
+    case markPaid(ProtoMarkPaidRequest)
 
   }
 
@@ -2162,6 +2194,56 @@ nonisolated extension ProtoReleaseRequest: SwiftProtobuf.Message, SwiftProtobuf.
   }
 }
 
+nonisolated extension ProtoMarkPaidRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  package static let protoMessageName: String = _protobuf_package + ".MarkPaidRequest"
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}reservation_id\0\u{3}payment_reference\0\u{4}\u{b}validate_only\0")
+
+  package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.actor) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.reservationID) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.paymentReference) }()
+      case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
+      default: break
+      }
+    }
+  }
+
+  package func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.requestID.isEmpty {
+      try visitor.visitSingularStringField(value: self.requestID, fieldNumber: 1)
+    }
+    if !self.actor.isEmpty {
+      try visitor.visitSingularStringField(value: self.actor, fieldNumber: 2)
+    }
+    if !self.reservationID.isEmpty {
+      try visitor.visitSingularStringField(value: self.reservationID, fieldNumber: 3)
+    }
+    if !self.paymentReference.isEmpty {
+      try visitor.visitSingularStringField(value: self.paymentReference, fieldNumber: 4)
+    }
+    if self.validateOnly != false {
+      try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  package static func ==(lhs: ProtoMarkPaidRequest, rhs: ProtoMarkPaidRequest) -> Bool {
+    if lhs.requestID != rhs.requestID {return false}
+    if lhs.actor != rhs.actor {return false}
+    if lhs.reservationID != rhs.reservationID {return false}
+    if lhs.paymentReference != rhs.paymentReference {return false}
+    if lhs.validateOnly != rhs.validateOnly {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension ProtoMarkUnavailableRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".MarkUnavailableRequest"
   package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{1}lines\0\u{1}reason\0\u{1}document\0\u{4}\u{a}validate_only\0")
@@ -3056,7 +3138,7 @@ nonisolated extension ProtoAtomicBatchRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".Command"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{c}\u{16}\u{7}")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}upsert_item\0\u{3}upsert_location\0\u{1}receive\0\u{1}adjust\0\u{1}sell\0\u{1}reserve\0\u{1}extend\0\u{1}confirm\0\u{1}fulfill\0\u{1}release\0\u{3}mark_unavailable\0\u{3}write_off\0\u{3}set_stock_policy\0\u{1}return\0\u{1}count\0\u{3}create_transfer\0\u{3}ship_transfer\0\u{3}receive_transfer\0\u{3}cancel_transfer\0\u{3}set_offer\0\u{3}atomic_batch\0\u{4}\u{a}mark_paid\0\u{c}\u{16}\u{9}")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -3337,6 +3419,19 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
           self.command = .atomicBatch(v)
         }
       }()
+      case 31: try {
+        var v: ProtoMarkPaidRequest?
+        var hadOneofValue = false
+        if let current = self.command {
+          hadOneofValue = true
+          if case .markPaid(let m) = current {v = m}
+        }
+        try decoder.decodeSingularMessageField(value: &v)
+        if let v = v {
+          if hadOneofValue {try decoder.handleConflictingOneOf()}
+          self.command = .markPaid(v)
+        }
+      }()
       default: break
       }
     }
@@ -3431,6 +3526,10 @@ nonisolated extension ProtoCommand: SwiftProtobuf.Message, SwiftProtobuf._Messag
     case .atomicBatch?: try {
       guard case .atomicBatch(let v)? = self.command else { preconditionFailure() }
       try visitor.visitSingularMessageField(value: v, fieldNumber: 21)
+    }()
+    case .markPaid?: try {
+      guard case .markPaid(let v)? = self.command else { preconditionFailure() }
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 31)
     }()
     case nil: break
     }

@@ -117,6 +117,23 @@ extension ProtoReleaseRequest: CommandMessage {
     }
 }
 
+extension ProtoMarkPaidRequest: CommandMessage {
+    func command(_ reader: inout FieldReader) -> Command {
+        .markPaid(
+            MarkPaid(
+                reservation: reader.identifier(reservationID, "reservation_id"),
+                payment: reader.identifier(paymentReference, "payment_reference")
+            )
+        )
+    }
+
+    init(_ command: MarkPaid) {
+        self.init()
+        reservationID = command.reservation.text
+        paymentReference = command.payment.text
+    }
+}
+
 extension ProtoStockLine {
     init(_ line: StockLine) {
         self.init()

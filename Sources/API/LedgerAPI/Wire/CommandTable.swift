@@ -35,6 +35,7 @@ extension CommandMethod.Declaration {
         case .replayFact: Self(28, ProtoReplayFactRequest.self, ServicePath.store)
         case .setAccess: Self(29, ProtoSetAccessRequest.self, ServicePath.access)
         case .setRetention: Self(30, ProtoSetRetentionRequest.self, ServicePath.book)
+        case .markPaid: Self(31, member: Member.markPaid)
         case .expire, .returnAllotment, .setAsideFact, .reopen, .disconnectStore: nil
         }
     }
@@ -65,6 +66,7 @@ extension ProtoCommand {
         case .cancelTransfer(let message): message
         case .setOffer(let message): message
         case .atomicBatch(let message): message
+        case .markPaid(let message): message
         case nil: nil
         }
     }

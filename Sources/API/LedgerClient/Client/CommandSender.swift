@@ -90,6 +90,14 @@ extension CommandSender {
         try await reservation(.confirm(confirm), id)
     }
 
+    /// Records that an order has been paid.
+    public func markPaid(
+        _ command: MarkPaid,
+        id: RequestID = .mint()
+    ) async throws(EstoqueError) -> Applied<Reservation> {
+        try await reservation(.markPaid(command), id)
+    }
+
     /// The goods left.
     public func fulfill(
         _ fulfill: Fulfill,

@@ -16,7 +16,7 @@ extension Command {
         case .markUnavailable, .writeOff, .setStockPolicy, .returnGoods, .count, .createTransfer,
             .shipTransfer, .receiveTransfer, .cancelTransfer, .setOffer, .batch, .registerStore,
             .submitFacts, .grantAllotment, .recallAllotment, .revokeAllotment, .resolveConflict,
-            .replayFact, .returnAllotment, .setAccess, .setRetention, .disconnectStore:
+            .replayFact, .returnAllotment, .setAccess, .setRetention, .disconnectStore, .markPaid:
             false
         }
     }

@@ -12,6 +12,7 @@ public indirect enum Command: Equatable, Sendable {
     case confirm(Confirm)
     case fulfill(Fulfill)
     case release(Release)
+    case markPaid(MarkPaid)
     case markUnavailable(MarkUnavailable)
     case writeOff(WriteOff)
     case setStockPolicy(SetStockPolicy)
@@ -80,6 +81,7 @@ extension JournalRow {
         /// A retired sale or reservation is known again, since goods come back to it.
         case reopen = 34
         case disconnectStore = 35
+        case markPaid = 36
     }
 }
 
@@ -98,6 +100,7 @@ extension Command {
         case .confirm(let command): visitor.visit(command)
         case .fulfill(let command): visitor.visit(command)
         case .release(let command): visitor.visit(command)
+        case .markPaid(let command): visitor.visit(command)
         case .markUnavailable(let command): visitor.visit(command)
         case .writeOff(let command): visitor.visit(command)
         case .setStockPolicy(let command): visitor.visit(command)
@@ -138,6 +141,7 @@ extension JournalRow.Kind {
         case .confirm: Confirm.self
         case .fulfill: Fulfill.self
         case .release: Release.self
+        case .markPaid: MarkPaid.self
         case .markUnavailable: MarkUnavailable.self
         case .writeOff: WriteOff.self
         case .setStockPolicy: SetStockPolicy.self
@@ -198,6 +202,7 @@ extension LedgerRules {
         case .confirm(let command): try confirm(command, &state, &pending, &changes)
         case .fulfill(let command): try fulfill(command, &state, &pending, &changes)
         case .release(let command): try release(command, &state, &pending, &changes)
+        case .markPaid(let command): try markPaid(command, &state, &changes)
         case .markUnavailable(let command): try markUnavailable(command, &state, &pending)
         case .writeOff(let command): try writeOff(command, &state, &pending)
         case .setStockPolicy(let command): try setStockPolicy(command, &state, &pending)

@@ -12,6 +12,7 @@ extension OpenAPI {
         .init(name: "CountRequest", value: count),
         .init(name: "PriceRequest", value: price),
         .init(name: "PickUpRequest", value: pickUp),
+        .init(name: "MarkPaidRequest", value: closed(["payment": ref("Identifier")])),
         .init(name: "TransferRequest", value: transfer),
         .init(name: "ShipmentRequest", value: shipment),
         .init(name: "ArrivalRequest", value: arrival),

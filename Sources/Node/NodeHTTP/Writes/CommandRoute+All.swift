@@ -99,6 +99,24 @@ extension CommandRoute {
             read: shop { target throws(HTTPProblem) in .pickUp(try target.name()) }
         ),
         CommandRoute(
+            kind: .markPaid,
+            path: "/v1/reservations/{reservation}/mark-paid",
+            label: "mark_paid",
+            id: "markPaid",
+            summary: "Records that an order has been paid",
+            description:
+                "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.",
+            example: "/v1/reservations/2c80e766-d348-43e6-847c-fe45112c746e/mark-paid",
+            body: "MarkPaidRequest",
+            read: { body, target throws(HTTPProblem) in
+                let reservation: ReservationID = try target.name()
+                let payment: Reference = try BodyMembers(body, allowing: ["payment"]).identifier(
+                    "payment"
+                )
+                return .markPaid(MarkPaid(reservation: reservation, payment: payment))
+            }
+        ),
+        CommandRoute(
             kind: .createTransfer,
             path: "/v1/transfers",
             label: "new_transfer",

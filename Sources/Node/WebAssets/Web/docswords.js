@@ -136,6 +136,8 @@ export const portuguese = {
   "Without `lines` everything that is open, wherever it is; `location` goes with `lines`.":
     "Sem `lines`, tudo o que está em aberto, onde estiver; `location` acompanha `lines`.",
   "The id of a reservation.": "O id de uma reserva.",
+  "Records that an order has been paid": "Registra que um pedido foi pago",
+  "The reservation must be confirmed or fulfilled. `payment` is the payment's id in your system.": "A reserva deve estar confirmada ou entregue. `payment` é o id do pagamento no seu sistema.",
   "Plans to move goods to another location": "Planeja uma transferência para outro local",
   "Nothing moves before it is shipped.": "Nada se move antes do envio.",
   "Sends goods of a transfer on their way": "Envia a mercadoria de uma transferência",

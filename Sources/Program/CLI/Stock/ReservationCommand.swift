@@ -16,8 +16,8 @@ struct ReservationCommand: AsyncParsableCommand {
             """,
         subcommands: [
             ReservationReserve.self, ReservationGet.self, ReservationExtend.self,
-            ReservationConfirm.self, ReservationFulfill.self, ReservationRelease.self,
-            ReservationReturn.self, ReservationList.self,
+            ReservationConfirm.self, ReservationMarkPaid.self, ReservationFulfill.self,
+            ReservationRelease.self, ReservationReturn.self, ReservationList.self,
         ]
     )
 }
@@ -187,6 +187,34 @@ struct ReservationConfirm: AsyncParsableCommand {
 
     func run() async throws {
         try await write.run(.confirm(Confirm(reservation: target.id, order: order)))
+    }
+}
+
+/// Records an order's payment.
+struct ReservationMarkPaid: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "mark-paid",
+        abstract: "Record that an order has been paid.",
+        discussion: """
+            The reservation must be confirmed or fulfilled. It can be marked once (ALREADY_PAID).
+
+            Example: estoque reservation mark-paid cart-17 --payment pi_3MtwBw
+            """
+    )
+
+    @OptionGroup var target: ReservationTarget
+
+    @Option(
+        name: .long,
+        help: "The payment's id in the system that took the money.",
+        transform: { try Arguments.identifier($0) as Reference }
+    )
+    var payment: Reference
+
+    @OptionGroup var write: WriteOptions
+
+    func run() async throws {
+        try await write.run(.markPaid(MarkPaid(reservation: target.id, payment: payment)))
     }
 }
 

@@ -101,6 +101,8 @@ struct WriteSample: Sendable {
         guard let reservation = books.reservation, let transfer = books.transfer,
             let sale = books.sale, let offer = books.offer
         else { return [] }
+        var paid = reservation
+        paid.payment = OrderPayment(reference: "pi_1", time: LogTime(microseconds: 1))
         return [
             WriteSample(
                 path: "/v1/sales",
@@ -218,6 +220,12 @@ struct WriteSample: Sendable {
                     )
                 ),
                 outcome: .offer(offer)
+            ),
+            WriteSample(
+                path: "/v1/reservations/r%2F1/mark-paid",
+                body: "{\"payment\":\"pi_1\"}",
+                command: .markPaid(MarkPaid(reservation: "r/1", payment: "pi_1")),
+                outcome: .reservation(paid)
             ),
             WriteSample(
                 path: "/v1/pickups/r%2F1/fulfill",

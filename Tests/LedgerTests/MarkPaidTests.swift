@@ -1,0 +1,85 @@
+import Ledger
+import Testing
+
+@Suite struct MarkPaidTests {
+    private static let payment = Reference(unchecked: "pi_1")
+    private let pay = Command.markPaid(MarkPaid(reservation: .first, payment: payment))
+    private let confirm = Command.confirm(Confirm(reservation: .first))
+
+    private func expectSoundJournal(_ scene: Scene) throws {
+        #expect(LedgerAudit.check(scene.state) == [])
+        for row in scene.state.journal {
+            var bytes: [UInt8] = []
+            row.encode(into: &bytes)
+            let read = try JournalRow.decode(bytes.span.bytes)
+            #expect(read == row)
+        }
+    }
+
+    @Test func `an order keeps the reference and time of its payment to the end`() throws {
+        var scene = Scene.stocked()
+        scene.run(.reserve(.first, .line(2)), confirm)
+        var expected = try scene.reservation(.first)
+        let answer = scene.send(pay)
+        expected.payment = OrderPayment(reference: Self.payment, time: answer.logTime)
+        expected.version += 1
+        #expect(answer.outcome == .reservation(expected))
+        let row = try #require(scene.state.journal.last)
+        #expect(row.kind == .markPaid && row.document == Self.payment && row.movements.isEmpty)
+        scene.run(.fulfill(.first, .line(2)))
+        #expect(try scene.reservation(.first).payment == expected.payment)
+        try expectSoundJournal(scene)
+    }
+
+    @Test func `an order can be paid after its goods were handed over`() throws {
+        var scene = Scene.stocked()
+        scene.run(.reserve(.first, .line(2)), confirm, .fulfill(.first, .line(2)), pay)
+        let order = try scene.reservation(.first)
+        #expect(order.state == .fulfilled && order.payment?.reference == Self.payment)
+        try expectSoundJournal(scene)
+    }
+
+    @Test func `a retry is replayed, and a second payment is refused with the first`() throws {
+        var scene = Scene.stocked()
+        scene.run(.reserve(.first, .line(1)), confirm)
+        let first = scene.send(pay, id: "pay")
+        let retry = scene.send(pay, id: "pay")
+        #expect(retry.replayed && retry.outcome == first.outcome)
+        let other = MarkPaid(reservation: .first, payment: Reference(unchecked: "pi_2"))
+        for command in [pay, .markPaid(other)] {
+            #expect(scene.send(command).outcome == .refused(.alreadyPaid(.first, Self.payment)))
+        }
+        #expect(try .reservation(scene.reservation(.first)) == first.outcome)
+        try expectSoundJournal(scene)
+    }
+
+    @Test func `only an order can be marked`() throws {
+        var scene = Scene.stocked()
+        #expect(scene.send(pay).outcome == .refused(.reservationNotFound(.first)))
+        scene.run(.reserve(.first, .line(1)))
+        #expect(scene.send(pay).outcome == .refused(.reservationNotConfirmed(.first)))
+        scene.clock = try scene.reservation(.first).expireTime.microseconds
+        #expect(scene.send(pay).outcome == .refused(.reservationExpired(.first)))
+        scene.run(confirm, .release(Release(reservation: .first)))
+        #expect(scene.send(pay).outcome == .refused(.reservationClosed(.first, .released)))
+        try expectSoundJournal(scene)
+    }
+
+    @Test func `one batch confirms an order and marks it, or does neither`() throws {
+        var scene = Scene.stocked()
+        scene.run(.reserve(.first, .line(1)))
+        #expect(scene.send(.batch(Batch(commands: [confirm, pay, pay]))).outcome.isRefusal)
+        #expect(try scene.reservation(.first).state == .held)
+        scene.run(.batch(Batch(commands: [confirm, pay])))
+        #expect(try scene.reservation(.first).payment?.reference == Self.payment)
+        try expectSoundJournal(scene)
+    }
+
+    @Test func `it needs the newest feature version, also in a batch`() {
+        for command in [pay, .batch(Batch(commands: [confirm, pay]))] {
+            let id = RequestID(unchecked: "r")
+            let request = Request(id: id, actor: Actor(unchecked: "a"), command: command)
+            #expect(request.level == .storeLinks)
+        }
+    }
+}
