@@ -98,7 +98,7 @@ final class FakeNode: LedgerNode {
     func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, QueryFailure>) -> Void
     ) {
         completion(.failure(.read(.notReady)))
     }
@@ -128,13 +128,13 @@ extension NodeStatus {
 /// Serves a node's services, and gives `body` a client of them.
 func serving(
     _ node: any LedgerNode,
-    books: (any LedgerBooks)? = nil,
+    books: (any LedgerQueryService)? = nil,
     limits: LedgerServiceLimits = LedgerServiceLimits(),
     timeout: Duration = .seconds(10),
     _ body: (EstoqueClient) async throws -> Void
 ) async throws {
     var router = GRPCRouter()
-    LedgerServices(node: node, books: books, limits: limits).register(in: &router)
+    LedgerServices(node: node, queries: books, limits: limits).register(in: &router)
     let server = try await GRPCServer.start(
         on: MultiThreadedEventLoopGroup.singleton,
         host: "127.0.0.1",

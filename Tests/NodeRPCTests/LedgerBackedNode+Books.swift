@@ -4,12 +4,12 @@ import NIOCore
 import Node
 
 /// The books of a node that keeps its ledger in memory: its journal, and what tests put in the lists.
-extension LedgerBackedNode: LedgerBooks {
+extension LedgerBackedNode: LedgerQueryService {
     func history(
         _ query: HistoryQuery,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<HistoryPage>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<HistoryPage>, QueryFailure>) -> Void
     ) {
         let page = stamped { ledger in
             let entries = ledger.journal.filter { row in
@@ -32,7 +32,7 @@ extension LedgerBackedNode: LedgerBooks {
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<StoreList>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<StoreList>, QueryFailure>) -> Void
     ) {
         guard let list = lists[table] else {
             completion(.failure(.locationNotFound(table.location ?? Shop.nowhere)))
@@ -43,14 +43,14 @@ extension LedgerBackedNode: LedgerBooks {
 
     func retention(
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, QueryFailure>) -> Void
     ) {
         completion(.failure(.cancelled))
     }
 
     func storeSummary(
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<StoreSummary>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<StoreSummary>, QueryFailure>) -> Void
     ) {
         completion(.failure(.cancelled))
     }
@@ -59,7 +59,7 @@ extension LedgerBackedNode: LedgerBooks {
         _ mark: FactMark,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, QueryFailure>) -> Void
     ) {
         let found = stamped { ledger -> QuarantinedFact? in
             guard let place = ledger.locationKey(mark.location),
@@ -78,7 +78,7 @@ extension LedgerBackedNode: LedgerBooks {
         of location: LocationID?,
         limit: Int,
         patience: TimeAmount,
-        completion: @escaping @Sendable (Result<ChangeBatch, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     ) {
         let batch = reading { ledger in
             let entries = ledger.journal.filter { row in
@@ -108,7 +108,7 @@ extension LedgerBackedNode: LedgerBooks {
         at location: LocationID?,
         asOf moment: AsOf,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<LevelsAsOf>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LevelsAsOf>, QueryFailure>) -> Void
     ) {
         completion(.failure(.cancelled))
     }
@@ -117,7 +117,7 @@ extension LedgerBackedNode: LedgerBooks {
         _ query: ItemSearch,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<ItemPage>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<ItemPage>, QueryFailure>) -> Void
     ) {
         completion(.failure(.cancelled))
     }
@@ -128,14 +128,14 @@ extension LedgerBackedNode: LedgerBooks {
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, QueryFailure>) -> Void
     ) {
         completion(.failure(.cancelled))
     }
 
     func verify(
         progress: @escaping @Sendable (VerifyProgress) -> Void,
-        completion: @escaping @Sendable (Result<VerifyReport, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<VerifyReport, QueryFailure>) -> Void
     ) -> VerifyRun? { nil }
 
     func backup(

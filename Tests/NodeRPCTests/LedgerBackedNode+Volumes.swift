@@ -8,7 +8,7 @@ extension LedgerBackedNode {
         _ volume: Volume,
         at offset: Int,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<[UInt8]?, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<[UInt8]?, QueryFailure>) -> Void
     ) {
         completion(.success(nil))
     }

@@ -32,7 +32,7 @@ final class LedgerBackedNode: LedgerNode {
     /// How many it was given.
     var chores: Int { state.withLock { $0.chores } }
 
-    func runChore(_ work: @escaping @Sendable () -> Void) {
+    func runBackgroundTask(_ work: @escaping @Sendable () -> Void) {
         state.withLock { $0.chores += 1 }
         work()
     }
@@ -207,7 +207,7 @@ final class LedgerBackedNode: LedgerNode {
     func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, QueryFailure>) -> Void
     ) {
         completion(.failure(.read(.notReady)))
     }

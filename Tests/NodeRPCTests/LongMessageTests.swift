@@ -30,7 +30,7 @@ import Testing
         _ body: (GRPCServer, GRPCClientConnection) async throws -> Void
     ) async throws {
         var router = GRPCRouter()
-        LedgerServices(node: node, books: nil, limits: limits).register(in: &router)
+        LedgerServices(node: node, queries: nil, limits: limits).register(in: &router)
         let (group, host) = (MultiThreadedEventLoopGroup.singleton, "127.0.0.1")
         let server = try await GRPCServer.start(on: group, host: host, port: 0, router: router)
         let port = server.localAddress.port ?? 0

@@ -17,13 +17,13 @@ import Testing
 
     /// Which of them serve, by the node's state at a time.
     private func serving(_ health: ServiceHealth, after seconds: Int64) -> [Bool] {
-        health.look(now: .now() + .seconds(seconds))
+        health.refresh(now: .now() + .seconds(seconds))
         return Self.names.map { health.health.status(of: $0) == .serving }
     }
 
     private func health(of node: FakeNode) -> ServiceHealth {
         var router = GRPCRouter()
-        LedgerServices(node: node, books: nil).register(in: &router)
+        LedgerServices(node: node, queries: nil).register(in: &router)
         let health = ServiceHealth(of: node)
         health.register(in: &router, on: node.eventLoop)
         for name in router.serviceNames {
@@ -66,7 +66,7 @@ import Testing
 
     @Test func `who is refused for want of room is told which disk it is`() {
         let node = FakeNode()
-        let services = LedgerServices(node: node, books: nil)
+        let services = LedgerServices(node: node, queries: nil)
         func message() -> String? {
             guard case .failed(let problem) = services.result(.overloaded),
                 problem.reason == .overloaded

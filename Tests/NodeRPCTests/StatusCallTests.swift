@@ -21,7 +21,7 @@ import Testing
                 round: 3,
                 target: Position(8)
             )
-            leader.givenUp = GivenUpPromotion(
+            leader.givenUp = AbandonedPromotion(
                 node: "n5",
                 reason: .tooSlow,
                 configurationIndex: Position(4)
@@ -47,7 +47,7 @@ import Testing
                     part: .outgoing
                 ),
             ]
-            leader.members[0].state = StateOnItsWay(sentBytes: 7, bytes: 9)
+            leader.members[0].state = SnapshotTransferProgress(sentBytes: 7, bytes: 9)
             state.leaderStatus = leader
         }
         try await serving(node) { client in

@@ -75,7 +75,7 @@ import Testing
 
     private func submit(_ command: Command, to desk: Desk) async -> SubmitResult {
         let node = TillNode(
-            desk: desk,
+            tillService: desk,
             on: MultiThreadedEventLoopGroup.singleton.next()
         ) { request, _ in
             .answered(
@@ -153,7 +153,9 @@ import Testing
 
     @Test func `the agent has a batch in its order before any job has run`() {
         let desk = Desk(isCutOff: true, answer: .done(Self.receipt))
-        let node = TillNode(desk: desk, on: MultiThreadedEventLoopGroup.singleton.next()) { _, _ in
+        let node = TillNode(tillService: desk, on: MultiThreadedEventLoopGroup.singleton.next()) {
+            _,
+            _ in
             .noLeader
         }
         let line = StockLine(sku: Self.tea, location: Self.store, quantity: 1)

@@ -16,7 +16,7 @@ import Testing
     private let address = PeerAddress(host: "127.0.0.1", port: 7001)
 
     /// What a new cluster's node has of tea at s1, once its files are opened as a start opens them.
-    private func onHand(_ cluster: NewCluster, in path: String) throws -> Quantity? {
+    private func onHand(_ cluster: ClusterBootstrap, in path: String) throws -> Quantity? {
         var settings = NodeSettings(
             id: cluster.node,
             dataDirectory: path,
@@ -28,9 +28,9 @@ import Testing
         let (log, found) = try RecoveredFiles.recover(settings, logger: Logger(label: "test"))
         try log.close()
         #expect(found.restored.configuration.configuration.voters == [cluster.node])
-        #expect(found.header.ledger.position.rawValue > NewCluster.positionsSkipped)
+        #expect(found.header.ledger.position.rawValue > ClusterBootstrap.positionsSkipped)
         #expect(log.base.index.rawValue == found.header.ledger.position.rawValue)
-        let reader = try found.storeFile.openReader()
+        let reader = try found.databaseFile.openReader()
         let tea = try #require(try reader.itemKey(SKU(unchecked: "tea")))
         return try reader.levels(ofItem: tea).first?.level.onHand
     }
@@ -58,7 +58,7 @@ import Testing
             let file = try PosixFileSystem().open(directory.database, create: true)
             try file.write(bytes.span.bytes, at: 0)
         }
-        let cluster = NewCluster(node: "r1", address: address)
+        let cluster = ClusterBootstrap(node: "r1", address: address)
         try cluster.found(in: directory)
         #expect(try onHand(cluster, in: directory.path) == 700)
     }
@@ -75,15 +75,15 @@ import Testing
             for id in cluster.ids { await cluster.stop(id) }
             let directory = DataDirectory(path: cluster.data(leader))
             let logger = Logger(label: "test")
-            let untouched = try Survivor(leader, in: directory, logger: logger)
+            let untouched = try SurvivingNode(leader, in: directory, logger: logger)
             #expect(untouched.lastPosition >= known)
             try untouched.close()
 
-            let survivor = try Survivor(leader, in: directory, logger: logger)
-            let new = NewCluster(node: leader, address: address)
+            let survivor = try SurvivingNode(leader, in: directory, logger: logger)
+            let new = ClusterBootstrap(node: leader, address: address)
             _ = try survivor.found(new)
             #expect(try onHand(new, in: directory.path) == 300)
-            #expect(try Survivor.finish(in: directory) == false)
+            #expect(try SurvivingNode.finish(in: directory) == false)
         }
     }
 }
@@ -93,7 +93,7 @@ private final class BackupCollector: Sendable {
     private struct State {
         var description: BackupDescription?
         var bytes: [UInt8] = []
-        var failure: BookFailure?
+        var failure: QueryFailure?
         var run: (any BackupRun)?
     }
 
@@ -105,7 +105,7 @@ private final class BackupCollector: Sendable {
                 let isOver = state.withLock { state in
                     switch event {
                     case .begun(let description): state.description = description
-                    case .piece(let bytes, let isLast):
+                    case .chunk(let bytes, let isLast):
                         state.bytes += bytes
                         return isLast
                     case .failed(let failure):

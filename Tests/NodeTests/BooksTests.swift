@@ -14,7 +14,7 @@ import Testing
     /// Nothing stays in memory that the database has.
     private static func keepsLittle(_ settings: inout NodeSettings) {
         settings.limits.sealMilliseconds = 20
-        settings.limits.changeBytesKept = 0
+        settings.limits.changeBytesRetained = 0
         settings.limits.store.indexSegmentRows = 100
     }
 
@@ -65,13 +65,13 @@ import Testing
                 await #expect {
                     _ = try await cluster.changes(cluster.ids[0], after: cursor, 1)
                 } throws: { error in
-                    if case BookFailure.ahead = error { true } else { false }
+                    if case QueryFailure.ahead = error { true } else { false }
                 }
             }
             await #expect {
                 _ = try await cluster.changes(cluster.ids[0], after: .sequence(0), 0)
             } throws: { error in
-                if case BookFailure.malformed(field: "limit", _) = error { true } else { false }
+                if case QueryFailure.malformed(field: "limit", _) = error { true } else { false }
             }
         }
     }
@@ -169,7 +169,7 @@ import Testing
         try await NodeCluster.run { settings in
             Self.keepsLittle(&settings)
             settings.limits.log = LogLimits(segmentBytes: 64 << 10)
-            settings.limits.logBytesKept = 128 << 10
+            settings.limits.logBytesRetained = 128 << 10
             settings.limits.compactionMilliseconds = 50
             settings.limits.store.checkpointMilliseconds = 20
         } _: { cluster in

@@ -14,7 +14,7 @@ import Testing
 
     private func withNode(_ body: @Sendable (ReplicaNode) async throws -> Void) async throws {
         try await NodeCluster.run(1) { settings in
-            settings.limits.bookThreads = 1
+            settings.limits.queryThreads = 1
         } _: { cluster in
             let id = try await cluster.leader()
             for name in ["tea", "cup"] { try await cluster.commit(.item(name), at: id) }
@@ -54,7 +54,7 @@ import Testing
             let gate = await occupy(node.store.visitors)
             defer { gate.signal() }
             while node.store.visitors.run({ _ in }) {}
-            await #expect(throws: BookFailure.read(.overloaded)) {
+            await #expect(throws: QueryFailure.read(.overloaded)) {
                 try await find(newest, at: node)
             }
             #expect(try await find(ItemSearch(), at: node) == ["tea", "cup"])
@@ -65,7 +65,7 @@ import Testing
         try await withNode { node in
             let position = node.shared.changes.applied
             let age = try await eventually("an age") {
-                let result: Result<Stamped<Bool>, BookFailure> = await withCheckedContinuation {
+                let result: Result<Stamped<Bool>, QueryFailure> = await withCheckedContinuation {
                     continuation in
                     node.read(
                         position,

@@ -15,7 +15,7 @@ import Testing
     /// Small segments, frequent checkpoints, and little log kept.
     private static func compactsEarly(_ settings: inout NodeSettings) {
         settings.limits.log = LogLimits(segmentBytes: 64 << 10)
-        settings.limits.logBytesKept = 128 << 10
+        settings.limits.logBytesRetained = 128 << 10
         settings.limits.compactionMilliseconds = 50
         settings.limits.sealMilliseconds = 20
         settings.limits.store.checkpointMilliseconds = 20
@@ -56,11 +56,11 @@ import Testing
     /// As above, and a state takes some seconds to be brought over.
     private static func sendsSlowly(_ settings: inout NodeSettings) {
         compactsEarly(&settings)
-        settings.limits.snapshots.pieceBytes = 16 << 10
+        settings.limits.snapshots.chunkBytes = 16 << 10
         settings.limits.snapshots.bytesPerSecond = 400 << 10
         settings.limits.snapshots.incomingSyncBytes = 64 << 10
         // Only what is in use keeps log from going.
-        settings.limits.snapshots.copyIdleMilliseconds = 2_000
+        settings.limits.snapshots.snapshotIdleMilliseconds = 2_000
     }
 
     /// Stops a follower, and has the log compacted beyond what it has.
@@ -113,7 +113,7 @@ import Testing
     {
         @Sendable func sendsForLong(_ settings: inout NodeSettings) {
             Self.sendsSlowly(&settings)
-            settings.limits.snapshots.copyIdleMilliseconds = 60_000
+            settings.limits.snapshots.snapshotIdleMilliseconds = 60_000
         }
         try await NodeCluster.run(change: sendsForLong) { cluster in
             let leader = try await cluster.leader()

@@ -63,9 +63,9 @@ import Testing
         _ index: UInt64,
         path: String,
         at now: NodeInstant
-    ) throws -> SnapshotShelf.Copy {
+    ) throws -> SnapshotCache.Copy {
         let configuration = try #require(Configuration(voters: ["n1"]))
-        return SnapshotShelf.Copy(
+        return SnapshotCache.Copy(
             description: SnapshotDescription(
                 last: LogPosition(index: LogIndex(index), term: 1),
                 byteCount: 10,
@@ -81,7 +81,7 @@ import Testing
     private let limits = SnapshotLimits()
 
     @Test func `a copy in the making is for all who ask meanwhile`() throws {
-        var shelf = SnapshotShelf()
+        var shelf = SnapshotCache()
         let isEarly = shelf.join("n2")
         #expect(!isEarly)
         let path = shelf.begin(for: "n2", floor: 30, in: "/copies")
@@ -97,7 +97,7 @@ import Testing
     }
 
     @Test func `a copy is offered while it is young and the log follows it`() throws {
-        var shelf = SnapshotShelf()
+        var shelf = SnapshotCache()
         _ = shelf.begin(for: "n2", floor: 30, in: "/copies")
         _ = shelf.end(try copy(40, path: "a", at: at(0)))
         let offers = [
@@ -109,7 +109,7 @@ import Testing
     }
 
     @Test func `a copy goes when nobody has read it for a while`() throws {
-        var shelf = SnapshotShelf()
+        var shelf = SnapshotCache()
         _ = shelf.begin(for: "n2", floor: 30, in: "/copies")
         _ = shelf.end(try copy(40, path: "a", at: at(0)))
         let position = LogPosition(index: 40, term: 1)
@@ -123,7 +123,7 @@ import Testing
     }
 
     @Test func `no more copies are kept than the limit allows, the newest of them`() throws {
-        var shelf = SnapshotShelf()
+        var shelf = SnapshotCache()
         for number in 1...4 as ClosedRange<UInt64> {
             _ = shelf.begin(for: "n2", floor: 1, in: "/copies")
             _ = shelf.end(try copy(number, path: "\(number)", at: at(number)))
@@ -134,7 +134,7 @@ import Testing
     }
 
     @Test func `after a failure the disk has a rest`() {
-        var shelf = SnapshotShelf()
+        var shelf = SnapshotCache()
         _ = shelf.begin(for: "n2", floor: 30, in: "/copies")
         let peers = shelf.fail(now: at(10))
         #expect(peers == ["n2"])

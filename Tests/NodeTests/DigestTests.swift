@@ -35,7 +35,7 @@ struct DigestTests {
 
     @Test func `a new position is named only when the digest before it is done`() async throws {
         try await NodeCluster.run(1) {
-            $0.limits.storePatienceMilliseconds = 60_000
+            $0.limits.databaseStallMilliseconds = 60_000
         } _: { cluster in
             _ = try await cluster.leader()
             let node = try await cluster.node("n1")

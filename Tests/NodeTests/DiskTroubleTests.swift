@@ -290,7 +290,7 @@ import Testing
     @Test func `a digest that has to wait for another keeps no write waiting`() async throws {
         try await NodeCluster.run(1) {
             Self.small(&$0)
-            $0.limits.storePatienceMilliseconds = 50
+            $0.limits.databaseStallMilliseconds = 50
         } _: { cluster in
             try await cluster.fill(10, at: "n1")
             let node = try await cluster.node("n1")

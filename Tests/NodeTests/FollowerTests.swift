@@ -30,7 +30,7 @@ import Testing
 
     private static func compactsEarly(_ settings: inout NodeSettings) {
         settings.limits.log = LogLimits(segmentBytes: 64 << 10)
-        settings.limits.logBytesKept = 128 << 10
+        settings.limits.logBytesRetained = 128 << 10
         settings.limits.compactionMilliseconds = 50
         settings.limits.sealMilliseconds = 20
         settings.limits.store.checkpointMilliseconds = 20

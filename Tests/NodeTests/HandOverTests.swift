@@ -15,7 +15,7 @@ import Testing
         settings.limits.log = LogLimits(segmentBytes: 32 << 10)
         settings.limits.sealMilliseconds = 10
         settings.limits.unstoredEntriesMax = 64
-        settings.limits.storePatienceMilliseconds = 50
+        settings.limits.databaseStallMilliseconds = 50
         settings.limits.store.retryMilliseconds = 10
     }
 

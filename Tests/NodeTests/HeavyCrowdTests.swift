@@ -90,7 +90,7 @@ import Testing
         var entry: [UInt8] = []
         LedgerEntry.encode(request, into: &entry)
         try await NodeCluster.run(3) { [bytes = entry.count] settings in
-            settings.limits.trialBytesMax = 3 * bytes
+            settings.limits.dryRunBytesMax = 3 * bytes
         } _: { cluster in
             let node = try await cluster.node(try await cluster.leader())
             for _ in 0..<2 {

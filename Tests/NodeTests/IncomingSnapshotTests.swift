@@ -54,7 +54,7 @@ import Testing
         var limits = SnapshotLimits()
         limits.incomingSyncBytes = 250
         limits.incomingReserveBytes = 10
-        limits.badPiecesMax = 3
+        limits.badChunksMax = 3
         return limits
     }
 

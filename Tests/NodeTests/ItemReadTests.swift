@@ -150,7 +150,7 @@ import Testing
             let node = try await cluster.node(id)
             let (done, all) = (Tally(), 60_000)
             node.onLoop { loop in
-                for _ in 0..<all { loop.runChore { done.add() } }
+                for _ in 0..<all { loop.runBackgroundTask { done.add() } }
             }
             try await cluster.commit(.item("tea"), at: id)
             _ = try await node.read(["tea", "cold"])

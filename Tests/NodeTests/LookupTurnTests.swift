@@ -97,7 +97,7 @@ import Testing
                     while let age = node.status.staleness, age <= bound {}
                 }
             }
-            guard case .tooStale(age: .some) = failure else {
+            guard case .tooStale(staleness: .some) = failure else {
                 Issue.record("it came to \(String(describing: failure))")
                 return
             }

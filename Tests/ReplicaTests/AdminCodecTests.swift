@@ -56,7 +56,7 @@ import Testing
             round: 3,
             target: Position(8)
         )
-        full.givenUp = GivenUpPromotion(
+        full.givenUp = AbandonedPromotion(
             node: "n5",
             reason: .noProgress,
             configurationIndex: Position(2)
@@ -80,7 +80,7 @@ import Testing
                 match: nil
             ),
         ]
-        full.members[1].state = StateOnItsWay(sentBytes: 7, bytes: 9)
+        full.members[1].state = SnapshotTransferProgress(sentBytes: 7, bytes: 9)
         return [plain, full]
     }
 

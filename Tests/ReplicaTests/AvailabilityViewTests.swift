@@ -37,7 +37,7 @@ import Testing
     private func level(_ id: String, onHand: Int64) -> LocatedLevel {
         var level = StockLevel()
         level.onHand = onHand
-        return LocatedLevel(place: Place(location(id)), level: level)
+        return LocatedLevel(place: LocationInfo(location(id)), level: level)
     }
 
     private func name(_ number: Int) -> SKU { SKU(unchecked: "s\(number)") }
@@ -63,7 +63,7 @@ import Testing
             #expect(unchanged(0, 1, since: position - 1) == nil)
             #expect(unchanged(0, 1, since: position) == position)
         }
-        view.advance(to: Position(4), by: [.location(Place(location("l", online: false)))])
+        view.advance(to: Position(4), by: [.location(LocationInfo(location("l", online: false)))])
         #expect(unchanged(0, since: 3) == nil)
         // What wasn't in the view may have changed meanwhile.
         view.removeAll(at: Position(5))
@@ -80,13 +80,15 @@ import Testing
         var statuses: Set<Availability.Status> = []
         for version in 2..<2_000 as Range<UInt64> {
             let id = "l\(Int.random(in: 0..<4, using: &chance))"
-            let place = Place(location(id, online: .random(using: &chance), version: version))
+            let place = LocationInfo(
+                location(id, online: .random(using: &chance), version: version)
+            )
             var level = StockLevel()
             level.onHand = [-2, 0, 3, 60, 500][.random(in: 0..<5, using: &chance)]
             level.backorderLimit = .random(in: 0...1, using: &chance)
             level.version = version
             if version.isMultiple(of: 3) {
-                view.takeUp([place.location: place])
+                view.refreshLocations([place.location: place])
             } else {
                 view.set(LocatedLevel(place: place, level: level))
             }
@@ -208,8 +210,8 @@ import Testing
             by: [
                 .level("a", level("l1", onHand: 5)), .level("a", level("l2", onHand: 6)),
                 .level("b", level("l1", onHand: 1)), .offer("a", LocatedOffer(offer)),
-                .location(Place(location("l2", name: "Renamed", online: false, version: 2))),
-                .location(Place(location("l9", name: "Elsewhere"))),
+                .location(LocationInfo(location("l2", name: "Renamed", online: false, version: 2))),
+                .location(LocationInfo(location("l9", name: "Elsewhere"))),
             ]
         )
         let (items, position) = try #require(view.read(["a"]))
@@ -257,15 +259,17 @@ import Testing
         let view = AvailabilityView(countMax: 10, bytesMax: .max)
         view.advance(
             to: Position(1),
-            by: [.location(Place(location("l", name: "Old", version: 2)))]
+            by: [.location(LocationInfo(location("l", name: "Old", version: 2)))]
         )
-        let place = Place(location("l", name: "New", version: 3))
+        let place = LocationInfo(location("l", name: "New", version: 3))
         let levels = [LocatedLevel(place: place, level: StockLevel()), level("m", onHand: 1)]
         view.insert(ItemView(item: item("a"), levels: levels), for: "a")
         for version in 2...UInt64(3) {
             let other = location("m", name: "Name \(version)", version: version)
-            view.advance(to: Position(version), by: [.location(Place(other))])
-            #expect(view.read(["a"])?.items[0]?.levels.map(\.place) == [place, Place(other)])
+            view.advance(to: Position(version), by: [.location(LocationInfo(other))])
+            #expect(
+                view.read(["a"])?.items[0]?.levels.map(\.place) == [place, LocationInfo(other)]
+            )
         }
     }
 
@@ -279,7 +283,7 @@ import Testing
         // Whoever reads next copies the levels, to take the new name up.
         view.advance(
             to: Position(1),
-            by: [.location(Place(location("l", name: "New", version: 2)))]
+            by: [.location(LocationInfo(location("l", name: "New", version: 2)))]
         )
         #expect(view.read(["a"])?.items[0]?.levels != levels)
         view.insert(nil, for: "b")

@@ -36,7 +36,7 @@ import Testing
         )
         agent.knownThrough = agent.lastSeen
         (agent.link.isConnected, agent.link.since) = (connected == true, Position(since))
-        let place = Place(location, agent: connected == nil ? nil : agent)
+        let place = LocationInfo(location, agent: connected == nil ? nil : agent)
         var level = StockLevel()
         (level.onHand, level.allotted) = (onHand, allotment)
         return LocatedLevel(place: place, level: level, allotment: allotment)

@@ -111,7 +111,7 @@ import Testing
     }
 
     @Test func `a peer that is late every other time still gets long pieces`() {
-        var length = PieceLength(usual: 256 << 10, bytesPerSecond: 64 << 20)
+        var length = AdaptiveChunkSize(usual: 256 << 10, bytesPerSecond: 64 << 20)
         var now = NodeInstant(nanoseconds: 0)
         for number in 0..<30 {
             length.send(from: 0, now: now)

@@ -6,15 +6,15 @@ package import NodeInterface
 /// Somebody who made grants believes that the ledger is closed. A node that was restored or started by hand easily lacks
 /// `--access roles`, and nothing else would show it, since every request succeeds.
 package struct OpenLedgerWarning: Sendable {
-    private let book: AccessBook
+    private let grants: GrantTable
     private let enforcesRoles: Bool
 
     /// Logs the warning now, or when the ledger gets its first grant.
-    package init(_ book: AccessBook, enforcesRoles: Bool, logger: Logger) {
-        self.book = book
+    package init(_ grants: GrantTable, enforcesRoles: Bool, logger: Logger) {
+        self.grants = grants
         self.enforcesRoles = enforcesRoles
         guard !enforcesRoles else { return }
-        book.whenGranted {
+        grants.whenGranted {
             logger.warning(
                 """
                 THIS NODE IS OPEN: the ledger has grants, but they are not enforced here, so anyone who reaches \
@@ -29,7 +29,7 @@ package struct OpenLedgerWarning: Sendable {
         NodeMetrics.Sample(
             "estoque_access_grants_unenforced",
             .gauge,
-            enforcesRoles ? 0 : Double(book.count),
+            enforcesRoles ? 0 : Double(grants.count),
             help: "Grants in the ledger while this node runs without --access roles."
         )
     }

@@ -19,10 +19,11 @@ package struct TrustedProxies: Sendable, CustomStringConvertible {
                 self.length = 128
                 return
             }
-            guard parts[1].utf8.allSatisfy({ (48...57).contains($0) }), let told = Int(parts[1])
+            guard parts[1].utf8.allSatisfy({ (48...57).contains($0) }),
+                let prefixLength = Int(parts[1])
             else { return nil }
             // An IPv4 address stands behind 96 bits, which its own notation doesn't count.
-            let (bits, overflow) = told.addingReportingOverflow(text.contains(":") ? 0 : 96)
+            let (bits, overflow) = prefixLength.addingReportingOverflow(text.contains(":") ? 0 : 96)
             guard !overflow, (address.isIPv4 ? 96...128 : 0...128).contains(bits) else {
                 return nil
             }

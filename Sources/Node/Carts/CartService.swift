@@ -26,14 +26,14 @@ package struct Cart: Sendable {
 package final class CartService: Sendable {
     private let node: any LedgerNode
     /// Nil where visitors have no limits.
-    private let visitors: VisitorDesk?
+    private let visitors: VisitorHoldLimiter?
     private let inFlightMax: Int
     private let inFlight = Atomic<Int>(0)
 
     package init(node: any LedgerNode, limits: VisitorLimits, inFlightMax: Int, logger: Logger) {
         self.node = node
         self.inFlightMax = inFlightMax
-        visitors = VisitorDesk(node: node, limits: limits, logger: logger)
+        visitors = VisitorHoldLimiter(node: node, limits: limits, logger: logger)
     }
 
     /// The metrics of visitors' holds.
@@ -41,12 +41,12 @@ package final class CartService: Sendable {
 
     /// Submits a cart's request if the rules, the hold's owner and the limits allow it.
     package func submit(
-        _ asked: Request,
+        _ original: Request,
         of cart: Cart,
         validateOnly: Bool = false,
         deadline: NIODeadline
     ) async throws(CartRefusal) -> SubmitResult {
-        let (request, changed) = try CartRules.restrict(asked, to: cart.owner)
+        let (request, changed) = try CartRules.restrict(original, to: cart.owner)
         let count = inFlight.add(1, ordering: .relaxed).newValue
         defer { inFlight.subtract(1, ordering: .relaxed) }
         guard count <= inFlightMax else { return .overloaded }
@@ -55,10 +55,14 @@ package final class CartService: Sendable {
         // A named caller's new hold isn't counted, but a named caller may end a visitor's.
         let visitors = changed == nil && !cart.isVisitor ? nil : visitors
         if case .reserve(let reserve) = request.command {
-            try await visitors?.makeRoom(for: reserve, of: cart.address?.client ?? "", by: deadline)
+            try await visitors?.reserveCapacity(
+                for: reserve,
+                of: cart.address?.client ?? "",
+                by: deadline
+            )
         }
         let result = await node.submit(request, deadline)
-        visitors?.learn(result, of: request.command, by: deadline)
+        visitors?.record(result, of: request.command, by: deadline)
         return result
     }
 

@@ -6,10 +6,10 @@ import NIOCore
 ///
 /// Room is taken before the ledger is asked, so that many at once don't find more than there is, and is free
 /// again when the ledger refuses. A hold that ended through another node stays in the account until its time
-/// is over, or until the node's own state shows it: see ``suspects(of:from:at:)`` and ``saw(_:_:)``.
+/// is over, or until the node's own state shows it: see ``candidatesToRecheck(of:from:at:)`` and ``observe(_:_:)``.
 struct VisitorHolds: Sendable {
-    /// A hold that somebody asks for.
-    struct Wish: Equatable, Sendable {
+    /// A hold that a visitor requests.
+    struct HoldRequest: Equatable, Sendable {
         var id: ReservationID
         var client: String
         var units: [SKU: Quantity]
@@ -17,8 +17,8 @@ struct VisitorHolds: Sendable {
         var replaces: ReservationID?
     }
 
-    /// Why there is no room for a hold.
-    enum Excess: Equatable, Sendable {
+    /// The reason why a visitor may not take a hold.
+    enum LimitViolation: Equatable, Sendable {
         /// The client has as many as it may.
         case client(open: Int)
         /// Visitors have so much of an item that so many units are left for them.
@@ -26,17 +26,17 @@ struct VisitorHolds: Sendable {
         /// This node has taken as many as it may.
         case node(open: Int)
         /// A hold of this name is there, with something else in it.
-        case otherwise
+        case conflictingLines
     }
 
     private struct Entry {
-        var wish: Wish
+        var request: HoldRequest
         /// The hold that it makes room for itself by, until the ledger has swapped them.
         var replaced: ReservationID?
         /// The second in which it has ended.
         var end: Int64 = 0
         /// Requests for it that the ledger hasn't answered yet.
-        var asked = 1
+        var requestsInFlight = 1
         /// The ledger has taken it, or may have.
         var isTaken = false
         /// The node's own state has it, so that what is available there lacks its units.
@@ -48,7 +48,7 @@ struct VisitorHolds: Sendable {
     private struct Item {
         var units: Quantity = 0
         var seenUnits: Quantity = 0
-        var holds = HoldRound()
+        var holds = HoldRotation()
     }
 
     private let limits: VisitorLimits
@@ -56,9 +56,9 @@ struct VisitorHolds: Sendable {
     private var ends: [Int64: Set<ReservationID>] = [:]
     /// All before this second have been forgotten.
     private var second: Int64 = 0
-    private var clients: [String: HoldRound] = [:]
+    private var clients: [String: HoldRotation] = [:]
     private var items: [SKU: Item] = [:]
-    private var all = HoldRound()
+    private var all = HoldRotation()
 
     init(_ limits: VisitorLimits) { self.limits = limits }
 
@@ -73,37 +73,37 @@ struct VisitorHolds: Sendable {
     /// `promisable` is what the ledger would promise of each item, by the node's own state; what isn't in it
     /// has no limit. Who asks again for the same hold has its room already.
     mutating func take(
-        _ wish: Wish,
+        _ request: HoldRequest,
         until end: NIODeadline,
         promisable: [SKU: Quantity],
         at now: NIODeadline
-    ) -> Excess? {
+    ) -> LimitViolation? {
         forgetEnded(at: now)
-        if let known = entries[wish.id] {
+        if let known = entries[request.id] {
             // Two under one name, of which the ledger takes the greater, would count as the lesser.
-            guard known.wish.units == wish.units else { return .otherwise }
-            entries[wish.id]?.asked += 1
+            guard known.request.units == request.units else { return .conflictingLines }
+            entries[request.id]?.requestsInFlight += 1
             return nil
         }
         // One hold makes room for one other, however many ask at once.
         var replaced: ReservationID?
-        if let old = wish.replaces, leave(old) { replaced = old }
-        if let excess = excess(of: wish, promisable) {
+        if let old = request.replaces, leave(old) { replaced = old }
+        if let violation = violation(of: request, promisable) {
             if let replaced { stay(replaced) }
-            return excess
+            return violation
         }
         guard entries.count < VisitorLimits.countedMax else { return nil }
-        entries[wish.id] = Entry(wish: wish, replaced: replaced)
-        setEnd(of: wish.id, end)
-        count(wish)
+        entries[request.id] = Entry(request: request, replaced: replaced)
+        setEnd(of: request.id, end)
+        count(request)
         return nil
     }
 
     /// The ledger didn't take it: its room is free, unless another request for the same hold has it.
     mutating func refused(_ id: ReservationID) {
         guard let entry = entries[id] else { return }
-        entries[id]?.asked -= 1
-        guard entry.asked == 1, !entry.isTaken else { return }
+        entries[id]?.requestsInFlight -= 1
+        guard entry.requestsInFlight == 1, !entry.isTaken else { return }
         if let replaced = entry.replaced { stay(replaced) }
         entries[id]?.replaced = nil
         forget(id)
@@ -112,7 +112,7 @@ struct VisitorHolds: Sendable {
     /// The ledger has taken it until `end`, or nobody knows and it may have (nil).
     mutating func taken(_ id: ReservationID, until end: NIODeadline?) {
         guard let entry = entries[id] else { return }
-        entries[id]?.asked -= 1
+        entries[id]?.requestsInFlight -= 1
         entries[id]?.isTaken = true
         guard let end else { return }
         entries[id]?.replaced = nil
@@ -128,9 +128,9 @@ struct VisitorHolds: Sendable {
     /// It is open no longer.
     mutating func forget(_ id: ReservationID) {
         guard let entry = entries.removeValue(forKey: id) else { return }
-        if !entry.isLeaving { uncount(entry.wish) }
+        if !entry.isLeaving { uncount(entry.request) }
         if entry.isSeen {
-            for (sku, units) in entry.wish.units { change(sku) { $0.seenUnits -= units } }
+            for (sku, units) in entry.request.units { change(sku) { $0.seenUnits -= units } }
         }
         remove(id, from: entry.end)
         if let replaced = entry.replaced { forget(replaced) }
@@ -140,40 +140,43 @@ struct VisitorHolds: Sendable {
     ///
     /// Nil says nothing: a look from before the hold was there may come after a later one, and a hold that
     /// has ended is known as such for longer than it could have lasted.
-    mutating func saw(_ id: ReservationID, _ state: Reservation.State?) {
+    mutating func observe(_ id: ReservationID, _ state: Reservation.State?) {
         guard let entry = entries[id] else { return }
         switch state {
         case .held where entry.isSeen: break
         case .held:
             entries[id]?.isSeen = true
-            for (sku, units) in entry.wish.units { change(sku) { $0.seenUnits += units } }
+            for (sku, units) in entry.request.units { change(sku) { $0.seenUnits += units } }
         case nil: break
         default: forget(id)
         }
     }
 
     /// Some of the holds that leave no room, for the case that they have ended elsewhere.
-    mutating func suspects(
-        of excess: Excess,
+    mutating func candidatesToRecheck(
+        of violation: LimitViolation,
         from client: String,
         at now: NIODeadline
     ) -> [ReservationID] {
-        switch excess {
-        case .client: clients[client]?.turn(at: now) ?? []
-        case .item(let sku, _): items[sku]?.holds.turn(at: now) ?? []
-        case .node: all.turn(at: now)
-        case .otherwise: []
+        switch violation {
+        case .client: clients[client]?.nextBatch(at: now) ?? []
+        case .item(let sku, _): items[sku]?.holds.nextBatch(at: now) ?? []
+        case .node: all.nextBatch(at: now)
+        case .conflictingLines: []
         }
     }
 
     // MARK: Limits
 
-    private func excess(of wish: Wish, _ promisable: [SKU: Quantity]) -> Excess? {
-        let open = clients[wish.client]?.count ?? 0
+    private func violation(
+        of request: HoldRequest,
+        _ promisable: [SKU: Quantity]
+    ) -> LimitViolation? {
+        let open = clients[request.client]?.count ?? 0
         if let max = limits.holdsPerClientMax, open >= max { return .client(open: open) }
         if let max = limits.holdsMax, all.count >= max { return .node(open: all.count) }
         guard let share = limits.sharePercentMax.map({ Quantity($0) }) else { return nil }
-        for (sku, units) in wish.units.sorted(by: { $0.key < $1.key }) {
+        for (sku, units) in request.units.sorted(by: { $0.key < $1.key }) {
             guard let promisable = promisable[sku] else { continue }
             let held = items[sku]?.units ?? 0
             let whole = promisable + (items[sku]?.seenUnits ?? 0)
@@ -188,37 +191,37 @@ struct VisitorHolds: Sendable {
     private mutating func leave(_ id: ReservationID) -> Bool {
         guard let entry = entries[id], !entry.isLeaving else { return false }
         entries[id]?.isLeaving = true
-        uncount(entry.wish)
+        uncount(entry.request)
         return true
     }
 
     private mutating func stay(_ id: ReservationID) {
         guard let entry = entries[id], entry.isLeaving else { return }
         entries[id]?.isLeaving = false
-        count(entry.wish)
+        count(entry.request)
     }
 
     // MARK: Indexes
 
-    private mutating func count(_ wish: Wish) {
-        all.insert(wish.id)
-        clients[wish.client, default: HoldRound()].insert(wish.id)
-        for (sku, units) in wish.units {
+    private mutating func count(_ request: HoldRequest) {
+        all.insert(request.id)
+        clients[request.client, default: HoldRotation()].insert(request.id)
+        for (sku, units) in request.units {
             change(sku) {
                 $0.units += units
-                $0.holds.insert(wish.id)
+                $0.holds.insert(request.id)
             }
         }
     }
 
-    private mutating func uncount(_ wish: Wish) {
-        all.remove(wish.id)
-        clients[wish.client]?.remove(wish.id)
-        if clients[wish.client]?.isEmpty == true { clients[wish.client] = nil }
-        for (sku, units) in wish.units {
+    private mutating func uncount(_ request: HoldRequest) {
+        all.remove(request.id)
+        clients[request.client]?.remove(request.id)
+        if clients[request.client]?.isEmpty == true { clients[request.client] = nil }
+        for (sku, units) in request.units {
             change(sku) {
                 $0.units -= units
-                $0.holds.remove(wish.id)
+                $0.holds.remove(request.id)
             }
         }
     }

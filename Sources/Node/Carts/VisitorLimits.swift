@@ -18,7 +18,7 @@ package struct VisitorLimits: Equatable, Sendable {
     }
 
     /// For nodes that ask who calls.
-    package static let usual = VisitorLimits(
+    package static let standard = VisitorLimits(
         holdsPerClientMax: 20,
         sharePercentMax: 50,
         holdsMax: 10_000

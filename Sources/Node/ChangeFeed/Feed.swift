@@ -18,7 +18,7 @@ package final class Feed: Sendable {
     let ring: FeedRing
     let metrics: FeedMetrics
     let idleState: FeedIdleState
-    private let queries: (any LedgerBooks)?
+    private let queries: (any LedgerQueryService)?
     private let logger: Logger
     private let budget: TimeAmount
     private let parts = Mutex(Parts())
@@ -41,7 +41,7 @@ package final class Feed: Sendable {
         self.node = node
         self.limits = limits
         self.logger = logger
-        queries = node as? any LedgerBooks
+        queries = node as? any LedgerQueryService
         ring = FeedRing(recordsMax: limits.recordsMax)
         let metrics = FeedMetrics()
         self.metrics = metrics

@@ -16,7 +16,7 @@ struct ChangeWaiters: Sendable {
     }
 
     /// By location, nil being everything, and by number.
-    private var questions: [LocationID?: [UInt64: ChangeQuestion]] = [:]
+    private var queries: [LocationID?: [UInt64: ChangeQuery]] = [:]
     /// Of those who were woken too, until then.
     private var deadlines = Heap<Due>()
     private var lastID: UInt64 = 0
@@ -25,38 +25,38 @@ struct ChangeWaiters: Sendable {
     /// No later than the first has to be answered.
     var nextDeadline: NIODeadline { deadlines.min?.deadline ?? .distantFuture }
     /// Whether anybody waits for one location.
-    var followLocations: Bool { questions.count > (questions[nil] == nil ? 0 : 1) }
+    var hasLocationFollowers: Bool { queries.count > (queries[nil] == nil ? 0 : 1) }
 
-    mutating func add(_ question: ChangeQuestion) {
+    mutating func add(_ query: ChangeQuery) {
         lastID += 1
         count += 1
-        questions[question.location, default: [:]][lastID] = question
-        deadlines.insert(Due(deadline: question.deadline, id: lastID, location: question.location))
+        queries[query.location, default: [:]][lastID] = query
+        deadlines.insert(Due(deadline: query.deadline, id: lastID, location: query.location))
     }
 
     /// Takes out those who wait for a location; nil: for everything.
-    mutating func take(_ location: LocationID?) -> [ChangeQuestion] {
-        let woken = questions.removeValue(forKey: location) ?? [:]
+    mutating func take(_ location: LocationID?) -> [ChangeQuery] {
+        let woken = queries.removeValue(forKey: location) ?? [:]
         count -= woken.count
         return Array(woken.values)
     }
 
-    mutating func takeAll() -> [ChangeQuestion] {
-        let all = questions.values.flatMap(\.values)
+    mutating func takeAll() -> [ChangeQuery] {
+        let all = queries.values.flatMap(\.values)
         self = ChangeWaiters()
         return all
     }
 
-    mutating func takeExpired(now: NIODeadline) -> [ChangeQuestion] {
-        var expired: [ChangeQuestion] = []
+    mutating func takeExpired(now: NIODeadline) -> [ChangeQuery] {
+        var expired: [ChangeQuery] = []
         while let due = deadlines.min, due.deadline <= now {
             deadlines.removeMin()
-            guard let question = questions[due.location]?.removeValue(forKey: due.id) else {
+            guard let query = queries[due.location]?.removeValue(forKey: due.id) else {
                 continue
             }
-            if questions[due.location]?.isEmpty == true { questions[due.location] = nil }
+            if queries[due.location]?.isEmpty == true { queries[due.location] = nil }
             count -= 1
-            expired.append(question)
+            expired.append(query)
         }
         return expired
     }

@@ -31,7 +31,7 @@ package struct LocationRows: Sendable {
     package func next(after sequence: UInt64, of location: LocationID) -> UInt64? {
         func next(_ rows: Deque<UInt64>?) -> UInt64? {
             guard let rows else { return nil }
-            let index = rows.beginning { $0 > sequence }
+            let index = rows.partitionPoint { $0 > sequence }
             return index < rows.count ? rows[index] : nil
         }
         return [next(rows[location]), next(rows[nil])].compactMap { $0 }.min()

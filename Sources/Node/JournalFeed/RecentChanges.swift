@@ -6,18 +6,18 @@ import NodeInterface
 /// The newest rows that somebody has read, for the next who wants them.
 struct RecentChanges: Sendable {
     /// A row's place is given by its sequence.
-    private var places = [SharedChange?](repeating: nil, count: 2_048)
+    private var slots = [SharedChange?](repeating: nil, count: 2_048)
 
     subscript(sequence: UInt64) -> SharedChange? {
-        places[place(sequence)].flatMap { $0.entry.row.sequence == sequence ? $0 : nil }
+        slots[slot(sequence)].flatMap { $0.entry.row.sequence == sequence ? $0 : nil }
     }
 
     /// Whoever reads far older ones does so alone.
-    mutating func keep(_ change: SharedChange) {
+    mutating func insert(_ change: SharedChange) {
         let sequence = change.entry.row.sequence
-        guard places[place(sequence)]?.entry.row.sequence ?? 0 < sequence else { return }
-        places[place(sequence)] = change
+        guard slots[slot(sequence)]?.entry.row.sequence ?? 0 < sequence else { return }
+        slots[slot(sequence)] = change
     }
 
-    private func place(_ sequence: UInt64) -> Int { Int(sequence % UInt64(places.count)) }
+    private func slot(_ sequence: UInt64) -> Int { Int(sequence % UInt64(slots.count)) }
 }

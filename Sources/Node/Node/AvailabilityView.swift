@@ -15,16 +15,16 @@ final class AvailabilityView: Sendable {
         case level(SKU, LocatedLevel)
         case offer(SKU, LocatedOffer)
         /// It may stand in any entry.
-        case location(Place)
+        case location(LocationInfo)
     }
 
     private struct Content {
         var position = Position(0)
         var entries: ViewEntries
         /// Locations that have changed: each may stand in every entry, which takes it up when it is read.
-        var places: [LocationID: Place] = [:]
-        var placeChanges = 0
-        var placesSince = Position(0)
+        var locations: [LocationID: LocationInfo] = [:]
+        var locationChanges = 0
+        var locationsChangedAt = Position(0)
 
         mutating func apply(_ change: Change) {
             switch change {
@@ -36,10 +36,10 @@ final class AvailabilityView: Sendable {
                 }
             case .level(let sku, let level): edit(sku) { $0.view?.set(level) }
             case .offer(let sku, let offer): edit(sku) { $0.view?.set(offer) }
-            case .location(let place):
-                places[place.location] = place
-                placeChanges += 1
-                placesSince = position
+            case .location(let location):
+                locations[location.location] = location
+                locationChanges += 1
+                locationsChangedAt = position
             }
         }
 
@@ -62,13 +62,15 @@ final class AvailabilityView: Sendable {
     /// Those that are there count as read even then, so that the missing ones don't take their place.
     func read(_ skus: [SKU]) -> (items: [ItemView?], position: Position)? {
         content.withLock { content in
-            let (places, placeChanges) = (content.places, content.placeChanges)
+            let (locations, locationChanges) = (content.locations, content.locationChanges)
             var items: [ItemView?] = []
             items.reserveCapacity(skus.count)
             for sku in skus {
                 let found = content.entries.read(sku) { entry -> ItemView? in
-                    if entry.placeChanges != placeChanges { entry.view?.takeUp(places) }
-                    entry.placeChanges = placeChanges
+                    if entry.locationChanges != locationChanges {
+                        entry.view?.refreshLocations(locations)
+                    }
+                    entry.locationChanges = locationChanges
                     return entry.view
                 }
                 if let found { items.append(found) }
@@ -80,7 +82,9 @@ final class AvailabilityView: Sendable {
     /// The view's position, if the items surely are there what they were at an earlier one.
     func position(ifUnchanged skus: [SKU], since earlier: Position) -> Position? {
         content.withLock { content in
-            guard content.position >= earlier, content.placesSince <= earlier else { return nil }
+            guard content.position >= earlier, content.locationsChangedAt <= earlier else {
+                return nil
+            }
             for sku in skus where content.entries.read(sku, { $0.since <= earlier }) != true {
                 return nil
             }
@@ -97,7 +101,7 @@ final class AvailabilityView: Sendable {
                     key: key,
                     view: view,
                     since: $0.position,
-                    placeChanges: $0.placeChanges
+                    locationChanges: $0.locationChanges
                 )
             )
         }

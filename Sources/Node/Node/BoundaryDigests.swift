@@ -4,7 +4,7 @@ import NodeInterface
 
 /// The digests of the last boundaries, and who waits for one that may still come.
 struct BoundaryDigests {
-    typealias Completion = @Sendable (Result<LedgerDigest, BookFailure>) -> Void
+    typealias Completion = @Sendable (Result<LedgerDigest, QueryFailure>) -> Void
 
     private var known: [LedgerDigest] = []
     /// The boundaries that the database has been given, and has not reported on.
@@ -84,7 +84,7 @@ struct BoundaryDigests {
     }
 
     /// Not a failure that passes: whoever asked again for the same would do so for ever.
-    private static func none(of position: Position) -> BookFailure {
+    private static func none(of position: Position) -> QueryFailure {
         .notKept(
             "this node has no digest of position \(position.rawValue): it was busy with another one "
                 + "or with very many writes, or has started or taken a copy since; ask for a new position"

@@ -12,7 +12,7 @@ import Threads
 struct NodeFiles: Sendable {
     let found: RecoveredFiles
     let log: NodeLog
-    let store: NodeStore
+    let store: NodeDatabase
     let snapshots: NodeSnapshots
     let reports: DiskReports
 
@@ -23,28 +23,28 @@ struct NodeFiles: Sendable {
         logger: Logger
     ) throws(NodeStartError) -> NodeFiles {
         restrictAccess(to: settings.dataDirectory, logger)
-        let (logStore, recovered) = try RecoveredFiles.recover(
+        let (logStorage, recovered) = try RecoveredFiles.recover(
             settings,
-            bearsDamage: true,
+            toleratesDamage: true,
             logger: logger
         )
         var found = recovered
         let reports = DiskReports()
-        let store = try openStore(&found, settings.limits, reports)
-        let exchange = StateExchange(
+        let store = try openDatabase(&found, settings.limits, reports)
+        let exchange = SnapshotInstaller(
             fileSystem: PosixFileSystem(),
             directory: found.directory,
-            close: { store.closeForExchange() },
+            close: { store.closeForInstall() },
             reopen: { store.reopen(after: $0) }
         )
         return NodeFiles(
             found: found,
-            log: NodeLog(logStore, exchange: exchange, reports: reports),
+            log: NodeLog(logStorage, exchange: exchange, reports: reports),
             store: store,
             snapshots: NodeSnapshots(
                 fileSystem: PosixFileSystem(),
                 directory: found.directory,
-                storeFile: found.storeFile,
+                databaseFile: found.databaseFile,
                 limits: settings.limits.snapshots
             ),
             reports: reports
@@ -67,17 +67,22 @@ struct NodeFiles: Sendable {
         )
     }
 
-    private static func openStore(
+    private static func openDatabase(
         _ found: inout RecoveredFiles,
         _ limits: NodeLimits,
         _ reports: DiskReports
-    ) throws(NodeStartError) -> NodeStore {
+    ) throws(NodeStartError) -> NodeDatabase {
         do throws(DatabaseError) {
             let header = found.damage == nil ? found.header : nil
-            return try NodeStore(found.storeFile, header: header, limits: limits, reports: reports)
+            return try NodeDatabase(
+                found.databaseFile,
+                header: header,
+                limits: limits,
+                reports: reports
+            )
         } catch {
-            try found.bear(error)
-            return try openStore(&found, limits, reports)
+            try found.tolerate(error)
+            return try openDatabase(&found, limits, reports)
         }
     }
 }

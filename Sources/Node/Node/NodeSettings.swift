@@ -77,7 +77,7 @@ package struct NodeLimits: Sendable {
     /// For both bounds so many bytes of rows count as an entry: one command may write hundreds of times as much as a sale.
     package var entryWeightBytes = 2 << 10
     /// With half of them waiting and the database taking nothing for so long, others should lead.
-    package var storePatienceMilliseconds: UInt64 = 1_000
+    package var databaseStallMilliseconds: UInt64 = 1_000
     /// Items that readers find in memory.
     package var viewItemsMax = 100_000
     /// About as many bytes as those may take.
@@ -93,17 +93,17 @@ package struct NodeLimits: Sendable {
     /// So many readers may wait for items that the view lacks; more are turned away.
     package var itemFetchesMax = 4_096
     /// So many bytes of requests that only ask may wait; decoded they take some four times as many.
-    package var trialBytesMax = 64 << 20
+    package var dryRunBytesMax = 64 << 20
     /// `session` reads wait so long at most for apply.
     package var sessionWaitMilliseconds: Int64 = 250
     /// Digests of boundaries that are kept for comparison.
-    package var digestsKept = 64
+    package var digestsRetained = 64
 
     /// Threads that read pages of the books, and how many reads wait for them at most.
-    package var bookThreads = 2
-    package var bookReadsMax = 256
+    package var queryThreads = 2
+    package var queuedQueriesMax = 256
     /// Bytes of applied changes that stay in memory although the database has them.
-    package var changeBytesKept = 8 << 20
+    package var changeBytesRetained = 8 << 20
     /// Those who wait for changes.
     package var changeWaitersMax = 65_536
     /// A read of the books waits so long at most for the database to reach a position.
@@ -125,7 +125,7 @@ package struct NodeLimits: Sendable {
     /// So many bytes of log are kept for peers that come back, though nobody needs them now.
     ///
     /// Whole segments go, so it should be some of `log.segmentBytes`.
-    package var logBytesKept = 64 << 20
+    package var logBytesRetained = 64 << 20
     /// From so many bytes on, a peer that needs the log gets a copy of the state instead.
     package var logBytesMax = 1 << 30
     /// The log is looked through for what may go so often at most.

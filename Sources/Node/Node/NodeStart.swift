@@ -64,12 +64,12 @@ extension ReplicaNode {
             node: settings.id,
             settings: settings.members
         )
-        let marks = try DiskMarks(starting: settings.id, in: files.found.directory)
+        let marks = try DiskWatermarks(starting: settings.id, in: files.found.directory)
         var found = files.found
         let state = try openState(&found)
         var replica = ReplicaSettings(raft: raft)
         replica.tickNanoseconds = UInt64(limits.tickMilliseconds) * 1_000_000
-        replica.snapshotChunkBytes = limits.snapshots.pieceBytes
+        replica.snapshotChunkBytes = limits.snapshots.chunkBytes
         replica.snapshotBytesPerSecond = limits.snapshots.bytesPerSecond
         let core: ReplicaLoop.Core
         do throws(RestoreError) {
@@ -116,9 +116,9 @@ extension ReplicaNode {
                 members: []
             ),
             limits: limits,
-            changes: ChangeDesk(
+            changes: ChangePublisher(
                 files.store.followers,
-                bytesKept: limits.changeBytesKept,
+                bytesRetained: limits.changeBytesRetained,
                 waitersMax: limits.changeWaitersMax
             )
         )
@@ -163,9 +163,9 @@ extension ReplicaNode {
 
     private static func openState(_ found: inout RecoveredFiles) throws -> SQLiteLedgerState {
         do throws(DatabaseError) {
-            if found.damage == nil { return try found.storeFile.openState() }
+            if found.damage == nil { return try found.databaseFile.openState() }
         } catch {
-            try found.bear(error)
+            try found.tolerate(error)
         }
         return try .placeholder()
     }

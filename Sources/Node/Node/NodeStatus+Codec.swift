@@ -74,7 +74,7 @@ extension NodeStatus {
         isRemoved = reader.flag()
         transferTarget = reader.optional { $0.node() }
         joining = JoiningStatus(reading: &reader)
-        givenUp = GivenUpPromotion(reading: &reader)
+        givenUp = AbandonedPromotion(reading: &reader)
         let count = reader.number()
         guard count <= Self.membersMax else {
             reader.isSound = false
@@ -95,7 +95,7 @@ extension JoiningStatus {
     }
 }
 
-extension GivenUpPromotion {
+extension AbandonedPromotion {
     fileprivate init?(reading reader: inout StatusReader) {
         let node = reader.optional { $0.node() }
         let reason = GiveUpReason(rawValue: reader.byte())
@@ -124,7 +124,7 @@ extension MemberStatus {
         let id = reader.node()
         let address = reader.text()
         let isVoter = reader.flag()
-        let part = MemberPart(rawValue: reader.text())
+        let part = MembershipRole(rawValue: reader.text())
         if part == nil { reader.isSound = false }
         self.init(
             id: id,
@@ -138,7 +138,7 @@ extension MemberStatus {
         )
         let sent = reader.optional { $0.number() }
         let bytes = reader.optional { $0.number() }
-        if let sent, let bytes { state = StateOnItsWay(sentBytes: sent, bytes: bytes) }
+        if let sent, let bytes { state = SnapshotTransferProgress(sentBytes: sent, bytes: bytes) }
     }
 }
 

@@ -28,7 +28,7 @@ final class PeerDirectory {
     private var configuration = Configuration.empty
     private var committed = Configuration.empty
     /// A leader that is no member any more, until it has been heard out.
-    private var leaver: (id: NodeID, address: PeerAddress)?
+    private var departingLeader: (id: NodeID, address: PeerAddress)?
     private var met: [NodeID: PeerAddress] = [:]
     private var incarnations: [NodeID: Incarnation] = [:]
     private static let metMax = 64
@@ -73,9 +73,9 @@ final class PeerDirectory {
         let before = peers
         self.configuration = configuration
         self.committed = committed
-        leaver = nil
+        departingLeader = nil
         if let leader, leader != node, !configuration.isMember(leader) {
-            leaver = before[leader].map { (leader, $0) }
+            departingLeader = before[leader].map { (leader, $0) }
         }
         met = met.filter { !hasRetired($0.key) }
     }
@@ -91,7 +91,7 @@ final class PeerDirectory {
     func isInSettings(_ peer: NodeID) -> Bool { settings[peer] != nil }
 
     private func hasRetired(_ peer: NodeID) -> Bool {
-        committed.retired.contains(peer) && peer != leaver?.id
+        committed.retired.contains(peer) && peer != departingLeader?.id
     }
 
     func address(of peer: NodeID) -> PeerAddress? {
@@ -105,7 +105,7 @@ final class PeerDirectory {
         let members = configuration.members + committed.members
         var peers = met
         for peer in met.keys { peers[peer] = address(of: peer) }
-        if let leaver { peers[leaver.id] = leaver.address }
+        if let departingLeader { peers[departingLeader.id] = departingLeader.address }
         for member in members.isEmpty ? settings.keys.sorted() : members where member != node {
             peers[member] = address(of: member)
         }

@@ -18,15 +18,15 @@ struct RecoveredFiles: Sendable {
     let restored: RestoredState
     /// Where the database stands.
     let header: DatabaseHeader
-    let storeFile: DatabaseFile
+    let databaseFile: DatabaseFile
     /// Damage to the database is no reason to stay down: there are nodes that may have a sound one.
     let mayHeal: Bool
     /// Why the database can't be opened.
     var damage: DatabaseError?
 
     /// Takes note of damage that may heal, and throws all else.
-    mutating func bear(_ error: DatabaseError) throws(NodeStartError) {
-        guard mayHeal, error.isDamage else { throw .store(storeFile.damage ?? error) }
+    mutating func tolerate(_ error: DatabaseError) throws(NodeStartError) {
+        guard mayHeal, error.isDamage else { throw .store(databaseFile.damage ?? error) }
         damage = error
     }
 
@@ -34,7 +34,7 @@ struct RecoveredFiles: Sendable {
     static func recover(
         _ settings: NodeSettings,
         fileSystem: any FileSystem = PosixFileSystem(),
-        bearsDamage: Bool = false,
+        toleratesDamage: Bool = false,
         logger: Logger
     ) throws(NodeStartError) -> sending (LogStorage, RecoveredFiles) {
         let clusterID =
@@ -43,7 +43,7 @@ struct RecoveredFiles: Sendable {
         let directory = DataDirectory(path: settings.dataDirectory)
         var shelf = settings.shelf
         shelf.owner = "\(settings.id)"
-        let storeFile = DatabaseFile(
+        let databaseFile = DatabaseFile(
             path: directory.database,
             cluster: clusterID.description,
             limits: settings.limits.store,
@@ -66,22 +66,22 @@ struct RecoveredFiles: Sendable {
             if let note = try HaltNote(in: directory.path) { throw NodeStartError.halted(note) }
             var log = try openLog(settings, clusterID)
             note(log.recovered.report, logger)
-            let completion = try StateExchange.complete(directory, fileSystem, log) {
-                (_) throws(DatabaseError) in try storeFile.verifyImmutable()
+            let completion = try SnapshotInstaller.complete(directory, fileSystem, log) {
+                (_) throws(DatabaseError) in try databaseFile.verifyImmutable()
             }
             note(completion, logger)
             if case .completed = completion {
                 try log.close()
                 log = try openLog(settings, clusterID)
             }
-            try NodeSnapshots.prepareCopies(directory, fileSystem)
-            let mayHeal = try bearsDamage && fileSystem.exists(directory.peers)
+            try NodeSnapshots.prepareSnapshotDirectory(directory, fileSystem)
+            let mayHeal = try toleratesDamage && fileSystem.exists(directory.peers)
             var header = DatabaseHeader()
             var damage: DatabaseError?
             do throws(DatabaseError) {
-                header = try open(storeFile, logger)
+                header = try open(databaseFile, logger)
             } catch {
-                guard mayHeal, error.isDamage else { throw storeFile.damage ?? error }
+                guard mayHeal, error.isDamage else { throw databaseFile.damage ?? error }
                 damage = error
                 header.ledger.position = Position(log.base.index.rawValue)
                 header.term = log.base.term.rawValue
@@ -97,10 +97,10 @@ struct RecoveredFiles: Sendable {
                     membership: header.membership,
                     // Who the members were at the log's beginning only the database knew.
                     founding: damage != nil && log.base.index > 0
-                        ? .empty : try foundation(settings)
+                        ? .empty : try bootstrapConfiguration(settings)
                 ),
                 header: header,
-                storeFile: storeFile,
+                databaseFile: databaseFile,
                 mayHeal: mayHeal,
                 damage: damage
             )
@@ -180,7 +180,7 @@ struct RecoveredFiles: Sendable {
 
     /// Who the members are before the log says so: those that the cluster begins with, or nobody
     /// as long as the node waits to be added.
-    private static func foundation(
+    private static func bootstrapConfiguration(
         _ settings: NodeSettings
     ) throws(NodeStartError) -> Configuration {
         guard !settings.isJoining else { return .empty }
@@ -211,7 +211,7 @@ struct RecoveredFiles: Sendable {
         }
     }
 
-    private static func note(_ completion: StateExchange.Completion, _ logger: Logger) {
+    private static func note(_ completion: SnapshotInstaller.Completion, _ logger: Logger) {
         switch completion {
         case .nothing: break
         case .completed(let position):

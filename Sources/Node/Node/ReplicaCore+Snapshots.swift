@@ -28,7 +28,7 @@ struct SnapshotTraffic {
     /// Pieces that were asked of this node, waiting for their turn.
     var requests = Deque<PieceRead>()
     /// For each peer that is amid a state.
-    var lengths: [NodeID: PieceLength] = [:]
+    var lengths: [NodeID: AdaptiveChunkSize] = [:]
     /// Bytes that may be sent now, and when that was counted.
     var allowance: UInt64 = 0
     var countedAt: NodeInstant?
@@ -144,7 +144,7 @@ extension ReplicaCore {
         guard snapshots.requests.count < SnapshotTraffic.requestsMax else { return }
         var length =
             snapshots.lengths[peer]
-            ?? PieceLength(
+            ?? AdaptiveChunkSize(
                 usual: settings.snapshotChunkBytes,
                 bytesPerSecond: settings.snapshotBytesPerSecond
             )

@@ -29,7 +29,7 @@ extension ReplicaLoop: PeerNetworkDelegate {
         case FrameKinds.marks:
             receiveMarks(payload, from: peer)
         case FrameKinds.room:
-            receiveRoom(payload, from: peer)
+            receiveConnectionCapacity(payload, from: peer)
         case FrameKinds.volumes:
             receiveVolumeFrame(payload, from: peer)
         default:

@@ -26,7 +26,7 @@ extension ReplicaLoop {
         let now = SystemClock.monotonic()
         snapshots.remove(shelf.expire(now: now, limits.snapshots))
         // Whoever waits for a copy isn't given up while it is made.
-        for peer in shelf.making?.peers ?? [] { step(.snapshotBeingTaken(peer: peer)) }
+        for peer in shelf.inProgress?.peers ?? [] { step(.snapshotBeingTaken(peer: peer)) }
         if core.isFetching || exchange != nil {
             incomingSeenAt = now
         } else if let seen = incomingSeenAt,
@@ -83,7 +83,7 @@ extension ReplicaLoop {
         let now = SystemClock.monotonic()
         switch result {
         case .success(let (description, configuration)):
-            let copy = SnapshotShelf.Copy(
+            let copy = SnapshotCache.Copy(
                 description: description,
                 configuration: configuration,
                 path: path,
@@ -109,7 +109,7 @@ extension ReplicaLoop {
         }
     }
 
-    private func offer(_ copy: SnapshotShelf.Copy, to peers: [NodeID]) {
+    private func offer(_ copy: SnapshotCache.Copy, to peers: [NodeID]) {
         for peer in peers {
             step(.snapshotTaken(peer: peer, copy.description.last, copy.configuration))
         }
@@ -122,7 +122,7 @@ extension ReplicaLoop {
             step(.chunkRead(peer: peer, position, nil))
             return
         }
-        statesOnTheirWay[peer] = StateOnItsWay(
+        statesOnTheirWay[peer] = SnapshotTransferProgress(
             sentBytes: piece.offset,
             bytes: copy.description.byteCount
         )
@@ -215,7 +215,7 @@ extension ReplicaLoop {
         self.exchange = nil
         core.finishInstall(state)
         // The file that was renamed had been made durable before.
-        storeWatch.committed(at: SystemClock.monotonic())
+        databaseMonitor.committed(at: SystemClock.monotonic())
         storedPosition = Position(last.index.rawValue)
         checkpointedPosition = storedPosition
         counters.snapshotsInstalled += 1
@@ -244,7 +244,7 @@ extension ReplicaLoop {
         let plan = LogCompaction(
             wanted: needed.min() ?? allowed,
             allowed: allowed,
-            keptBytes: limits.logBytesKept,
+            keptBytes: limits.logBytesRetained,
             bytesMax: limits.logBytesMax
         )
         guard plan != compaction.last else { return }

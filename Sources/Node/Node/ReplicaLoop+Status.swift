@@ -45,7 +45,7 @@ extension ReplicaLoop {
                 "promotion given up",
                 metadata: ["raft.node": "\(node)", "raft.reason": "\(reason)"]
             )
-            givenUp = GivenUpPromotion(
+            givenUp = AbandonedPromotion(
                 node: node,
                 reason: reason,
                 configurationIndex: Position(core.raftStatus.configuration.index.rawValue)
@@ -154,7 +154,7 @@ extension ReplicaLoop {
         }
     }
 
-    private func part(of id: NodeID, in configuration: Configuration) -> MemberPart {
+    private func part(of id: NodeID, in configuration: Configuration) -> MembershipRole {
         switch (configuration.voters.contains(id), configuration.outgoing.contains(id)) {
         case (true, true): .voter
         case (true, false): configuration.isJoint ? .incoming : .voter

@@ -39,7 +39,7 @@ extension ReplicaLoop {
     /// SQLite has everything up to `position`, in one transaction with the position itself.
     func stored(_ generation: UInt64, through position: Position, epoch: UInt64) {
         guard !isStopped, !isDamaged, epoch == storeEpoch else { return }
-        storeWatch.committed(at: SystemClock.monotonic())
+        databaseMonitor.committed(at: SystemClock.monotonic())
         admission.stored()
         storedPosition = max(storedPosition, position)
         core.state.committed(through: generation)
@@ -49,7 +49,7 @@ extension ReplicaLoop {
 
     func storeStalled(_ error: DatabaseError, epoch: UInt64) {
         guard epoch == storeEpoch else { return }
-        storeWatch.failed(error)
+        databaseMonitor.failed(error)
         logger.error("database can't be written now", metadata: ["store.error": "\(error)"])
     }
 
@@ -66,7 +66,7 @@ extension ReplicaLoop {
     }
 
     func digested(_ digest: LedgerDigest) {
-        digests.add(digest, keeping: limits.digestsKept)
+        digests.add(digest, keeping: limits.digestsRetained)
     }
 
     /// Too many want one at once, or it kept the write-ahead log for too long.

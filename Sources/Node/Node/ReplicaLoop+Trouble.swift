@@ -14,12 +14,13 @@ extension ReplicaLoop {
         let database = peers.directory.database
         if isDamaged { return "the database is damaged, and waits for a copy (\(database))" }
         // A leader with nobody to hand over to goes on for as long as there is room.
-        guard let trouble = storeWatch.trouble,
+        guard let trouble = databaseMonitor.trouble,
             trouble == .full || isApplyPaused || core.raftStatus.role != .leader
         else { return nil }
         switch trouble {
         case .full: return "the database's disk is full (\(database))"
-        case .held: return "\(storeWatch.holders ?? "a process") holds the database (\(database))"
+        case .held:
+            return "\(databaseMonitor.holders ?? "a process") holds the database (\(database))"
         case .stalled: return "the database's disk takes nothing (\(database))"
         }
     }
@@ -34,23 +35,23 @@ extension ReplicaLoop {
     /// Looks how the database does, once a tick.
     func watchStore() {
         let now = SystemClock.monotonic()
-        let before = storeWatch.trouble
-        storeWatch.note(pulse: store.pulse, at: now)
+        let before = databaseMonitor.trouble
+        databaseMonitor.note(activityCount: store.activityCount, at: now)
         // What waits for the log says nothing against the database.
         let logged = max(0, unstoredEntries - withCore { $0.entriesAheadOfLog })
         let unstored = unstoredWeight * logged / max(unstoredEntries, 1)
-        storeWatch.look(unstored: unstored, of: limits.unstoredEntriesMax, at: now)
-        if storeWatch.trouble != before { noteStoreTrouble() }
-        let isBlocked = isLogFull || storeWatch.trouble != nil
+        databaseMonitor.look(unstored: unstored, of: limits.unstoredEntriesMax, at: now)
+        if databaseMonitor.trouble != before { noteStoreTrouble() }
+        let isBlocked = isLogFull || databaseMonitor.trouble != nil
         if isBlocked != isDiskBlocked {
             isDiskBlocked = isBlocked
             step(.diskBlocked(isBlocked))
         }
-        if storeWatch.asksForHolders(at: now) { findHolders() }
+        if databaseMonitor.shouldFindHolders(at: now) { findHolders() }
     }
 
     private func noteStoreTrouble() {
-        guard let trouble = storeWatch.trouble else {
+        guard let trouble = databaseMonitor.trouble else {
             logger.notice("database takes changes again")
             return
         }
@@ -58,7 +59,7 @@ extension ReplicaLoop {
             "database takes no changes",
             metadata: [
                 "store.trouble": "\(trouble)", "store.path": "\(peers.directory.database)",
-                "store.holders": "\(storeWatch.holders ?? "unknown")",
+                "store.holders": "\(databaseMonitor.holders ?? "unknown")",
             ]
         )
     }
@@ -70,7 +71,7 @@ extension ReplicaLoop {
         NIOThreadPool.singleton.submit { [eventLoop] state in
             guard case .active = state else { return }
             let holders = FileHolders.describe(database: database)
-            eventLoop.execute { bound.value.storeWatch.heldBy(holders) }
+            eventLoop.execute { bound.value.databaseMonitor.heldBy(holders) }
         }
     }
 
@@ -88,9 +89,9 @@ extension ReplicaLoop {
     }
 
     func troubleSamples() -> [NodeMetrics.Sample] {
-        let waited = Double(storeWatch.waited(at: SystemClock.monotonic())) / 1e9
-        let database = StoreWatch.Trouble.allCases.map { trouble in
-            (disk: "database", cause: trouble.rawValue, isSo: storeWatch.trouble == trouble)
+        let waited = Double(databaseMonitor.waited(at: SystemClock.monotonic())) / 1e9
+        let database = DatabaseMonitor.StallReason.allCases.map { trouble in
+            (disk: "database", cause: trouble.rawValue, isSo: databaseMonitor.trouble == trouble)
         }
         let damage = (disk: "database", cause: "damaged", isSo: isDamaged)
         let troubles = [(disk: "log", cause: "full", isSo: isLogFull), damage] + database

@@ -35,10 +35,10 @@ extension ReplicaLoop {
         return located
     }
 
-    private func place(_ key: LocationKey) throws(SQLiteLedgerState.Failure) -> Place? {
+    private func place(_ key: LocationKey) throws(SQLiteLedgerState.Failure) -> LocationInfo? {
         if let place = places[key] { return place }
         guard let location = try core.state.location(key) else { return nil }
-        places[key] = Place(location, agent: try agent(of: key))
+        places[key] = LocationInfo(location, agent: try agent(of: key))
         return places[key]
     }
 

@@ -27,7 +27,7 @@ final class ReplicaLoop {
     let shared: SharedNodeState
     let network: PeerNetwork
     let log: NodeLog
-    let store: NodeStore
+    let store: NodeDatabase
     let snapshots: NodeSnapshots
     let peers: PeerDirectory
 
@@ -44,21 +44,21 @@ final class ReplicaLoop {
     var admins: [AdminToken: (AdminResult) -> Void] = [:]
     var lastAdmin: UInt64 = 0
     var digests = BoundaryDigests()
-    var marks = StoredMarks()
+    var marks = PersistenceTracker()
     var slicedReads = SlicedReads()
     /// Of unanswered requests that only ask, as entries.
     var trialBytes = 0
     var statusQueries = StatusQueries()
     var volumes = VolumeWatch()
-    let hearings: Gathering<ReadFailure?>
-    let leaderQuestions: Gathering<NodeStatus?>
+    let hearings: RequestCoalescer<ReadFailure?>
+    let leaderQuestions: RequestCoalescer<NodeStatus?>
     /// What has been sent of copies, to peers that lately asked for a piece.
-    var statesOnTheirWay: [NodeID: StateOnItsWay] = [:]
+    var statesOnTheirWay: [NodeID: SnapshotTransferProgress] = [:]
     /// The last promotion that was given up here.
-    var givenUp: GivenUpPromotion?
+    var givenUp: AbandonedPromotion?
     var peersAsOf = PeersAsOf()
     /// Cached for the readers' view; an entry is dropped when its location or its agent's link changes.
-    var places: [LocationKey: Place] = [:]
+    var places: [LocationKey: LocationInfo] = [:]
     var links = StoreLinks()
     var recalls = RecallWaiters()
     var contactsToldAt = NodeInstant(nanoseconds: 0)
@@ -82,12 +82,12 @@ final class ReplicaLoop {
     var logFailure: LogError?
     /// From when damage was found until a copy takes the database's place.
     var isDamaged = false
-    var storeWatch: StoreWatch
+    var databaseMonitor: DatabaseMonitor
     /// What the core was told of both disks.
     var isDiskBlocked = false
     var storedPosition: Position
     var checkpointedPosition = Position(0)
-    var shelf = SnapshotShelf()
+    var shelf = SnapshotCache()
     /// A backup that waits for its copy of the state, and the last one as long as it lasts.
     var backup: PendingBackup?
     weak var lastBackup: BackupSender?
@@ -117,7 +117,7 @@ final class ReplicaLoop {
         shared: SharedNodeState,
         network: PeerNetwork,
         log: NodeLog,
-        store: NodeStore,
+        store: NodeDatabase,
         snapshots: NodeSnapshots,
         peers: PeerDirectory,
         neighbours: Neighbours,
@@ -138,14 +138,14 @@ final class ReplicaLoop {
         self.core = core
         self.cluster = cluster
         storedPosition = Position(core.appliedIndex.rawValue)
-        storeWatch = StoreWatch(patienceMilliseconds: limits.storePatienceMilliseconds)
+        databaseMonitor = DatabaseMonitor(patienceMilliseconds: limits.databaseStallMilliseconds)
         rest = LoopRest(on: eventLoop)
         admission = Admission(
             bytesMax: core.settings.admissionBytesMax,
             laneBytesMax: core.settings.queuedBytesMax
         )
-        hearings = Gathering(on: eventLoop)
-        leaderQuestions = Gathering(on: eventLoop)
+        hearings = RequestCoalescer(on: eventLoop)
+        leaderQuestions = RequestCoalescer(on: eventLoop)
         self.onHalt = onHalt
     }
 
@@ -314,7 +314,7 @@ final class ReplicaLoop {
 
     func admit() {
         if let result = refusalOfWrites { admission.refuseWaiting(result) }
-        admission.advance(isStoreBehind: storeWatch.isBehind && !isStopped, handIn: handIn)
+        admission.advance(isStoreBehind: databaseMonitor.isBehind && !isStopped, handIn: handIn)
     }
 
     private func handIn(
@@ -383,7 +383,7 @@ final class ReplicaLoop {
         case .stale:
             ready(hasState ? nil : .notReady)
         case .bounded:
-            ready(consistency.failure(atAge: shared.status().staleness))
+            ready(consistency.failure(atStaleness: shared.status().staleness))
         case .session(let position):
             let index = LogIndex(position.rawValue)
             guard index > core.appliedIndex else {

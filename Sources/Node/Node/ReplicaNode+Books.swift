@@ -8,12 +8,12 @@ package import NodeInterface
 import SQLiteSupport
 
 /// Questions about the books go to the readers' threads; the loop is asked only to wait for a position.
-extension ReplicaNode: LedgerBooks {
+extension ReplicaNode: LedgerQueryService {
     package func history(
         _ query: HistoryQuery,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<HistoryPage>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<HistoryPage>, QueryFailure>) -> Void
     ) {
         read(minPosition, deadline, completion) { (reader) throws(LedgerQueryError) in
             let answer = try HistoryReader(reader).history(query)
@@ -26,7 +26,7 @@ extension ReplicaNode: LedgerBooks {
         at location: LocationID?,
         asOf moment: AsOf,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<LevelsAsOf>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LevelsAsOf>, QueryFailure>) -> Void
     ) {
         var minPosition: Position?
         if case .position(let position) = moment {
@@ -47,7 +47,7 @@ extension ReplicaNode: LedgerBooks {
         _ query: ItemSearch,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<ItemPage>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<ItemPage>, QueryFailure>) -> Void
     ) {
         let pool = query.needsIndex ? store.visitors : nil
         read(minPosition, deadline, completion, on: pool) { (reader) throws(LedgerQueryError) in
@@ -62,7 +62,7 @@ extension ReplicaNode: LedgerBooks {
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, QueryFailure>) -> Void
     ) {
         read(minPosition, deadline, completion) { [shared] (reader) throws(LedgerQueryError) in
             let answer = try TableLister(reader).list(
@@ -80,7 +80,7 @@ extension ReplicaNode: LedgerBooks {
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<StoreList>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<StoreList>, QueryFailure>) -> Void
     ) {
         read(minPosition, deadline, completion) { [shared] (reader) throws(LedgerQueryError) in
             let answer = try StoreLister(reader).list(
@@ -94,7 +94,7 @@ extension ReplicaNode: LedgerBooks {
 
     package func storeSummary(
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<StoreSummary>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<StoreSummary>, QueryFailure>) -> Void
     ) {
         read(nil, deadline, completion) { [shared] (reader) throws(LedgerQueryError) in
             let answer = try StoreLister(reader).storeSummary(
@@ -107,7 +107,7 @@ extension ReplicaNode: LedgerBooks {
 
     package func retention(
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, QueryFailure>) -> Void
     ) {
         // Whoever has just chosen the days sees them.
         read(shared.changes.applied, deadline, completion) { (reader) throws(LedgerQueryError) in
@@ -124,7 +124,7 @@ extension ReplicaNode: LedgerBooks {
         _ mark: FactMark,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, QueryFailure>) -> Void
     ) {
         read(minPosition, deadline, completion) { (reader) throws(LedgerQueryError) in
             let answer = try StoreLister(reader).quarantinedFact(mark)
@@ -134,7 +134,7 @@ extension ReplicaNode: LedgerBooks {
 
     package func verify(
         progress: @escaping @Sendable (VerifyProgress) -> Void,
-        completion: @escaping @Sendable (Result<VerifyReport, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<VerifyReport, QueryFailure>) -> Void
     ) -> VerifyRun? {
         store.verify(told: progress) { result in
             completion(
@@ -149,7 +149,7 @@ extension ReplicaNode: LedgerBooks {
     func read<Value: Sendable>(
         _ minPosition: Position?,
         _ deadline: NIODeadline,
-        _ completion: @escaping @Sendable (Result<Stamped<Value>, BookFailure>) -> Void,
+        _ completion: @escaping @Sendable (Result<Stamped<Value>, QueryFailure>) -> Void,
         on pool: ReaderPool? = nil,
         _ question:
             @escaping @Sendable (DatabaseReader) throws(LedgerQueryError) -> (Value, Position)
@@ -172,7 +172,7 @@ extension ReplicaNode: LedgerBooks {
 
     private func run<Value: Sendable>(
         _ deadline: NIODeadline,
-        _ completion: @escaping @Sendable (Result<Stamped<Value>, BookFailure>) -> Void,
+        _ completion: @escaping @Sendable (Result<Stamped<Value>, QueryFailure>) -> Void,
         on pool: ReaderPool?,
         _ question:
             @escaping @Sendable (DatabaseReader) throws(LedgerQueryError) -> (Value, Position)
@@ -188,7 +188,7 @@ extension ReplicaNode: LedgerBooks {
                     stamp.position = position
                     completion(.success(Stamped(value: value, stamp: stamp.aged(since: begun))))
                 } catch {
-                    completion(.failure(BookFailure(error)))
+                    completion(.failure(QueryFailure(error)))
                 }
             },
             orFail: { completion(.failure($0)) }
@@ -202,7 +202,7 @@ extension ReplicaNode: LedgerBooks {
         _ deadline: NIODeadline,
         of pool: ReaderPool? = nil,
         then body: @escaping @Sendable (DatabaseReader) -> Void,
-        orFail failed: @escaping @Sendable (BookFailure) -> Void
+        orFail failed: @escaping @Sendable (QueryFailure) -> Void
     ) {
         guard shared.status().isReady else { return failed(.read(.notReady)) }
         let isQueued = (pool ?? store.books).run { result in

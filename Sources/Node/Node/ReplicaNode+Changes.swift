@@ -12,7 +12,7 @@ extension ReplicaNode {
         of location: LocationID?,
         limit: Int,
         patience: TimeAmount,
-        completion: @escaping @Sendable (Result<ChangeBatch, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     ) {
         guard (1...Self.changesMax).contains(limit) else {
             let reason = "must be 1 to \(Self.changesMax)"
@@ -20,7 +20,7 @@ extension ReplicaNode {
             return
         }
         shared.changes.ask(
-            ChangeQuestion(
+            ChangeQuery(
                 cursor: cursor,
                 location: location,
                 limit: limit,

@@ -72,7 +72,9 @@ extension ReplicaNode {
             return
         }
         let second = NIODeadline.now().uptimeNanoseconds / 1_000_000_000
-        guard shared.levelWishedAt.exchange(second, ordering: .relaxed) != second else { return }
+        guard shared.featureVersionRequestedAt.exchange(second, ordering: .relaxed) != second else {
+            return
+        }
         let raise = AdminRequest.change(.raise(level: wanted), expecting: nil)
         administer(raise, deadline: deadline) { _ in }
     }

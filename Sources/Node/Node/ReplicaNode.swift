@@ -15,14 +15,14 @@ package final class ReplicaNode: LedgerNode {
     package let eventLoop: any EventLoop
     let loop: NIOLoopBound<ReplicaLoop>
     let shared: SharedNodeState
-    let store: NodeStore
+    let store: NodeDatabase
     private let ports: @Sendable () -> PortStatus
 
     init(
         eventLoop: any EventLoop,
         loop: ReplicaLoop,
         shared: SharedNodeState,
-        store: NodeStore,
+        store: NodeDatabase,
         ports: @escaping @Sendable () -> PortStatus
     ) {
         self.eventLoop = eventLoop
@@ -39,8 +39,8 @@ package final class ReplicaNode: LedgerNode {
     }
 
     /// Who may do what, for ports that don't let everybody do everything.
-    package var access: AccessBook { shared.access }
-    package var rooms: Rooms { shared.rooms }
+    package var access: GrantTable { shared.access }
+    package var connectionCapacities: ConnectionCapacities { shared.connectionCapacities }
     package var metrics: NodeMetrics { shared.metrics() }
 
     package func submit(
@@ -112,7 +112,7 @@ package final class ReplicaNode: LedgerNode {
     ) {
         let bytes = request.entry.count
         onLoop { [self] loop in
-            guard loop.trialBytes + bytes <= loop.limits.trialBytesMax else {
+            guard loop.trialBytes + bytes <= loop.limits.dryRunBytesMax else {
                 return completion(.failure(.overloaded))
             }
             loop.trialBytes += bytes
@@ -208,7 +208,9 @@ package final class ReplicaNode: LedgerNode {
         }
     }
 
-    package func runChore(_ work: @escaping @Sendable () -> Void) { onLoop { $0.runChore(work) } }
+    package func runBackgroundTask(_ work: @escaping @Sendable () -> Void) {
+        onLoop { $0.runBackgroundTask(work) }
+    }
 
     package func administer(
         _ request: AdminRequest,
@@ -238,7 +240,7 @@ package final class ReplicaNode: LedgerNode {
     package func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, QueryFailure>) -> Void
     ) {
         onLoop { [self] loop in
             if let position {

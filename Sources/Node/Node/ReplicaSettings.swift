@@ -33,7 +33,7 @@ package struct ReplicaSettings: Sendable {
 
     /// Admins' requests in flight.
     package var adminRequestsMax = 64
-    /// The usual piece of a state; ``PieceLength`` fits it to slow lines and to long ones.
+    /// The usual piece of a state; ``AdaptiveChunkSize`` fits it to slow lines and to long ones.
     package var snapshotChunkBytes: UInt64 = 256 << 10
     /// A state is sent no faster than this, to all peers together (bytes a second).
     package var snapshotBytesPerSecond: UInt64 = 64 << 20

@@ -24,19 +24,19 @@ final class SharedNodeState: Sendable {
 
     let inbox = Inbox()
     let view: AvailabilityView
-    let changes: ChangeDesk
+    let changes: ChangePublisher
     let contacts = StoreContacts()
-    let access = AccessBook()
-    let rooms = Rooms()
+    let access = GrantTable()
+    let connectionCapacities = ConnectionCapacities()
     /// What entries may hold, as far as is committed here.
     let entryLevel = Atomic<UInt8>(0)
     /// The second of uptime in which a level was last asked for that no request waits for.
-    let levelWishedAt = Atomic<UInt64>(0)
+    let featureVersionRequestedAt = Atomic<UInt64>(0)
     private let published: Mutex<Published>
     private let locations = Mutex<Set<LocationID>>([])
     private let locationsMax: Int
 
-    init(status: NodeStatus, limits: NodeLimits, changes: ChangeDesk) {
+    init(status: NodeStatus, limits: NodeLimits, changes: ChangePublisher) {
         self.changes = changes
         view = AvailabilityView(countMax: limits.viewItemsMax, bytesMax: limits.viewBytesMax)
         locationsMax = limits.knownLocationsMax
@@ -56,7 +56,7 @@ final class SharedNodeState: Sendable {
             published.status.hasCaughtUp =
                 hadCaughtUp
                 || status.isReady
-                    && Self.age(published).map { $0 <= Self.caughtUpStaleness } == true
+                    && Self.staleness(published).map { $0 <= Self.caughtUpStaleness } == true
         }
     }
 
@@ -85,9 +85,9 @@ final class SharedNodeState: Sendable {
                 role: published.status.role
             )
             if published.isStored {
-                stamp.staleness = Self.age(published)
+                stamp.staleness = Self.staleness(published)
             } else if let completeAsOf = published.storedCompleteAsOf {
-                stamp.staleness = Self.age(since: completeAsOf)
+                stamp.staleness = Self.staleness(since: completeAsOf)
             }
             return stamp
         }
@@ -105,7 +105,7 @@ final class SharedNodeState: Sendable {
     func status() -> NodeStatus {
         published.withLock { published in
             var status = published.status
-            status.staleness = Self.age(published)
+            status.staleness = Self.staleness(published)
             return status
         }
     }
@@ -135,15 +135,15 @@ final class SharedNodeState: Sendable {
     ///
     /// That is then at least as new as it says. The other way round, a certificate for later entries could be put on earlier ones.
     private func stamped<Value>(_ read: () -> (Value, Position)?) -> Stamped<Value>? {
-        let certificate = published.withLock { $0.status.isReady ? $0 : nil }
-        guard let certificate, let (value, position) = read() else { return nil }
+        let proof = published.withLock { $0.status.isReady ? $0 : nil }
+        guard let proof, let (value, position) = read() else { return nil }
         var stamp = ReadStamp(
             position: position,
-            staleness: Self.age(certificate),
-            node: certificate.status.id,
-            role: certificate.status.role
+            staleness: Self.staleness(proof),
+            node: proof.status.id,
+            role: proof.status.role
         )
-        stamp.watermark = certificate.watermark
+        stamp.watermark = proof.watermark
         return Stamped(value: value, stamp: stamp)
     }
 
@@ -157,13 +157,13 @@ final class SharedNodeState: Sendable {
 
     func knows(_ id: LocationID) -> Bool { locations.withLock { $0.contains(id) } }
 
-    private static func age(_ published: Published) -> TimeAmount? {
+    private static func staleness(_ published: Published) -> TimeAmount? {
         if published.isSoleAuthority { return .zero }
-        return published.completeAsOf.map(age(since:))
+        return published.completeAsOf.map(staleness(since:))
     }
 
-    private static func age(since completeAsOf: NodeInstant) -> TimeAmount {
-        let age = SystemClock.monotonic().nanoseconds(since: completeAsOf)
-        return .nanoseconds(Int64(clamping: age))
+    private static func staleness(since completeAsOf: NodeInstant) -> TimeAmount {
+        let staleness = SystemClock.monotonic().nanoseconds(since: completeAsOf)
+        return .nanoseconds(Int64(clamping: staleness))
     }
 }

@@ -106,8 +106,8 @@ extension ReplicaLoop {
         add(read, to: \.trials, unlessWaiting: core.settings.readsWaitingMax)
     }
 
-    /// See ``LedgerNode/runChore(_:)``.
-    func runChore(_ work: @escaping () -> Void) {
+    /// See ``LedgerNode/runBackgroundTask(_:)``.
+    func runBackgroundTask(_ work: @escaping () -> Void) {
         let read = SlicedReads.Read(deadline: .distantFuture) {
             work()
             return true

@@ -15,7 +15,7 @@ struct ViewEntries {
         /// It has been as it is from this position on, or longer.
         var since: Position
         /// How many of the changes of locations it has taken up.
-        var placeChanges: Int
+        var locationChanges: Int
 
         static let bytesMin = 256
 

@@ -96,12 +96,12 @@ struct LevelTotals: Equatable {
 
 extension LocatedLevel {
     /// The store's agent, if the store has units for the digital channel.
-    fileprivate var contributingAgent: Place.Agent? {
+    fileprivate var contributingAgent: LocationInfo.Agent? {
         place.sellsOnline && level.availableOnline + allotment > 0 ? place.agent : nil
     }
 }
 
-extension Place.Agent {
+extension LocationInfo.Agent {
     /// The time up to which the store's sales are known.
     fileprivate func knownThrough(given watermark: SalesWatermark?) -> LogTime {
         guard isConnected, let watermark, since <= watermark.position else { return knownThrough }

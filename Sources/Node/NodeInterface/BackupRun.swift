@@ -22,9 +22,9 @@ package struct BackupDescription: Sendable {
 package enum BackupEvent: Sendable {
     case begun(BackupDescription)
     /// The next bytes of the database.
-    case piece([UInt8], isLast: Bool)
+    case chunk([UInt8], isLast: Bool)
     /// There is no backup, or no more of it; the last event.
-    case failed(BookFailure)
+    case failed(QueryFailure)
 }
 
 /// A backup in progress, which its receiver paces.

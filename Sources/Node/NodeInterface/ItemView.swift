@@ -33,14 +33,14 @@ package struct ItemView: Equatable, Sendable {
 
     /// The level at a location, nil where the item never had stock.
     package func level(at location: LocationID) -> LocatedLevel? {
-        let index = levels.place(of: location) { $0.place.location }
+        let index = levels.insertionIndex(of: location) { $0.place.location }
         guard index < levels.count, levels[index].place.location == location else { return nil }
         return levels[index]
     }
 
     /// What is different at a location.
     package func offer(at location: LocationID) -> LocatedOffer? {
-        let index = offers.place(of: location) { $0.location }
+        let index = offers.insertionIndex(of: location) { $0.location }
         guard index < offers.count, offers[index].location == location else { return nil }
         return offers[index]
     }
@@ -66,7 +66,7 @@ extension ItemView {
     /// Replaces the level at its location, or adds it in order.
     package mutating func set(_ level: LocatedLevel) {
         count(level)
-        let index = levels.place(of: level.place.location) { $0.place.location }
+        let index = levels.insertionIndex(of: level.place.location) { $0.place.location }
         if index < levels.count, levels[index].place.location == level.place.location {
             totals.count(levels[index], times: -1)
             levels[index] = level
@@ -79,7 +79,7 @@ extension ItemView {
 
     /// Replaces the offer at its location, or adds it in order.
     package mutating func set(_ offer: LocatedOffer) {
-        let index = offers.place(of: offer.location) { $0.location }
+        let index = offers.insertionIndex(of: offer.location) { $0.location }
         if index < offers.count, offers[index].location == offer.location {
             offers[index] = offer
         } else {
@@ -88,9 +88,9 @@ extension ItemView {
     }
 
     /// Takes up what locations have become, unless it knows something newer.
-    package mutating func takeUp(_ places: [LocationID: Place]) {
+    package mutating func refreshLocations(_ locations: [LocationID: LocationInfo]) {
         for index in levels.indices {
-            guard let place = places[levels[index].place.location],
+            guard let place = locations[levels[index].place.location],
                 place.version > levels[index].place.version
             else { continue }
             var level = levels[index]
@@ -102,7 +102,7 @@ extension ItemView {
 
 /// A level and where it is.
 package struct LocatedLevel: Equatable, Sendable {
-    package var place: Place
+    package var place: LocationInfo
     package var level: StockLevel
 
     /// The part of `level.allotted` that the store's agent can return.
@@ -110,7 +110,7 @@ package struct LocatedLevel: Equatable, Sendable {
     /// The rest is held by tills, or frozen.
     package var allotment: Quantity
 
-    package init(place: Place, level: StockLevel, allotment: Quantity = 0) {
+    package init(place: LocationInfo, level: StockLevel, allotment: Quantity = 0) {
         self.place = place
         self.level = level
         self.allotment = allotment
@@ -138,8 +138,8 @@ package struct LocatedOffer: Equatable, Sendable {
 }
 
 extension Array {
-    /// The first place whose location isn't before `location`, in an array that is sorted by it.
-    fileprivate func place(
+    /// The first index whose location isn't before `location`, in an array that is sorted by it.
+    fileprivate func insertionIndex(
         of location: LocationID,
         by id: (Element) -> LocationID
     ) -> Int {

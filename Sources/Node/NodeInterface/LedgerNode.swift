@@ -15,24 +15,24 @@ package enum Consistency: Equatable, Sendable {
     case linearizable
 
     /// Why a state of that age won't do.
-    package func failure(atAge age: @autoclosure () -> TimeAmount?) -> ReadFailure? {
+    package func failure(atStaleness staleness: @autoclosure () -> TimeAmount?) -> ReadFailure? {
         guard case .bounded(let bound) = self else { return nil }
-        let age = age()
-        return age.map { $0 <= bound } == true ? nil : .tooStale(age: age)
+        let staleness = staleness()
+        return staleness.map { $0 <= bound } == true ? nil : .tooStale(staleness: staleness)
     }
 
     /// A read that was young enough when it began may have waited since.
     package func check<Value>(
         _ read: Result<Stamped<Value>, ReadFailure>
     ) -> Result<Stamped<Value>, ReadFailure> {
-        read.flatMap { failure(atAge: $0.stamp.staleness).map { .failure($0) } ?? read }
+        read.flatMap { failure(atStaleness: $0.stamp.staleness).map { .failure($0) } ?? read }
     }
 }
 
 /// Why a read could not be had at the level asked for.
 package enum ReadFailure: Error, Equatable, Sendable {
     /// `bounded`: the node's state is older than asked; its age, or nil when unknown.
-    case tooStale(age: TimeAmount?)
+    case tooStale(staleness: TimeAmount?)
     /// `session`: the node has not applied the position yet.
     case sessionAhead(applied: Position)
     /// `linearizable`: no quorum confirmed the read in time.
@@ -165,7 +165,7 @@ package protocol LedgerNode: AnyObject, Sendable {
     /// Runs short work on the loop, and lets writes go between it and the next such: thousands may come at once.
     ///
     /// It is always run, also on a node that has stopped.
-    func runChore(_ work: @escaping @Sendable () -> Void)
+    func runBackgroundTask(_ work: @escaping @Sendable () -> Void)
 
     /// Changes the members or moves leadership, through the leader when this node isn't it.
     func administer(
@@ -194,11 +194,11 @@ package protocol LedgerNode: AnyObject, Sendable {
     /// Has the cluster write a boundary entry, and answers with this node's digest of the whole
     /// ledger exactly at it. Ask each node for the same position to compare them.
     ///
-    /// ``BookFailure/notKept(_:)`` where it has none of that position, and will have none.
+    /// ``QueryFailure/notKept(_:)`` where it has none of that position, and will have none.
     func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, QueryFailure>) -> Void
     )
 }
 
@@ -210,7 +210,7 @@ extension LedgerNode {
     package func knowsLocation(_ id: LocationID) -> Bool { false }
 
     /// Whoever has no loop for writes has none to spare.
-    package func runChore(_ work: @escaping @Sendable () -> Void) { work() }
+    package func runBackgroundTask(_ work: @escaping @Sendable () -> Void) { work() }
 
     /// The usual one.
     package var absence: String? { nil }

@@ -11,8 +11,8 @@ package enum RowName: Sendable {
     case items([SKU])
 }
 
-/// What there is of an item at a location.
-package enum LevelFound: Sendable {
+/// The result of looking up an item's stock level at a location.
+package enum LevelLookupResult: Sendable {
     case noLocation
     /// All zeros where there never was any.
     case level(StockLevel)
@@ -43,7 +43,8 @@ package struct Lookup<Row: Sendable>: Sendable {
         Self(name: .offer(sku, location))
     }
     /// It finds nothing where there is no such item.
-    package static func level(_ sku: SKU, at location: LocationID) -> Self where Row == LevelFound {
+    package static func level(_ sku: SKU, at location: LocationID) -> Self
+    where Row == LevelLookupResult {
         Self(name: .level(sku, location))
     }
     package static func location(_ id: LocationID) -> Self where Row == Location {
@@ -60,15 +61,17 @@ package struct Lookup<Row: Sendable>: Sendable {
         case .sale(let id): return try rows.sale(id) as? Row
         case .transfer(let id): return try rows.transfer(id) as? Row
         case .offer(let sku, let location):
-            guard let item = try rows.itemKey(sku), let place = try rows.locationKey(location)
+            guard let item = try rows.itemKey(sku), let locationKey = try rows.locationKey(location)
             else { return nil }
-            return try rows.offer(LevelKey(location: place, item: item)) as? Row
+            return try rows.offer(LevelKey(location: locationKey, item: item)) as? Row
         case .level(let sku, let location):
             guard let item = try rows.itemKey(sku) else { return nil }
-            guard let place = try rows.locationKey(location) else {
-                return LevelFound.noLocation as? Row
+            guard let locationKey = try rows.locationKey(location) else {
+                return LevelLookupResult.noLocation as? Row
             }
-            return LevelFound.level(try rows.level(LevelKey(location: place, item: item))) as? Row
+            return LevelLookupResult.level(
+                try rows.level(LevelKey(location: locationKey, item: item))
+            ) as? Row
         case .location(let id):
             guard let key = try rows.locationKey(id) else { return nil }
             return try rows.location(key) as? Row

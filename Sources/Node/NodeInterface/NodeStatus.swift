@@ -35,7 +35,7 @@ package struct NodeStatus: Sendable {
     /// To whom leadership is on its way; known to a leader only.
     package var transferTarget: NodeID?
     /// The last promotion that this node gave up while it led.
-    package var givenUp: GivenUpPromotion?
+    package var givenUp: AbandonedPromotion?
     /// The node is no member any more, and never will be again.
     package var isRemoved = false
     /// Whether the node's state has been current at some moment since it started.
@@ -87,19 +87,19 @@ extension NodeStatus {
     ///
     /// Another node's clock can't be asked, but it spoke after it was asked: so the bound is what it said and
     /// all the time since then, by this node's own monotonic clock.
-    package func aged(since asked: NIODeadline, at now: NIODeadline = .now()) -> NodeStatus {
+    package func aged(since requestedAt: NIODeadline, at now: NIODeadline = .now()) -> NodeStatus {
         var status = self
-        status.staleness = staleness.map { told in
-            let passed = max((now - asked).nanoseconds, 0)
-            let (age, isTooLong) = told.nanoseconds.addingReportingOverflow(passed)
-            return .nanoseconds(isTooLong ? .max : age)
+        status.staleness = staleness.map { reported in
+            let passed = max((now - requestedAt).nanoseconds, 0)
+            let (bound, isTooLong) = reported.nanoseconds.addingReportingOverflow(passed)
+            return .nanoseconds(isTooLong ? .max : bound)
         }
         return status
     }
 }
 
-/// A promotion that did not come about: the node stays a learner.
-package struct GivenUpPromotion: Equatable, Sendable {
+/// A promotion that the leader gave up, so that the node stays a learner.
+package struct AbandonedPromotion: Equatable, Sendable {
     package var node: NodeID
     package var reason: GiveUpReason
     /// Where the log says so.
@@ -129,8 +129,8 @@ package struct JoiningStatus: Equatable, Sendable {
     }
 }
 
-/// A member's part in the configuration.
-package enum MemberPart: String, Sendable {
+/// A member's role in the Raft configuration.
+package enum MembershipRole: String, Sendable {
     case voter
     case learner
     /// While two sets decide: only in the new one.
@@ -139,8 +139,8 @@ package enum MemberPart: String, Sendable {
     case outgoing
 }
 
-/// How much of a copy of the state has been sent to a member.
-package struct StateOnItsWay: Equatable, Sendable {
+/// How much of a snapshot has been sent to a member.
+package struct SnapshotTransferProgress: Equatable, Sendable {
     package var sentBytes: UInt64
     package var bytes: UInt64
 
@@ -155,7 +155,7 @@ package struct MemberStatus: Sendable {
     package var id: NodeID
     package var peerAddress: String
     package var isVoter: Bool
-    package var part: MemberPart
+    package var part: MembershipRole
     /// How entries are sent to it, known to a leader only: `probe`, `replicate`, `snapshot`.
     package var mode: String?
     /// The connection to it, in a word: `self`, `connected`, `connecting`, or the last error.
@@ -165,7 +165,7 @@ package struct MemberStatus: Sendable {
     /// So long nothing has been heard of it, known to a leader only.
     package var silence: TimeAmount?
     /// The copy of the state that it is being brought, known to a leader only.
-    package var state: StateOnItsWay?
+    package var state: SnapshotTransferProgress?
 
     package init(
         id: NodeID,
@@ -173,7 +173,7 @@ package struct MemberStatus: Sendable {
         isVoter: Bool,
         connection: String,
         match: Position?,
-        part: MemberPart? = nil,
+        part: MembershipRole? = nil,
         mode: String? = nil,
         silence: TimeAmount? = nil
     ) {

@@ -8,7 +8,9 @@ import Synchronization
 extension LedgerServices {
     func registerBatch(in router: inout GRPCRouter) {
         router.unary(ServicePath.batch) { bytes, call in
-            let (asker, deadline, handle) = (asker(of: call), deadline(of: call), call.handle)
+            let (requester, deadline, handle) = (
+                requester(of: call), deadline(of: call), call.handle
+            )
             call.work(on: bytes) { bytes in
                 do throws(Problem) {
                     let commands = try SessionCodec.batchRequests(from: bytes.readableBytesSpan)
@@ -20,7 +22,7 @@ extension LedgerServices {
                         count: commands.count,
                         bytesMax: limits.batchAnswerBytesMax
                     )
-                    submit(commands, of: batch, by: asker, deadline: deadline)
+                    submit(commands, of: batch, by: requester, deadline: deadline)
                 } catch {
                     handle.fail(GRPCStatus(error))
                 }
@@ -31,7 +33,7 @@ extension LedgerServices {
     private func submit(
         _ commands: [TaggedRequest],
         of batch: BatchCall,
-        by asker: Asker,
+        by requester: Requester,
         deadline: NIODeadline
     ) {
         var requests: [IncomingRequest] = []
@@ -47,7 +49,7 @@ extension LedgerServices {
                 indices.append(index)
             }
         }
-        submit(requests, by: asker, deadline: deadline) { [indices] place, result in
+        submit(requests, by: requester, deadline: deadline) { [indices] place, result in
             batch.take(result, at: indices[place])
         }
     }

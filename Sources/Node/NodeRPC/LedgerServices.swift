@@ -14,14 +14,14 @@ package import NodeInterface
 package struct LedgerServices: Sendable {
     let node: any LedgerNode
     /// The node's past and whole tables; nil for a node without.
-    let books: (any LedgerBooks)?
+    let queries: (any LedgerQueryService)?
     let limits: LedgerServiceLimits
     /// Where facts wait for their turn.
     let gate: FactGate
     /// Whom the node knows; nil for a store's agent.
-    let access: AccessBook?
+    let access: GrantTable?
     /// Who lets callers in; nil where everybody may do everything.
-    let doorkeeper: Doorkeeper?
+    let authorizer: Authorizer?
     /// The node's cart service, which HTTP shares.
     ///
     /// Without one, as at a store's agent, carts are refused.
@@ -32,19 +32,19 @@ package struct LedgerServices: Sendable {
 
     package init(
         node: any LedgerNode,
-        books: (any LedgerBooks)?,
-        access: AccessBook? = nil,
-        doorkeeper: Doorkeeper? = nil,
+        queries: (any LedgerQueryService)?,
+        access: GrantTable? = nil,
+        authorizer: Authorizer? = nil,
         carts: CartService? = nil,
         trustedProxies: TrustedProxies = TrustedProxies(),
         requestLog: RequestLog? = nil,
         limits: LedgerServiceLimits = LedgerServiceLimits()
     ) {
         self.node = node
-        self.books = books
+        self.queries = queries
         self.limits = limits
         self.access = access
-        self.doorkeeper = doorkeeper
+        self.authorizer = authorizer
         self.carts = carts
         self.trustedProxies = trustedProxies
         self.requestLog = requestLog
@@ -59,11 +59,11 @@ package struct LedgerServices: Sendable {
         registerSession(in: &router)
         registerReads(in: &router)
         registerDocumentReads(in: &router)
-        registerBooks(in: &router)
+        registerQueries(in: &router)
         registerCluster(in: &router)
         registerAccess(in: &router)
         router.observer = { trace($0) }
-        if doorkeeper != nil { router.admission = { admit($0) } }
+        if authorizer != nil { router.admission = { admit($0) } }
     }
 }
 
@@ -151,9 +151,9 @@ extension LedgerServices {
 
     func problem(_ failure: ReadFailure) -> Problem {
         switch failure {
-        case .tooStale(let age):
+        case .tooStale(let staleness):
             .stale(
-                age: age.map { Milliseconds(Staleness.milliseconds($0)) },
+                age: staleness.map { Milliseconds(Staleness.milliseconds($0)) },
                 retryDelay: limits.retryDelay
             )
         case .sessionAhead(let applied):
@@ -172,8 +172,8 @@ extension LedgerServices {
 
 /// How an age is told: in whole milliseconds, rounded up, so that the bound stays true.
 enum Staleness {
-    static func milliseconds(_ age: TimeAmount) -> UInt64 {
-        (UInt64(max(age.nanoseconds, 0)) + 999_999) / 1_000_000
+    static func milliseconds(_ staleness: TimeAmount) -> UInt64 {
+        (UInt64(max(staleness.nanoseconds, 0)) + 999_999) / 1_000_000
     }
 }
 

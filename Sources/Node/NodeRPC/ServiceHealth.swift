@@ -20,7 +20,7 @@ package final class ServiceHealth: Sendable {
     private let reading: Set<String>
 
     /// Requests wait so long for a leader, so that an election is no reason to go elsewhere.
-    private static let electionPatience = TimeAmount.seconds(2)
+    private static let electionGracePeriod = TimeAmount.seconds(2)
 
     /// The health of a node's services; a store's agent sells without a leader.
     package init(of node: any LedgerNode, needsLeader: Bool = true) {
@@ -43,21 +43,21 @@ package final class ServiceHealth: Sendable {
         for name in names where !writing.contains(name) && !reading.contains(name) {
             health.set(.serving, for: name)
         }
-        look(now: .now())
+        refresh(now: .now())
         eventLoop.scheduleRepeatedTask(
             initialDelay: .milliseconds(100),
             delay: .milliseconds(100)
         ) { [weak self] task in
             guard let self else { return task.cancel() }
-            look(now: .now())
+            refresh(now: .now())
         }
     }
 
-    func look(now: NIODeadline) {
+    func refresh(now: NIODeadline) {
         let status = node.status
         let isLed = ledAt.withLock { ledAt in
             if status.leader != nil { ledAt = max(ledAt, now) }
-            return !needsLeader || now - ledAt < Self.electionPatience
+            return !needsLeader || now - ledAt < Self.electionGracePeriod
         }
         let reads = status.isReady ? GRPCHealthService.ServingStatus.serving : .notServing
         let writes = status.writeRefusal == nil && isLed ? reads : .notServing

@@ -58,7 +58,7 @@ private final class SessionCall {
     private func receive(_ bytes: ByteBuffer) {
         let intake = SessionIntake(
             services: services,
-            asker: services.asker(of: call),
+            requester: services.requester(of: call),
             deadline: services.deadline(of: call),
             isDraining: isDraining,
             room: services.limits.commandsInFlightMax - inFlight
@@ -133,7 +133,7 @@ private struct SessionIntake {
     }
 
     let services: LedgerServices
-    let asker: LedgerServices.Asker
+    let requester: LedgerServices.Requester
     let deadline: NIODeadline
     let isDraining: Bool
     /// So many more may be in flight.
@@ -163,7 +163,9 @@ private struct SessionIntake {
                 tags.append(tagged.tag)
             }
         }
-        services.submit(valid, by: asker, deadline: deadline) { [tags] in completion($1, tags[$0]) }
+        services.submit(valid, by: requester, deadline: deadline) { [tags] in
+            completion($1, tags[$0])
+        }
         return .success(Taken(submitted: valid.count, refusals: refusals))
     }
 

@@ -27,7 +27,7 @@ package struct ArchiveReplay {
 
     private let folder: BackupFolder
     /// By their first entries; those of several nodes overlap.
-    private var segments: ArraySlice<ArchivePiece>
+    private var segments: ArraySlice<ArchiveSegment>
     /// The last entry that the database has.
     package private(set) var reached: LogIndex
     /// The number of archive files that belong to the backup's log, and to other clusters or ledgers.
@@ -92,7 +92,7 @@ package struct ArchiveReplay {
     }
 
     /// Opens the file for reading only: it may be another machine's, or on a disk that is mounted read-only.
-    private func read(_ segment: ArchivePiece) throws(CommandFailure) -> [Entry] {
+    private func read(_ segment: ArchiveSegment) throws(CommandFailure) -> [Entry] {
         let path = folder.path(of: segment.name)
         guard let bytes = FileManager.default.contents(atPath: path) else {
             throw CommandFailure(

@@ -133,7 +133,7 @@ package final class ArchiveService: Service {
             guard !Task.isCancelled else { return }
             let entries = try await node.entriesToArchive(after: through)
             guard
-                let segment = ArchivePiece(
+                let segment = ArchiveSegment(
                     of: entries,
                     cluster: status.cluster,
                     ledger: ledger,

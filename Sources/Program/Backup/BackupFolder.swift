@@ -43,8 +43,8 @@ package struct BackupFolder {
     }
 
     /// The archive files, those of each cluster in the order of their first entries.
-    package func segments() throws -> [ArchivePiece] {
-        try PosixFileSystem().list(path).compactMap(ArchivePiece.init(name:))
+    package func segments() throws -> [ArchiveSegment] {
+        try PosixFileSystem().list(path).compactMap(ArchiveSegment.init(name:))
     }
 
     /// Makes a proven backup in this directory its newest generation, and gives its path.

@@ -83,7 +83,7 @@ package struct BackupLabel: Equatable, Sendable {
         hadTLS = fields["tls"] == "yes"
     }
 
-    init(_ description: BackupDescription, of survivor: Survivor) {
+    init(_ description: BackupDescription, of survivor: SurvivingNode) {
         position = description.position.rawValue
         digest = description.digest.description
         byteCount = description.byteCount

@@ -15,6 +15,6 @@ package struct LogOrigin: Hashable, CustomStringConvertible {
     }
 }
 
-extension ArchivePiece {
+extension ArchiveSegment {
     package var origin: LogOrigin { LogOrigin(cluster: cluster, ledger: ledger) }
 }

@@ -24,7 +24,7 @@ package struct StartSettings {
 
     /// The result of a restore or a recovery, which ends with the command that starts the node.
     package func report(
-        starting cluster: NewCluster,
+        starting cluster: ClusterBootstrap,
         in data: String,
         json: JSONValue,
         notes: [String]

@@ -50,9 +50,9 @@ package struct StoppedNode {
         return (label, volumes)
     }
 
-    package func withFiles<Value>(_ body: (Survivor) throws -> Value) throws -> Value {
+    package func withFiles<Value>(_ body: (SurvivingNode) throws -> Value) throws -> Value {
         do {
-            let survivor = try Survivor(in: DataDirectory(path: data), logger: Self.logger)
+            let survivor = try SurvivingNode(in: DataDirectory(path: data), logger: Self.logger)
             defer { try? survivor.close() }
             return try body(survivor)
         } catch {

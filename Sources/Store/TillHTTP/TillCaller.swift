@@ -10,7 +10,7 @@ import Node
 /// Who asks something of a store's agent over HTTP.
 struct TillCaller: Sendable {
     /// Nil where everybody may do everything.
-    private let doorkeeper: Doorkeeper?
+    private let authorizer: Authorizer?
     private let channel: any Channel
     private let token: TokenDigest?
     private let origin: RequestOrigin
@@ -20,9 +20,9 @@ struct TillCaller: Sendable {
     init(
         _ request: HTTPRequest,
         to route: TillRoute,
-        _ doorkeeper: Doorkeeper?
+        _ authorizer: Authorizer?
     ) {
-        self.doorkeeper = doorkeeper
+        self.authorizer = authorizer
         channel = request.channel
         token = HTTPCaller.token(in: request, or: .till)
         origin = RequestOrigin(request)
@@ -32,11 +32,17 @@ struct TillCaller: Sendable {
 
     /// Throws unless they may do it now; what takes long asks again.
     func check() async throws {
-        guard let doorkeeper, need != .nothing else { return }
+        guard let authorizer, need != .nothing else { return }
         // Only there is it known which certificate came with the connection.
         try await channel.eventLoop.submit { [self] in
-            do throws(Doorkeeper.Objection) {
-                _ = try doorkeeper.admit(on: channel, token: token, to: need, path, from: origin)
+            do throws(Authorizer.AuthorizationError) {
+                _ = try authorizer.authorize(
+                    on: channel,
+                    token: token,
+                    to: need,
+                    path,
+                    from: origin
+                )
             } catch {
                 throw HTTPProblem(error)
             }

@@ -74,7 +74,7 @@ extension TillResponder {
                     try await agent.status(),
                     units: try await agent.openUnits(),
                     now: Self.now(),
-                    beside: doorkeeper?.samples ?? []
+                    beside: authorizer?.samples ?? []
                 )
             )
         case .live: body.writeStaticString("{\"live\":true}\n")

@@ -23,7 +23,7 @@ final class TillResponder: HTTPResponder {
     /// It listens on this machine alone, and so is known by its names alone.
     private let isLocal: Bool
     /// Nil where everybody may do everything.
-    let doorkeeper: Doorkeeper?
+    let authorizer: Authorizer?
     let forward: TillServer.Forward
     private let session: SessionResponder
     private let pages = PageResponder()
@@ -35,15 +35,15 @@ final class TillResponder: HTTPResponder {
         limits: TillLimits,
         isLocal: Bool,
         isSecure: Bool,
-        doorkeeper: Doorkeeper?,
+        authorizer: Authorizer?,
         forward: @escaping TillServer.Forward
     ) {
         self.forward = forward
         self.agent = agent
         self.limits = limits
         self.isLocal = isLocal
-        self.doorkeeper = doorkeeper
-        session = SessionResponder(doorkeeper: doorkeeper, cookie: .till, isSecure: isSecure)
+        self.authorizer = authorizer
+        session = SessionResponder(authorizer: authorizer, cookie: .till, isSecure: isSecure)
     }
 
     func respond(to request: HTTPRequest) async throws -> HTTPResponse {
@@ -61,7 +61,7 @@ final class TillResponder: HTTPResponder {
         try LocalHost.check(request[header: "host"], isLocal: isLocal)
         let (route, query) = Self.target(request)
         if route == .other { throw HTTPProblem.notFound }
-        let caller = TillCaller(request, to: route, doorkeeper)
+        let caller = TillCaller(request, to: route, authorizer)
         try await caller.check()
         guard route.allow.contains(request.method.rawValue) else {
             var problem = HTTPProblem(.methodNotAllowed, detail: "allowed are \(route.allow)")

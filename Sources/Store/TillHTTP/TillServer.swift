@@ -54,7 +54,7 @@ package struct TillServer: Service {
         host: String = "127.0.0.1",
         port: Int = 8090,
         limits: TillLimits = TillLimits(),
-        doorkeeper: Doorkeeper? = nil,
+        authorizer: Authorizer? = nil,
         prepareChannel: ChannelPreparation? = nil,
         forward: @escaping Forward = { _, _ in .noLeader },
         eventLoopGroup: any EventLoopGroup,
@@ -66,7 +66,7 @@ package struct TillServer: Service {
                 limits: limits,
                 isLocal: LocalHost.isLocal(host),
                 isSecure: prepareChannel != nil,
-                doorkeeper: doorkeeper,
+                authorizer: authorizer,
                 forward: forward
             ),
             host: host,

@@ -31,7 +31,7 @@ import Testing
         {
             var items = FeedItemCache(countMax: 10, bytesMax: 10_000)
             let shelf = LocatedLevel(
-                place: Place(place("x"), agent: agent),
+                place: LocationInfo(place("x"), agent: agent),
                 level: before,
                 allotment: allotment
             )

@@ -10,7 +10,7 @@ import Testing
     @Test(arguments: ["/v1/availability?sku=a", "/livez", "/nowhere", "/v1/movements", "/docs"])
     func `a node returns the trace ids to the request that sent them`(path: String) async throws {
         let staff = Staff()
-        try await withServer(FakeNode(), doorkeeper: staff.doorkeeper) { server in
+        try await withServer(FakeNode(), authorizer: staff.authorizer) { server in
             let reader = staff.headers(.reader)
             let traced = try await server.get(path, headers: reader + Self.traced)
             #expect(traced.headers["x-request-id"] == "till-7")
@@ -41,7 +41,7 @@ import Testing
     ) async throws {
         let staff = Staff()
         let token = try #require(staff.tokens[.admin])
-        try await withServer(FakeNode(), doorkeeper: staff.doorkeeper) { server in
+        try await withServer(FakeNode(), authorizer: staff.authorizer) { server in
             let reply = try await server.get(
                 "/v1/session",
                 method: "POST",

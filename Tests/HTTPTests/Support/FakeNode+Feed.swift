@@ -64,7 +64,7 @@ extension FakeNode.State {
                 guard var located = items[sku]?.level(at: id) else { continue }
                 var edited = place(id.text, online: sellsOnline)
                 edited.version = located.place.version + 1
-                located.place = Place(edited)
+                located.place = LocationInfo(edited)
                 items[sku]?.set(located)
             }
             return row(.upsertLocation, id.text, position, sequence)

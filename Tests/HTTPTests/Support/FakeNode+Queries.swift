@@ -15,10 +15,10 @@ struct FakeQueries: Sendable {
     var locations: [String?: LedgerTablePage] = [:]
     /// What is known of stores: one page each.
     var stores: [StoreTable: StoreList] = [:]
-    var storeSummary: Result<StoreSummary, BookFailure> = .success(StoreSummary())
+    var storeSummary: Result<StoreSummary, QueryFailure> = .success(StoreSummary())
     /// Keeps answers until `releaseHeld`.
     var isHeld = false
-    var levels: Result<[LevelView], BookFailure> = .success([])
+    var levels: Result<[LevelView], QueryFailure> = .success([])
     var histories: [HistoryQuery] = []
     var searches: [ItemSearch] = []
     var moments: [AsOf] = []
@@ -40,12 +40,12 @@ struct FakeFeed: Sendable {
     var isBroken = false
 }
 
-extension FakeNode: LedgerBooks {
+extension FakeNode: LedgerQueryService {
     func history(
         _ query: HistoryQuery,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<HistoryPage>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<HistoryPage>, QueryFailure>) -> Void
     ) {
         with {
             $0.books.histories.append(query)
@@ -59,7 +59,7 @@ extension FakeNode: LedgerBooks {
         at location: LocationID?,
         asOf moment: AsOf,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<LevelsAsOf>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LevelsAsOf>, QueryFailure>) -> Void
     ) {
         with { $0.books.moments.append(moment) }
         let answer = with { $0.books.levels }
@@ -71,7 +71,7 @@ extension FakeNode: LedgerBooks {
         _ query: ItemSearch,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<ItemPage>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<ItemPage>, QueryFailure>) -> Void
     ) {
         with {
             $0.books.searches.append(query)
@@ -86,7 +86,7 @@ extension FakeNode: LedgerBooks {
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<LedgerTablePage>, QueryFailure>) -> Void
     ) {
         with { $0.books.minPositions.append(minPosition) }
         switch table {
@@ -101,7 +101,7 @@ extension FakeNode: LedgerBooks {
         of location: LocationID?,
         limit: Int,
         patience: TimeAmount,
-        completion: @escaping @Sendable (Result<ChangeBatch, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     ) {
         let deadline = NIODeadline.now() + patience
         let waits = with { state in
@@ -120,9 +120,9 @@ extension FakeNode: LedgerBooks {
 
     private func tell(
         _ cursor: ChangeCursor,
-        _ completion: @escaping @Sendable (Result<ChangeBatch, BookFailure>) -> Void
+        _ completion: @escaping @Sendable (Result<ChangeBatch, QueryFailure>) -> Void
     ) {
-        let result = with { state -> Result<ChangeBatch, BookFailure> in
+        let result = with { state -> Result<ChangeBatch, QueryFailure> in
             guard !state.books.feed.isBroken else { return .failure(.store("broken")) }
             let entries = state.books.feed.entries
             let applied = state.stamp.position
@@ -146,7 +146,7 @@ extension FakeNode: LedgerBooks {
 
     func verify(
         progress: @escaping @Sendable (VerifyProgress) -> Void,
-        completion: @escaping @Sendable (Result<VerifyReport, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<VerifyReport, QueryFailure>) -> Void
     ) -> VerifyRun? { nil }
 
     func backup(
@@ -168,12 +168,12 @@ extension FakeNode: LedgerBooks {
     }
 
     func finish<Value: Sendable>(
-        _ answer: Result<Value, BookFailure>?,
-        _ completion: @escaping @Sendable (Result<Stamped<Value>, BookFailure>) -> Void
+        _ answer: Result<Value, QueryFailure>?,
+        _ completion: @escaping @Sendable (Result<Stamped<Value>, QueryFailure>) -> Void
     ) {
         let stamp = with { $0.stamp }
-        let bad = BookFailure.malformed(field: "page_token", reason: "is of another question")
-        let outcome: Result<Value, BookFailure> = answer ?? .failure(bad)
+        let bad = QueryFailure.malformed(field: "page_token", reason: "is of another question")
+        let outcome: Result<Value, QueryFailure> = answer ?? .failure(bad)
         let result = outcome.map { Stamped(value: $0, stamp: stamp) }
         // The real ones complete on a thread that the connection knows nothing of.
         let isHeld = with { state in

@@ -102,7 +102,7 @@ extension FakeNode {
         pageToken: String?,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<StoreList>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<StoreList>, QueryFailure>) -> Void
     ) {
         with { $0.books.minPositions.append(minPosition) }
         if case .levels(let location) = table { return listLevels(at: location, completion) }
@@ -112,7 +112,7 @@ extension FakeNode {
     /// All in one page.
     private func listLevels(
         at location: LocationID,
-        _ completion: @escaping @Sendable (Result<Stamped<StoreList>, BookFailure>) -> Void
+        _ completion: @escaping @Sendable (Result<Stamped<StoreList>, QueryFailure>) -> Void
     ) {
         let (views, stamp) = with { state in
             let views = state.items.values.compactMap { view in
@@ -132,14 +132,14 @@ extension FakeNode {
 
     func retention(
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<RetentionReport>, QueryFailure>) -> Void
     ) {
         completion(.failure(.cancelled))
     }
 
     func storeSummary(
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<StoreSummary>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<StoreSummary>, QueryFailure>) -> Void
     ) {
         finish(with { $0.books.storeSummary }, completion)
     }
@@ -148,7 +148,7 @@ extension FakeNode {
         _ mark: FactMark,
         minPosition: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<Stamped<QuarantinedFact?>, QueryFailure>) -> Void
     ) {
         finish(.success(nil), completion)
     }

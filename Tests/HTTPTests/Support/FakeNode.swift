@@ -226,7 +226,7 @@ final class FakeNode: LedgerNode {
     func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, QueryFailure>) -> Void
     ) {
         eventLoop.execute { completion(.failure(.read(.notReady))) }
     }
@@ -274,7 +274,7 @@ func level(
     level.safetyStock = safety
     level.backorderLimit = backorder
     level.version = 4
-    let place = Place(place(location, online: online))
+    let place = LocationInfo(place(location, online: online))
     return LocatedLevel(place: place, level: level)
 }
 

@@ -178,7 +178,7 @@ final class FakeTillService: TillService {
 func withTill(
     _ agent: FakeTillService = FakeTillService(),
     limits: TillLimits = TillLimits(),
-    doorkeeper: Doorkeeper? = nil,
+    authorizer: Authorizer? = nil,
     _ body: (TestServer) async throws -> Void
 ) async throws {
     var logger = Logger(label: "test")
@@ -188,7 +188,7 @@ func withTill(
         agent: agent,
         port: 0,
         limits: limits,
-        doorkeeper: doorkeeper,
+        authorizer: authorizer,
         eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
         onServerRunning: { continuation.yield($0) }
     )

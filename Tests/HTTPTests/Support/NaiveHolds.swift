@@ -6,7 +6,7 @@ import NIOCore
 /// The account of visitors' holds as a plain list, all of which is gone through for each question.
 struct NaiveHolds {
     struct Hold {
-        var wish: VisitorHolds.Wish
+        var request: VisitorHolds.HoldRequest
         var end: UInt64
         var asked = 1
         var isTaken = false
@@ -21,48 +21,48 @@ struct NaiveHolds {
 
     private var open: [Hold] { holds.filter { !$0.isLeaving } }
 
-    private func place(_ id: ReservationID?) -> Int? { holds.firstIndex { $0.wish.id == id } }
+    private func place(_ id: ReservationID?) -> Int? { holds.firstIndex { $0.request.id == id } }
 
     /// A hold ends with its second.
     private func end(_ time: NIODeadline) -> UInt64 { time.uptimeNanoseconds / 1_000_000_000 + 1 }
 
     mutating func count(at now: NIODeadline) -> Int {
-        while let ended = holds.first(where: { $0.end < end(now) }) { forget(ended.wish.id) }
+        while let ended = holds.first(where: { $0.end < end(now) }) { forget(ended.request.id) }
         return open.count
     }
 
     mutating func take(
-        _ wish: VisitorHolds.Wish,
+        _ request: VisitorHolds.HoldRequest,
         until time: NIODeadline,
         promisable: [SKU: Quantity],
         at now: NIODeadline
-    ) -> VisitorHolds.Excess? {
+    ) -> VisitorHolds.LimitViolation? {
         _ = count(at: now)
-        if let known = place(wish.id) {
-            guard holds[known].wish.units == wish.units else { return .otherwise }
+        if let known = place(request.id) {
+            guard holds[known].request.units == request.units else { return .conflictingLines }
             holds[known].asked += 1
             return nil
         }
-        var next = Hold(wish: wish, end: end(time))
-        let old = place(wish.replaces).flatMap { holds[$0].isLeaving ? nil : $0 }
-        if let old { holds[old].isLeaving = true } else { next.wish.replaces = nil }
-        let excess = excess(of: wish, promisable)
-        if excess == nil { holds.append(next) } else if let old { holds[old].isLeaving = false }
-        return excess
+        var next = Hold(request: request, end: end(time))
+        let old = place(request.replaces).flatMap { holds[$0].isLeaving ? nil : $0 }
+        if let old { holds[old].isLeaving = true } else { next.request.replaces = nil }
+        let violation = violation(of: request, promisable)
+        if violation == nil { holds.append(next) } else if let old { holds[old].isLeaving = false }
+        return violation
     }
 
-    private func excess(
-        of wish: VisitorHolds.Wish,
+    private func violation(
+        of request: VisitorHolds.HoldRequest,
         _ promisable: [SKU: Quantity]
-    ) -> VisitorHolds.Excess? {
-        let own = open.count { $0.wish.client == wish.client }
+    ) -> VisitorHolds.LimitViolation? {
+        let own = open.count { $0.request.client == request.client }
         if let max = limits.holdsPerClientMax, own >= max { return .client(open: own) }
         if let max = limits.holdsMax, open.count >= max { return .node(open: open.count) }
         guard let share = limits.sharePercentMax else { return nil }
-        for sku in wish.units.keys.sorted() {
-            guard let available = promisable[sku], let units = wish.units[sku] else { continue }
-            let held = open.reduce(0) { $0 + ($1.wish.units[sku] ?? 0) }
-            let seen = holds.reduce(0) { $0 + ($1.isSeen ? $1.wish.units[sku] ?? 0 : 0) }
+        for sku in request.units.keys.sorted() {
+            guard let available = promisable[sku], let units = request.units[sku] else { continue }
+            let held = open.reduce(0) { $0 + ($1.request.units[sku] ?? 0) }
+            let seen = holds.reduce(0) { $0 + ($1.isSeen ? $1.request.units[sku] ?? 0 : 0) }
             let most = max(1, (available + seen) * Quantity(share) / 100)
             if held + units > most { return .item(sku, left: max(0, most - held)) }
         }
@@ -73,7 +73,7 @@ struct NaiveHolds {
         guard let place = place(id) else { return }
         holds[place].asked -= 1
         guard holds[place].asked == 0, !holds[place].isTaken else { return }
-        if let old = self.place(holds[place].wish.replaces) { holds[old].isLeaving = false }
+        if let old = self.place(holds[place].request.replaces) { holds[old].isLeaving = false }
         holds.remove(at: place)
     }
 
@@ -83,8 +83,8 @@ struct NaiveHolds {
         holds[place].isTaken = true
         guard let time else { return }
         holds[place].end = end(time)
-        let old = holds[place].wish.replaces
-        holds[place].wish.replaces = nil
+        let old = holds[place].request.replaces
+        holds[place].request.replaces = nil
         if let old { forget(old) }
     }
 
@@ -95,10 +95,10 @@ struct NaiveHolds {
     mutating func forget(_ id: ReservationID) {
         guard let place = place(id) else { return }
         let gone = holds.remove(at: place)
-        if let old = gone.wish.replaces { forget(old) }
+        if let old = gone.request.replaces { forget(old) }
     }
 
-    mutating func saw(_ id: ReservationID, _ state: Reservation.State?) {
+    mutating func observe(_ id: ReservationID, _ state: Reservation.State?) {
         guard let place = place(id) else { return }
         if state == .held {
             holds[place].isSeen = true

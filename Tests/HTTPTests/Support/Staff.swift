@@ -9,8 +9,8 @@ struct Staff {
     let tokens = Dictionary(uniqueKeysWithValues: AccessRole.allCases.map { ($0, BearerToken()) })
 
     /// Lets them in, by the name of `the-` and their role.
-    var doorkeeper: Doorkeeper {
-        let book = AccessBook()
+    var authorizer: Authorizer {
+        let book = GrantTable()
         book.take(
             all: tokens.map { role, token in
                 AccessGrant(
@@ -23,7 +23,7 @@ struct Staff {
         )
         var logger = Logger(label: "test")
         logger.logLevel = .critical
-        return Doorkeeper(book, logger: logger) {
+        return Authorizer(book, logger: logger) {
             nil
         } certificateName: { _ in
             nil

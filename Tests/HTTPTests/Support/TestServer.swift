@@ -16,13 +16,13 @@ func withServer(
     _ node: FakeNode,
     limits: HTTPLimits = HTTPLimits(),
     proxies: TrustedProxies = TrustedProxies(),
-    doorkeeper: Doorkeeper? = nil,
+    authorizer: Authorizer? = nil,
     _ body: (TestServer) async throws -> Void
 ) async throws {
     var configuration = NodeHTTPConfiguration(port: 0)
     configuration.limits = limits
     configuration.trustedProxies = proxies
-    configuration.doorkeeper = doorkeeper
+    configuration.authorizer = authorizer
     try await running(body) { logger, onServerRunning in
         NodeHTTPServer(
             node: node,

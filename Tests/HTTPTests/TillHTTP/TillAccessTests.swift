@@ -31,8 +31,8 @@ import TillHTTP
     private static func bearer(_ name: String) -> String { "Authorization: Bearer \(token(name))" }
 
     /// Somebody of each role, known by a token.
-    private static func book() -> AccessBook {
-        let book = AccessBook()
+    private static func book() -> GrantTable {
+        let book = GrantTable()
         book.take(all: AccessRole.allCases.map { grant("\($0)", $0) })
         return book
     }
@@ -46,10 +46,10 @@ import TillHTTP
         )
     }
 
-    private static func doorkeeper(_ book: AccessBook, unready why: String? = nil) -> Doorkeeper {
+    private static func authorizer(_ book: GrantTable, unready why: String? = nil) -> Authorizer {
         var logger = Logger(label: "test")
         logger.logLevel = .critical
-        return Doorkeeper(book, logger: logger) {
+        return Authorizer(book, logger: logger) {
             why
         } certificateName: { _ in
             nil
@@ -57,7 +57,7 @@ import TillHTTP
     }
 
     @Test func `each route is for those roles alone`() async throws {
-        try await withTill(doorkeeper: Self.doorkeeper(Self.book())) { server in
+        try await withTill(authorizer: Self.authorizer(Self.book())) { server in
             for route in Self.routes {
                 let nobody = try await server.get(route.path, method: route.method)
                 #expect(nobody.status == 401, "\(route.path) by nobody")
@@ -85,7 +85,7 @@ import TillHTTP
     {
         let agent = FakeTillService()
         let book = Self.book()
-        try await withTill(agent, doorkeeper: Self.doorkeeper(book)) { server in
+        try await withTill(agent, authorizer: Self.authorizer(book)) { server in
             let headers = TillTests.headers() + [Self.bearer("store")]
             func sell() async throws -> TestResponse {
                 try await server.get(
@@ -105,7 +105,7 @@ import TillHTTP
     }
 
     @Test func `a page signs in once, also without TLS, and out again`() async throws {
-        try await withTill(doorkeeper: Self.doorkeeper(Self.book())) { server in
+        try await withTill(authorizer: Self.authorizer(Self.book())) { server in
             func signIn(_ token: String, _ more: String...) async throws -> TestResponse {
                 try await server.get(
                     "/v1/session",
@@ -130,11 +130,11 @@ import TillHTTP
     @Test func `before the cluster has said who may sell, only this machine's token is known`()
         async throws
     {
-        let book = AccessBook()
+        let book = GrantTable()
         let local = try #require(Self.grant("machine", .admin).tokens.first)
         book.admit(local, as: Ledger.Actor(unchecked: "admin"))
         let why = "nobody has said who may"
-        try await withTill(doorkeeper: Self.doorkeeper(book, unready: why)) { server in
+        try await withTill(authorizer: Self.authorizer(book, unready: why)) { server in
             for headers in [[], [Self.bearer("store")]] {
                 let refused = try await server.get("/v1/status", headers: headers)
                 #expect(refused.status == 503)
@@ -152,7 +152,7 @@ import TillHTTP
         var limits = TillLimits()
         limits.followEvery = .milliseconds(1)
         let book = Self.book()
-        try await withTill(limits: limits, doorkeeper: Self.doorkeeper(book)) { server in
+        try await withTill(limits: limits, authorizer: Self.authorizer(book)) { server in
             try await server.connect { connection in
                 let head = ["GET /v1/changes HTTP/1.1", "Host: localhost", Self.bearer("operator")]
                 try await connection.send(head.joined(separator: "\r\n") + "\r\n\r\n")

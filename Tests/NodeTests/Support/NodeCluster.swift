@@ -197,7 +197,7 @@ actor NodeCluster {
         do {
             _ = try await digest(id, at: position)
             return false
-        } catch BookFailure.notKept {
+        } catch QueryFailure.notKept {
             return true
         }
     }

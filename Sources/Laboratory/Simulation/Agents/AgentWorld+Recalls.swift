@@ -118,7 +118,7 @@ extension AgentWorld {
             let (known, allotment) = state.agentAllotment(key)
         else { return 0 }
         let level = LocatedLevel(
-            place: Place(location, agent: known),
+            place: LocationInfo(location, agent: known),
             level: state.level(key),
             allotment: allotment.open
         )

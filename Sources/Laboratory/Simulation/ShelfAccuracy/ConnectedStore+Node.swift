@@ -23,7 +23,7 @@ extension ConnectedStore {
             return shown
         }
         let located = LocatedLevel(
-            place: Place(location, agent: agent),
+            place: LocationInfo(location, agent: agent),
             level: level,
             allotment: allotment.open
         )

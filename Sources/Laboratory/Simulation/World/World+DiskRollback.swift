@@ -10,7 +10,7 @@ struct DiskImage {
     let record: NodeRecord
     let point: PersistedPoint
     let base: Position
-    let marks: DiskMarks
+    let marks: DiskWatermarks
     let status: Status
 }
 
@@ -43,7 +43,7 @@ extension World {
         }
         let last = max(copy.status.last.index, copy.record.durable.log.lastIndex)
         let isKnown = neighbours.allSatisfy {
-            copy.marks.hasForgotten($0.savedMarks[node.id], of: node.id, last: last)
+            copy.marks.hasRolledBack($0.savedMarks[node.id], of: node.id, last: last)
         }
         guard isKnown else { return }
         note(.rewind, [node.slot])
@@ -57,14 +57,14 @@ extension World {
     }
 
     func countStart(of node: SimulatedNode) {
-        node.savedMarks.countStart(of: node.id, lot: UInt64(node.starts))
+        node.savedMarks.countStart(of: node.id, startNonce: UInt64(node.starts))
         node.marks = node.savedMarks
     }
 
     /// Saves the marks, and tells them to the members that can be reached and remember no more.
     func keepMarks(_ node: SimulatedNode) {
         guard plan.faults.contains(.rewind),
-            now > node.marksSavedAt.advanced(by: DiskMarks.interval),
+            now > node.marksSavedAt.advanced(by: DiskWatermarks.interval),
             let status = node.core?.raftStatus
         else { return }
         node.marksSavedAt = now
@@ -73,7 +73,11 @@ extension World {
         for other in members
         where other.phase == .running && network.isOpen(from: node.slot, to: other.slot) {
             guard
-                !node.marks.hasForgotten(other.marks[node.id], of: node.id, last: status.last.index)
+                !node.marks.hasRolledBack(
+                    other.marks[node.id],
+                    of: node.id,
+                    last: status.last.index
+                )
             else { continue }
             other.marks[node.id].advance(to: node.marks[node.id])
         }
@@ -82,7 +86,7 @@ extension World {
     /// What a connection begins with; false if the node has halted over it.
     func remind(_ node: SimulatedNode, by sender: SimulatedNode) throws(Violation) -> Bool {
         guard plan.faults.contains(.rewind), heedsReminders, let last = node.core?.raftStatus.last,
-            node.marks.hasForgotten(sender.marks[node.id], of: node.id, last: last.index)
+            node.marks.hasRolledBack(sender.marks[node.id], of: node.id, last: last.index)
         else { return true }
         try halted(node, .wentBackInTime("\(sender.id) remembers more"))
         node.phase = .lost

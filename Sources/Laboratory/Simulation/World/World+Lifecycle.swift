@@ -100,7 +100,7 @@ extension World {
                 freeBytes: { disk.freeBytes }
             )
         )
-        node.installFiles = StateExchange(
+        node.installFiles = SnapshotInstaller(
             fileSystem: disk,
             directory: node.directory,
             close: {},

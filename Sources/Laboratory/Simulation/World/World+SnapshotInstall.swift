@@ -61,7 +61,7 @@ extension World {
     ///
     /// - Returns: Whether something was completed.
     func completeExchange(_ node: SimulatedNode, _ log: LogStorage) throws -> Bool {
-        let completion = try StateExchange.complete(node.directory, node.disk, log) {
+        let completion = try SnapshotInstaller.complete(node.directory, node.disk, log) {
             [disk = node.disk] path throws(DatabaseError) in try StateFile.verify(disk, path)
         }
         switch completion {

@@ -54,7 +54,7 @@ extension World {
 
     /// The copy is of what is written by now.
     func copyTaken(_ life: Life, at path: String) throws(Violation) {
-        guard let node = node(life), node.shelf.making?.path == path else { return }
+        guard let node = node(life), node.shelf.inProgress?.path == path else { return }
         let reading = node.clock.reading(at: now)
         let point = node.stored[node.stored.count - 1]
         guard point.position > Position(0), !node.isStateDamaged,
@@ -66,7 +66,7 @@ extension World {
         }
         statistics.snapshotsTaken += 1
         let peers = node.shelf.end(
-            SnapshotShelf.Copy(
+            SnapshotCache.Copy(
                 description: description,
                 configuration: configuration,
                 path: path,
@@ -129,7 +129,7 @@ extension World {
         let reading = node.clock.reading(at: now)
         remove(node.shelf.expire(now: reading, plan.snapshots.limits), node)
         guard plan.isLoaded else { return }
-        for peer in node.shelf.making?.peers ?? [] {
+        for peer in node.shelf.inProgress?.peers ?? [] {
             stepCore(node, .snapshotBeingTaken(peer: peer))
         }
     }

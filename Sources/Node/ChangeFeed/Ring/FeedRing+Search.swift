@@ -28,7 +28,7 @@ extension FeedRing {
             let progress = Self.progress(for: filter, content)
             guard cursor >= progress.floor else { return .compacted(progress) }
             guard cursor <= progress.position else { return .ahead(progress) }
-            let cached = (0..<content.slots.count).beginning { offset in
+            let cached = (0..<content.slots.count).partitionPoint { offset in
                 content.slots[offset: offset].record.position > cursor
             }
             let all = content.first + UInt64(cached)..<progress.next

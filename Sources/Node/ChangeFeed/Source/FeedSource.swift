@@ -23,7 +23,7 @@ import NodeInterface
 final class FeedSource {
     let eventLoop: any EventLoop
     let node: any LedgerNode
-    let queries: any LedgerBooks
+    let queries: any LedgerQueryService
     let limits: FeedLimits
     let ring: FeedRing
     let logger: Logger
@@ -61,7 +61,7 @@ final class FeedSource {
         eventLoop: any EventLoop,
         group: SchedulingGroup,
         node: any LedgerNode,
-        queries: any LedgerBooks,
+        queries: any LedgerQueryService,
         limits: FeedLimits,
         ring: FeedRing,
         start: Position,
@@ -127,7 +127,7 @@ final class FeedSource {
         return confirmedWatermark
     }
 
-    private func take(_ result: Result<ChangeBatch, BookFailure>) {
+    private func take(_ result: Result<ChangeBatch, QueryFailure>) {
         guard !isStopped else { return }
         switch result {
         case .failure(let failure): retry(after: failure)
@@ -167,7 +167,7 @@ final class FeedSource {
         }
     }
 
-    private func retry(after failure: BookFailure) {
+    private func retry(after failure: QueryFailure) {
         // The node has taken a copy of the state that no longer has these rows.
         if case .notKept = failure {
             return restart(to: node.status.applied, "rows have left the database")

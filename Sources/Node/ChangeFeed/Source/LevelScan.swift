@@ -12,7 +12,7 @@ struct LevelScan: Sendable {
     enum Outcome: Sendable {
         case found([SKU])
         case tooMany
-        case failed(BookFailure)
+        case failed(QueryFailure)
     }
 
     let location: LocationID
@@ -28,13 +28,14 @@ struct LevelScan: Sendable {
     }
 
     /// The completion is called once, on any thread.
-    func run(_ queries: any LedgerBooks, _ completion: @escaping @Sendable (Outcome) -> Void) {
+    func run(_ queries: any LedgerQueryService, _ completion: @escaping @Sendable (Outcome) -> Void)
+    {
         read(from: nil, queries, completion)
     }
 
     private func read(
         from token: String?,
-        _ queries: any LedgerBooks,
+        _ queries: any LedgerQueryService,
         _ completion: @escaping @Sendable (Outcome) -> Void
     ) {
         queries.list(

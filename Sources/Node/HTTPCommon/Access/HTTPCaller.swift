@@ -20,11 +20,11 @@ package enum HTTPCaller {
         needing need: AccessNeed,
         from origin: RequestOrigin,
         on channel: any Channel,
-        _ doorkeeper: Doorkeeper
+        _ authorizer: Authorizer
     ) -> HTTPProblem? {
         guard need != .nothing, head.method != .OPTIONS else { return nil }
-        do throws(Doorkeeper.Objection) {
-            let grant = try doorkeeper.admit(
+        do throws(Authorizer.AuthorizationError) {
+            let grant = try authorizer.authorize(
                 on: channel,
                 token: token(in: head),
                 to: need,
@@ -70,7 +70,7 @@ package enum HTTPCaller {
 
 extension HTTPProblem {
     /// Why a known caller may not have a command done.
-    package init(_ objection: CommandObjection) {
+    package init(_ objection: CommandAuthorizationError) {
         switch objection {
         case .role(let grant): self.init(.roleForbids(grant))
         case .scope(let grant): self.init(.outOfScope(grant))
@@ -80,7 +80,7 @@ extension HTTPProblem {
     }
 
     /// Why a caller isn't let in.
-    package init(_ objection: Doorkeeper.Objection) {
+    package init(_ objection: Authorizer.AuthorizationError) {
         switch objection {
         case .notReady(let why): self.init(.notReady, detail: why)
         case .unknown(let showsToken): self.init(.unauthenticated(showsToken: showsToken))

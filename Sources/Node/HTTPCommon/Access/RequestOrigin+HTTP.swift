@@ -45,7 +45,7 @@ extension RequestLog {
         since start: NIODeadline,
         from origin: RequestOrigin,
         on channel: any Channel,
-        _ doorkeeper: Doorkeeper?
+        _ authorizer: Authorizer?
     ) {
         guard isAccessLogOn else { return }
         finished(
@@ -53,7 +53,7 @@ extension RequestLog {
             head.uri,
             status: status.map { "\($0)" } ?? "abandoned",
             since: start,
-            by: doorkeeper?.grant(on: channel, token: HTTPCaller.token(in: head))?.name,
+            by: authorizer?.grant(on: channel, token: HTTPCaller.token(in: head))?.name,
             from: origin
         )
     }

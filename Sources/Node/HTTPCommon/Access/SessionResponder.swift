@@ -9,13 +9,13 @@ import Node
 /// Signs people in on pages, and out again.
 package struct SessionResponder {
     /// Nil where everybody may do everything.
-    package let doorkeeper: Doorkeeper?
+    package let authorizer: Authorizer?
     let cookie: SessionCookie
     /// Whether this server itself speaks TLS.
     let isSecure: Bool
 
-    package init(doorkeeper: Doorkeeper?, cookie: SessionCookie, isSecure: Bool) {
-        self.doorkeeper = doorkeeper
+    package init(authorizer: Authorizer?, cookie: SessionCookie, isSecure: Bool) {
+        self.authorizer = authorizer
         self.cookie = cookie
         self.isSecure = isSecure
     }
@@ -33,10 +33,10 @@ package struct SessionResponder {
             let text = try await Self.token(of: request)
             guard !text.isEmpty else { return reply(to: request, nil, nil) }
             guard let token = BearerToken(text),
-                let grant = doorkeeper?.book.grant(token: token.digest)
+                let grant = authorizer?.grants.grant(token: token.digest)
             else {
                 throw HTTPProblem(
-                    doorkeeper?.stranger(
+                    authorizer?.denyUnknownCaller(
                         showsToken: true,
                         "session",
                         from: RequestOrigin(request)

@@ -16,16 +16,16 @@ package final class TraceHandler: ChannelDuplexHandler {
         var proxies: TrustedProxies
         var log: RequestLog?
         /// Names the callers in the log.
-        var doorkeeper: Doorkeeper?
+        var authorizer: Authorizer?
 
         package init(
             proxies: TrustedProxies = TrustedProxies(),
             log: RequestLog? = nil,
-            doorkeeper: Doorkeeper? = nil
+            authorizer: Authorizer? = nil
         ) {
             self.proxies = proxies
             self.log = log
-            self.doorkeeper = doorkeeper
+            self.authorizer = authorizer
         }
     }
 
@@ -71,7 +71,7 @@ package final class TraceHandler: ChannelDuplexHandler {
             since: request.start,
             from: request.origin,
             on: channel,
-            settings.doorkeeper
+            settings.authorizer
         )
     }
 }

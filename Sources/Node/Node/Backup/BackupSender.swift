@@ -16,9 +16,9 @@ final class BackupSender: BackupRun {
     }
 
     private let state = Monitor(State())
-    private let tell: @Sendable (BackupEvent) -> Void
+    private let report: @Sendable (BackupEvent) -> Void
 
-    init(_ tell: @escaping @Sendable (BackupEvent) -> Void) { self.tell = tell }
+    init(_ report: @escaping @Sendable (BackupEvent) -> Void) { self.report = report }
 
     /// Whoever takes the backup is ready for one more piece.
     func next() { state.update { $0.wanted += 1 } }
@@ -26,22 +26,22 @@ final class BackupSender: BackupRun {
     /// Nobody takes it any more.
     func cancel() { state.update { $0.isCancelled = true } }
 
-    func fail(_ reason: BookFailure) { tell(.failed(reason)) }
+    func fail(_ reason: QueryFailure) { report(.failed(reason)) }
 
     /// The copy is there.
     func start(
-        _ copy: DatabaseFile,
+        _ snapshot: DatabaseFile,
         _ description: SnapshotDescription,
         _ fileSystem: any FileSystem,
         _ limits: SnapshotLimits
     ) {
         PlatformThread(name: "store-backup", priority: .background) { [self] in
             do {
-                let file = try fileSystem.open(copy.path, create: false)
-                let digest = try copy.openSnapshotReader().digest { [self] in
+                let file = try fileSystem.open(snapshot.path, create: false)
+                let digest = try snapshot.openSnapshotReader().digest { [self] in
                     state.current.isCancelled
                 }
-                tell(
+                report(
                     .begun(
                         BackupDescription(
                             position: Position(description.last.index.rawValue),
@@ -82,13 +82,13 @@ final class BackupSender: BackupRun {
                 file,
                 of: description,
                 from: offset,
-                bytesMax: limits.pieceBytes
+                bytesMax: limits.chunkBytes
             )
             guard let chunk else {
                 throw DatabaseError(.io, "\(file.path) can't be read at byte \(offset)")
             }
             offset = chunk.end
-            tell(.piece(chunk.bytes, isLast: offset == description.byteCount))
+            report(.chunk(chunk.bytes, isLast: offset == description.byteCount))
         }
     }
 }

@@ -30,7 +30,7 @@ extension ReplicaLoop {
 
     /// Begins the copy that a backup waits for, unless another is still being made.
     func copyForBackup() {
-        guard let run = backup?.run, shelf.making == nil else { return }
+        guard let run = backup?.run, shelf.inProgress == nil else { return }
         backup?.isBegun = true
         guard !beginCopy(for: nil) else { return }
         backup = nil
@@ -38,7 +38,7 @@ extension ReplicaLoop {
     }
 
     /// A copy has been made, or not: the backup that it was for can begin.
-    func backupCopyEnded(_ result: Result<SnapshotShelf.Copy, any Error>) {
+    func backupCopyEnded(_ result: Result<SnapshotCache.Copy, any Error>) {
         guard let backup, backup.isBegun else { return copyForBackup() }
         self.backup = nil
         switch result {

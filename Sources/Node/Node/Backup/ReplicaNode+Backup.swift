@@ -18,12 +18,12 @@ extension ReplicaNode {
         _ volume: Volume,
         at offset: Int,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<[UInt8]?, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<[UInt8]?, QueryFailure>) -> Void
     ) {
         onReader(
             deadline,
             then: { [shelf = store.shelf] _ in
-                let chunk = shelf.chunk(of: volume, at: offset, count: VolumeFrame.pieceBytes)
+                let chunk = shelf.chunk(of: volume, at: offset, count: VolumeFrame.chunkBytes)
                 completion(.success(chunk))
             },
             orFail: { completion(.failure($0)) }

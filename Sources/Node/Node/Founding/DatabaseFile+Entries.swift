@@ -38,9 +38,9 @@ extension DatabaseFile {
                 if let members = effect.members { membership = Membership.encode(members) }
             }
             changes.removeAll()
-            let generation = state.seal(term: last.term.rawValue, membership: membership)
-            try writer.write([generation])
-            state.committed(through: generation.number)
+            let batch = state.seal(term: last.term.rawValue, membership: membership)
+            try writer.write([batch])
+            state.committed(through: batch.number)
             count += some.count
         }
         return true

@@ -20,7 +20,7 @@ extension ReplicaLoop {
     /// can't stop a cluster by taking a member's address.
     func haltIfWiped(refusedBy peer: NodeID, _ refusal: RaftTransport.Refusal) {
         guard refusal.reason == .wrongLedger || PeerDirectory.reportsWipe(refusal),
-            peers.isInSettings(peer), neighbours.marks[peer] == DiskMark()
+            peers.isInSettings(peer), neighbours.marks[peer] == DiskWatermark()
         else { return }
         stopAfter(
             .wentBackInTime(

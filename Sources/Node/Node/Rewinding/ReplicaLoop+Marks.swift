@@ -5,7 +5,7 @@ import Replica
 
 /// What a node knows of its neighbours beside the log.
 struct Neighbours {
-    var marks: DiskMarks
+    var marks: DiskWatermarks
     /// Of the programs, this node's among them.
     var versions: [NodeID: String]
     var urls: [NodeID: String]
@@ -14,7 +14,7 @@ struct Neighbours {
     /// Those whose reminder it has stood since it started: only they are told its mark, which replaces what they remember.
     var agreeing: Set<NodeID> = []
     /// As they were when they were last told and saved.
-    var kept: DiskMarks?
+    var kept: DiskWatermarks?
     var lookedAt = NodeInstant(nanoseconds: 0)
 }
 
@@ -33,7 +33,7 @@ extension ReplicaLoop {
     /// Tells and saves what has changed; an idle cluster does neither.
     func keepMarks() {
         let now = SystemClock.monotonic()
-        guard !isStopped, now.nanoseconds(since: neighbours.lookedAt) >= DiskMarks.interval
+        guard !isStopped, now.nanoseconds(since: neighbours.lookedAt) >= DiskWatermarks.interval
         else { return }
         neighbours.lookedAt = now
         advanceMarks()
@@ -44,12 +44,12 @@ extension ReplicaLoop {
     }
 
     func receiveMarks(_ payload: RawSpan, from peer: NodeID) {
-        guard let frame = MarksFrame(decoding: payload) else {
+        guard let frame = WatermarksFrame(decoding: payload) else {
             counters.malformedFrames += 1
             return
         }
         let last = core.raftStatus.last.index
-        guard !neighbours.marks.hasForgotten(frame.yours, of: core.id, last: last) else {
+        guard !neighbours.marks.hasRolledBack(frame.yours, of: core.id, last: last) else {
             let remembered = "start \(frame.yours.starts) and position \(frame.yours.settled)"
             return stopAfter(
                 .wentBackInTime(
@@ -82,8 +82,8 @@ extension ReplicaLoop {
 
     private func remind(_ peer: NodeID) {
         guard takesMarks(peer) else { return }
-        let frame = MarksFrame(
-            own: neighbours.agreeing.contains(peer) ? neighbours.marks[core.id] : DiskMark(),
+        let frame = WatermarksFrame(
+            own: neighbours.agreeing.contains(peer) ? neighbours.marks[core.id] : DiskWatermark(),
             yours: neighbours.marks[peer],
             version: neighbours.versions[core.id] ?? "",
             url: network.version(of: peer) ?? 0 >= FrameKinds.urlsSince

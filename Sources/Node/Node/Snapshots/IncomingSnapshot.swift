@@ -47,7 +47,7 @@ package final class IncomingSnapshot {
     private var fetch: SnapshotFetch?
     private var files: Files?
     private var offset: UInt64 = 0
-    private var badPieces = 0
+    private var badChunks = 0
 
     private struct Files {
         let state: any LogFile
@@ -70,12 +70,12 @@ package final class IncomingSnapshot {
     /// Begins to bring a state here, or goes on with it; what is here of another is dropped.
     package func begin(_ fetch: SnapshotFetch) -> Outcome {
         self.fetch = fetch
-        badPieces = 0
+        badChunks = 0
         do {
             try resume(fetch.last)
             return .wanted(offset: offset)
         } catch {
-            return give(up: "\(error)")
+            return abandon("\(error)")
         }
     }
 
@@ -86,13 +86,13 @@ package final class IncomingSnapshot {
         }
         do {
             guard try isAcceptable(chunk, position) else {
-                badPieces += 1
-                guard badPieces < limits.badPiecesMax else {
-                    return give(up: "\(badPieces) pieces in a row were not what was sent")
+                badChunks += 1
+                guard badChunks < limits.badChunksMax else {
+                    return abandon("\(badChunks) pieces in a row were not what was sent")
                 }
                 return .wanted(offset: offset)
             }
-            badPieces = 0
+            badChunks = 0
             try append(chunk)
             guard offset == chunk.totalBytes else { return .wanted(offset: offset) }
             try finish(fetch)
@@ -102,7 +102,7 @@ package final class IncomingSnapshot {
             self.fetch = nil
             return .complete
         } catch {
-            return give(up: "\(error)")
+            return abandon("\(error)")
         }
     }
 
@@ -113,7 +113,7 @@ package final class IncomingSnapshot {
     }
 
     /// Forgets what is here, on the disk too.
-    private func give(up reason: String) -> Outcome {
+    private func abandon(_ reason: String) -> Outcome {
         fetch = nil
         do throws(FileSystemError) {
             try removeFiles()
@@ -165,15 +165,15 @@ package final class IncomingSnapshot {
         )
         guard try files.state.size() == Int(description.byteCount),
             checksum == description.checksum
-        else { throw IncomingError.wrongChecksum }
+        else { throw IncomingSnapshotError.wrongChecksum }
         let header = try inspection.verify(directory.incoming)
         guard header.ledger.position.rawValue == fetch.last.index.rawValue,
             header.term == fetch.last.term.rawValue
         else {
-            throw IncomingError.otherPosition("\(header.ledger.position)", header.term)
+            throw IncomingSnapshotError.otherPosition("\(header.ledger.position)", header.term)
         }
         guard Membership.decode(header.membership) == fetch.configuration else {
-            throw IncomingError.otherMembers
+            throw IncomingSnapshotError.otherMembers
         }
     }
 
@@ -207,11 +207,14 @@ package final class IncomingSnapshot {
     private func createFiles(_ description: SnapshotDescription) throws {
         let needed = description.byteCount.addingReportingOverflow(limits.incomingReserveBytes)
         guard description.byteCount <= limits.incomingBytesMax else {
-            throw IncomingError.tooLarge(description.byteCount, limit: limits.incomingBytesMax)
+            throw IncomingSnapshotError.tooLarge(
+                description.byteCount,
+                limit: limits.incomingBytesMax
+            )
         }
-        let room = UInt64(clamping: try inspection.freeBytes())
-        guard !needed.overflow, needed.partialValue <= room else {
-            throw IncomingError.noRoom(description.byteCount, room: room)
+        let freeBytes = UInt64(clamping: try inspection.freeBytes())
+        guard !needed.overflow, needed.partialValue <= freeBytes else {
+            throw IncomingSnapshotError.notEnoughSpace(description.byteCount, freeBytes: freeBytes)
         }
         let state = try fileSystem.open(directory.incoming, create: true)
         try state.truncate(to: 0)
@@ -235,13 +238,13 @@ package final class IncomingSnapshot {
     }
 }
 
-/// Why a state that was brought here is of no use.
-enum IncomingError: Error, CustomStringConvertible {
+/// The reason why a snapshot from another node was rejected.
+enum IncomingSnapshotError: Error, CustomStringConvertible {
     case wrongChecksum
     case otherPosition(String, UInt64)
     case otherMembers
     case tooLarge(UInt64, limit: UInt64)
-    case noRoom(UInt64, room: UInt64)
+    case notEnoughSpace(UInt64, freeBytes: UInt64)
 
     var description: String {
         switch self {
@@ -250,8 +253,8 @@ enum IncomingError: Error, CustomStringConvertible {
             "it is at position \(position) of term \(term), which is not what was offered"
         case .otherMembers: "it has other members than were offered"
         case .tooLarge(let bytes, let limit): "it has \(bytes) bytes, more than \(limit)"
-        case .noRoom(let bytes, let room):
-            "it has \(bytes) bytes, and the disk has room for \(room)"
+        case .notEnoughSpace(let bytes, let freeBytes):
+            "it has \(bytes) bytes, and the disk has room for \(freeBytes)"
         }
     }
 }

@@ -5,7 +5,7 @@ import RaftLog
 /// Says that the state beside the present one takes its place, and the log begins after it.
 ///
 /// It is written once all of that is here and verified, and gone once it is done: a node that finds
-/// it on start completes what a crash interrupted (see ``StateExchange``).
+/// it on start completes what a crash interrupted (see ``SnapshotInstaller``).
 struct InstallMarker: Hashable {
     /// The incoming file.
     var state: SnapshotDescription

@@ -21,8 +21,8 @@ package struct LogCompaction: Equatable, Sendable {
 
     /// The index through which the log is to be compacted; nil if nothing is to go.
     package func index(for extents: [LogExtent]) -> LogIndex? {
-        let gentle = min(wanted, extents.end { kept, _ in kept >= keptBytes })
-        let firm = min(allowed, extents.end { kept, next in kept + next > bytesMax })
+        let gentle = min(wanted, extents.end { retained, _ in retained >= keptBytes })
+        let firm = min(allowed, extents.end { retained, next in retained + next > bytesMax })
         let index = max(gentle, firm)
         return index > 0 ? index : nil
     }
@@ -31,11 +31,13 @@ package struct LogCompaction: Equatable, Sendable {
 extension [LogExtent] {
     /// The last index that goes if newest segments are kept, at least one, until that is enough;
     /// `isEnough` is told the bytes of the kept segments, and of the next older one.
-    fileprivate func end(keptUntil isEnough: (_ kept: Int, _ next: Int) -> Bool) -> LogIndex {
-        guard var kept = last?.byteCount else { return 0 }
+    fileprivate func end(
+        retainingUntil isEnough: (_ retained: Int, _ next: Int) -> Bool
+    ) -> LogIndex {
+        guard var retained = last?.byteCount else { return 0 }
         for extent in reversed().dropFirst() {
-            guard !isEnough(kept, extent.byteCount) else { return extent.endIndex.previous }
-            kept += extent.byteCount
+            guard !isEnough(retained, extent.byteCount) else { return extent.endIndex.previous }
+            retained += extent.byteCount
         }
         return 0
     }

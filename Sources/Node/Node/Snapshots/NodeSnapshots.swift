@@ -13,25 +13,25 @@ final class NodeSnapshots: Sendable {
     private let directory: DataDirectory
     private let worker: NIOThreadPool
     private let incoming: Mutex<IncomingSnapshot>
-    private let storeFile: DatabaseFile
+    private let databaseFile: DatabaseFile
     private let limits: SnapshotLimits
 
     init(
         fileSystem: any FileSystem,
         directory: DataDirectory,
-        storeFile: DatabaseFile,
+        databaseFile: DatabaseFile,
         limits: SnapshotLimits
     ) {
         self.fileSystem = fileSystem
         self.directory = directory
-        self.storeFile = storeFile
+        self.databaseFile = databaseFile
         self.limits = limits
         worker = NIOThreadPool(numberOfThreads: 1)
         worker.start()
         let arrived = DatabaseFile(
             path: directory.incoming,
-            cluster: storeFile.cluster,
-            limits: storeFile.limits
+            cluster: databaseFile.cluster,
+            limits: databaseFile.limits
         )
         incoming = Mutex(
             IncomingSnapshot(
@@ -50,7 +50,7 @@ final class NodeSnapshots: Sendable {
     var copies: String { directory.copies }
 
     /// Where copies are made; removed and made anew on each start.
-    static func prepareCopies(
+    static func prepareSnapshotDirectory(
         _ directory: DataDirectory,
         _ fileSystem: any FileSystem
     ) throws(FileSystemError) {
@@ -101,11 +101,11 @@ final class NodeSnapshots: Sendable {
     }
 
     /// Lets a backup begin to read a copy.
-    func start(_ backup: BackupSender, _ copy: SnapshotShelf.Copy) {
+    func start(_ backup: BackupSender, _ copy: SnapshotCache.Copy) {
         let file = DatabaseFile(
             path: copy.path,
-            cluster: storeFile.cluster,
-            limits: storeFile.limits
+            cluster: databaseFile.cluster,
+            limits: databaseFile.limits
         )
         backup.start(file, copy.description, fileSystem, limits)
     }

@@ -20,7 +20,7 @@ package struct SnapshotDescription: Hashable, Sendable {
         var checksum: UInt32 = 0
         var offset: UInt64 = 0
         while offset < byteCount {
-            let count = Int(min(byteCount - offset, pieceBytes))
+            let count = Int(min(byteCount - offset, chunkBytes))
             let bytes = try file.read(at: Int(offset), count: count)
             guard bytes.count == count else {
                 throw FileSystemError(.read, file.path, .other("it ends at byte \(offset)"))
@@ -31,7 +31,7 @@ package struct SnapshotDescription: Hashable, Sendable {
         return UInt64(checksum)
     }
 
-    private static let pieceBytes: UInt64 = 1 << 20
+    private static let chunkBytes: UInt64 = 1 << 20
 
     func append(to bytes: inout [UInt8]) {
         bytes.append(little: last.index.rawValue)

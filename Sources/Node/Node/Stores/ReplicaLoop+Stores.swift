@@ -55,8 +55,8 @@ extension ReplicaLoop {
         guard now.nanoseconds(since: contactsToldAt) >= 1_000_000_000 else { return }
         contactsToldAt = now
         let members = core.raftStatus.configuration.configuration.members
-        tellRoom(to: members)
-        let contacts = shared.contacts.takeUntold()
+        sendConnectionCapacity(to: members)
+        let contacts = shared.contacts.takeUnsent()
         guard !contacts.isEmpty else { return }
         let peers = members.filter { network.version(of: $0) ?? 0 >= FrameKinds.contactsSince }
         for start in stride(from: 0, to: contacts.count, by: StoreContactsFrame.countMax) {

@@ -27,7 +27,7 @@ final class StoreContacts: Sendable {
     private struct State {
         var stores: [LocationID: Store] = [:]
         /// Heard here, and not told to the other nodes yet.
-        var untold: Set<LocationID> = []
+        var unsent: Set<LocationID> = []
     }
 
     /// Stores that are remembered.
@@ -38,7 +38,7 @@ final class StoreContacts: Sendable {
     func hear(_ contact: Contact, from location: LocationID) {
         state.withLock { state in
             Self.note(contact, of: location, &state)
-            state.untold.insert(location)
+            state.unsent.insert(location)
         }
     }
 
@@ -50,10 +50,10 @@ final class StoreContacts: Sendable {
     }
 
     /// What was heard here since the last call.
-    func takeUntold() -> [(location: LocationID, contact: Contact)] {
+    func takeUnsent() -> [(location: LocationID, contact: Contact)] {
         state.withLock { state in
-            defer { state.untold.removeAll(keepingCapacity: true) }
-            return state.untold.sorted().compactMap { location in
+            defer { state.unsent.removeAll(keepingCapacity: true) }
+            return state.unsent.sorted().compactMap { location in
                 state.stores[location].map { (location, $0.last) }
             }
         }

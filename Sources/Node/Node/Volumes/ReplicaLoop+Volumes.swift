@@ -92,7 +92,7 @@ extension ReplicaLoop {
             let piece = shelf.chunk(
                 of: question.volume,
                 at: question.offset,
-                count: VolumeFrame.pieceBytes
+                count: VolumeFrame.chunkBytes
             )
             let answer = VolumeFrame(
                 kind: piece == nil ? .lacking : .piece,

@@ -47,7 +47,7 @@ extension ReplicaNode {
             } catch {
                 // A fact is booked without its sale, as a correction, rather than hold up its store's others.
                 if case .submitFacts = requests[index].command { continue }
-                return .failure(BookFailure(.database(error)).ofRead)
+                return .failure(QueryFailure(.database(error)).ofRead)
             }
         }
         return .success(requests)
@@ -70,7 +70,7 @@ extension ReplicaNode {
                     try reader.retired(name, by: horizon)
                 }
                 .map { $0?.document.value as? Row }
-                .mapError { BookFailure(.database($0)).ofRead }
+                .mapError { QueryFailure(.database($0)).ofRead }
                 eventLoop.execute {
                     let stamp = stamp.aged(since: begun)
                     completion(consistency.check(result.map { Stamped(value: $0, stamp: stamp) }))
@@ -134,7 +134,7 @@ extension Document {
     }
 }
 
-extension BookFailure {
+extension QueryFailure {
     fileprivate var ofRead: ReadFailure {
         if case .read(let failure) = self { failure } else { .notReady }
     }

@@ -10,7 +10,7 @@ struct VolumeFrame: Equatable, Sendable {
         case lacking = 3
     }
 
-    static let pieceBytes = 256 << 10
+    static let chunkBytes = 256 << 10
 
     var kind: Kind
     var volume: Volume
@@ -34,7 +34,7 @@ extension VolumeFrame {
             let last = reader.number(), first <= last,
             let checksum = reader.number().flatMap(UInt32.init(exactly:)),
             let offset = reader.number().flatMap(Int.init(exactly:)),
-            reader.remaining <= (kind == .piece ? Self.pieceBytes : 0)
+            reader.remaining <= (kind == .piece ? Self.chunkBytes : 0)
         else { return nil }
         let volume = Volume(rows: first...last, checksum: checksum)
         self.init(kind: kind, volume: volume, offset: offset, piece: reader.rest())

@@ -103,7 +103,7 @@ extension ConnectionHandler: FeedClient {
     /// What was taken from somebody is taken from open streams, too; whoever connects again is told so.
     private func mayStillFollow(_ current: RequestContext) -> Bool {
         let now = NIODeadline.now()
-        guard service.configuration.doorkeeper != nil, now - admittedAt > .seconds(1) else {
+        guard service.configuration.authorizer != nil, now - admittedAt > .seconds(1) else {
             return true
         }
         admittedAt = now

@@ -69,19 +69,19 @@ extension ConnectionHandler {
         needing need: @autoclosure () -> AccessNeed,
         from origin: RequestOrigin
     ) -> HTTPProblem? {
-        let doorkeeper = service.configuration.doorkeeper
+        let authorizer = service.configuration.authorizer
         // Most requests are reads at nodes that let everybody in, and cost nothing here.
-        guard doorkeeper != nil || route.isWrite else { return nil }
+        guard authorizer != nil || route.isWrite else { return nil }
         head.headers.remove(name: HTTPCaller.nameField)
         if route.isWrite { origin.stamp(&head) }
-        guard let doorkeeper, let channel = context?.channel else { return nil }
+        guard let authorizer, let channel = context?.channel else { return nil }
         return HTTPCaller.objection(
             to: &head,
             route.label,
             needing: need(),
             from: origin,
             on: channel,
-            doorkeeper
+            authorizer
         )
     }
 
@@ -284,7 +284,7 @@ extension ConnectionHandler {
     func finish(_ reply: Reply, _ current: RequestContext) {
         var reply = reply
         // What is for somebody with a name isn't for those behind the same cache.
-        if service.configuration.doorkeeper != nil,
+        if service.configuration.authorizer != nil,
             current.head.headers.contains(name: HTTPCaller.nameField)
         {
             reply.caching = .none

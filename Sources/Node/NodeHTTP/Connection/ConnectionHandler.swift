@@ -350,7 +350,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
             since: current.startedAt,
             from: current.origin,
             on: context.channel,
-            service.configuration.doorkeeper
+            service.configuration.authorizer
         )
     }
 

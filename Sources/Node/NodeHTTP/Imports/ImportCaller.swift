@@ -26,8 +26,8 @@ extension ImportCaller {
     private static let routeLabel = "imports"
 
     /// Who asks, if they may bring in anything at all: what exactly, the ledger decides line by line.
-    init(_ request: HTTPRequest, _ doorkeeper: Doorkeeper) throws(HTTPProblem) {
-        let (grant, token) = try Self.grant(request, doorkeeper)
+    init(_ request: HTTPRequest, _ authorizer: Authorizer) throws(HTTPProblem) {
+        let (grant, token) = try Self.grant(request, authorizer)
         self.init(name: grant.name.text, isAdmin: grant.role == .admin, token: token)
     }
 
@@ -36,7 +36,7 @@ extension ImportCaller {
     /// Only a token will do, since an import shows it to the ledger.
     static func grant(
         _ request: HTTPRequest,
-        _ doorkeeper: Doorkeeper
+        _ authorizer: Authorizer
     ) throws(HTTPProblem) -> (AccessGrant, BearerToken) {
         let origin = RequestOrigin(request)
         let token = HTTPCaller.authorization(
@@ -45,14 +45,19 @@ extension ImportCaller {
             in: request.head.headers["cookie"].map { $0[...] }
         ).flatMap { BearerToken(authorization: $0) }
         guard let token else {
-            doorkeeper.note(.unauthenticated, of: nil, Self.routeLabel, from: origin)
+            authorizer.recordDenial(.unauthenticated, of: nil, Self.routeLabel, from: origin)
             throw HTTPProblem(.unauthenticated, detail: "who writes here is known by a token")
         }
-        do throws(Doorkeeper.Objection) {
+        do throws(Authorizer.AuthorizationError) {
             // What came in before is looked up in the books, and lines become commands.
-            _ = try doorkeeper.admit(token: token.digest, to: .books, Self.routeLabel, from: origin)
+            _ = try authorizer.authorize(
+                token: token.digest,
+                to: .books,
+                Self.routeLabel,
+                from: origin
+            )
             return (
-                try doorkeeper.admit(
+                try authorizer.authorize(
                     token: token.digest,
                     to: .commands,
                     Self.routeLabel,

@@ -60,7 +60,7 @@ final class ImportResponder: HTTPResponder {
         case .session:
             return await session.respond(to: request).response(isShared: false)
         default:
-            let caller = try session.doorkeeper.map { try ImportCaller(request, $0) }
+            let caller = try session.authorizer.map { try ImportCaller(request, $0) }
             let query = try Self.query(bytes[mark...].dropFirst())
             return try await answer(request, route, query, of: caller)
         }

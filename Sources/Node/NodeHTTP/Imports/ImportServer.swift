@@ -16,7 +16,7 @@ package struct ImportServer: Service {
     package init(
         service: any ImportService,
         node: any LedgerNode,
-        doorkeeper: Doorkeeper? = nil,
+        authorizer: Authorizer? = nil,
         trustedProxies: TrustedProxies = TrustedProxies(),
         requestLog: RequestLog? = nil,
         host: String,
@@ -31,11 +31,11 @@ package struct ImportServer: Service {
                 service: service,
                 writes: WriteResponder(
                     node: node,
-                    access: doorkeeper.map(WriteAccess.tokens) ?? .everybody,
+                    access: authorizer.map(WriteAccess.tokens) ?? .everybody,
                     limits: HTTPLimits()
                 ),
                 session: SessionResponder(
-                    doorkeeper: doorkeeper,
+                    authorizer: authorizer,
                     cookie: .node,
                     isSecure: prepareChannel != nil
                 ),
@@ -48,7 +48,7 @@ package struct ImportServer: Service {
             tracing: TraceHandler.Settings(
                 proxies: trustedProxies,
                 log: requestLog,
-                doorkeeper: doorkeeper
+                authorizer: authorizer
             ),
             eventLoopGroup: eventLoopGroup,
             onListening: onServerRunning

@@ -50,7 +50,7 @@ struct OperationsResponder: HTTPResponder {
         self.holds = holds
         writes = WriteResponder(
             node: node,
-            access: session.doorkeeper.map(WriteAccess.admitted) ?? .nobody,
+            access: session.authorizer.map(WriteAccess.admitted) ?? .nobody,
             limits: limits
         )
     }

@@ -19,13 +19,13 @@ final class StoreSummaryCache: Sendable {
         var isRefreshing = false
     }
 
-    private let queries: (any LedgerBooks)?
+    private let queries: (any LedgerQueryService)?
     private let interval: TimeAmount
     private let timeout: TimeAmount
     private let state = Mutex(State())
 
     init(node: any LedgerNode, interval: TimeAmount, timeout: TimeAmount) {
-        queries = node as? any LedgerBooks
+        queries = node as? any LedgerQueryService
         self.interval = interval
         self.timeout = timeout
     }
@@ -54,7 +54,7 @@ final class StoreSummaryCache: Sendable {
         }
     }
 
-    private func refresh(_ queries: any LedgerBooks, _ deadline: NIODeadline) {
+    private func refresh(_ queries: any LedgerQueryService, _ deadline: NIODeadline) {
         queries.storeSummary(deadline: deadline) { [self] result in
             release { state in
                 state.summary = try? result.get().value

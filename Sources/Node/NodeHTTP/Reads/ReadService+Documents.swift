@@ -76,7 +76,7 @@ extension ReadService {
     }
 
     private func runQuery(
-        _ queries: any LedgerBooks,
+        _ queries: any LedgerQueryService,
         _ request: ReadRequest,
         _ position: Position?,
         _ deadline: NIODeadline,
@@ -136,7 +136,7 @@ extension ReadService {
     static func page<Value: Sendable>(
         _ finish: @escaping Finish,
         _ write: @escaping @Sendable (inout ByteBuffer, Value) -> Void
-    ) -> @Sendable (Result<Stamped<Value>, BookFailure>) -> Void {
+    ) -> @Sendable (Result<Stamped<Value>, QueryFailure>) -> Void {
         { result in
             switch result {
             case .failure(let failure): finish(ReadResult.Outcome(failure))
@@ -153,7 +153,7 @@ extension ReadService {
 
 extension ReadResult.Outcome {
     /// Why the books have no answer.
-    init(_ failure: BookFailure) {
+    init(_ failure: QueryFailure) {
         switch failure {
         case .read(let failure): self = .failed(failure)
         case .malformed(let field, let reason):

@@ -32,7 +32,7 @@ extension ReadService {
 
     /// A bound is checked once more against the age that will be stated.
     func refusal(of consistency: Consistency, _ freshness: Freshness) -> Reply? {
-        consistency.failure(atAge: freshness.staleness(at: .now())).map { reply(to: $0) }
+        consistency.failure(atStaleness: freshness.staleness(at: .now())).map { reply(to: $0) }
     }
 
     private func success(

@@ -10,7 +10,7 @@ import NodeInterface
 /// What is known of stores, from a reader's thread.
 extension ReadService {
     func queryStores(
-        _ queries: any LedgerBooks,
+        _ queries: any LedgerQueryService,
         _ request: ReadRequest,
         _ position: Position?,
         _ deadline: NIODeadline,
@@ -43,7 +43,7 @@ extension ReadService {
     /// The one agent in the list, or that there is none.
     private static func store(
         _ finish: @escaping Finish
-    ) -> @Sendable (Result<Stamped<StoreList>, BookFailure>) -> Void {
+    ) -> @Sendable (Result<Stamped<StoreList>, QueryFailure>) -> Void {
         { result in
             switch result {
             case .failure(let failure): finish(ReadResult.Outcome(failure))

@@ -12,7 +12,7 @@ import Synchronization
 final class ReadService: Sendable {
     let node: any LedgerNode
     /// The same node's books, if it keeps any.
-    let queries: (any LedgerBooks)?
+    let queries: (any LedgerQueryService)?
     let configuration: NodeHTTPConfiguration
     private let waiting = Atomic<Int>(0)
     private let compressing = Atomic<Int>(0)
@@ -21,7 +21,7 @@ final class ReadService: Sendable {
 
     init(node: any LedgerNode, configuration: NodeHTTPConfiguration) {
         self.node = node
-        queries = node as? any LedgerBooks
+        queries = node as? any LedgerQueryService
         self.configuration = configuration
         pages = ReplyCache(bytesMax: configuration.limits.replyCacheBytesMax)
     }

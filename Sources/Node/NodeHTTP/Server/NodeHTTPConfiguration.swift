@@ -19,7 +19,7 @@ package struct NodeHTTPConfiguration: Sendable {
     /// Is given the connections that speak HTTP/2, where gRPC shares the port.
     package var takeHTTP2: ChannelPreparation?
     /// Who lets callers in; nil where everybody may do everything.
-    package var doorkeeper: Doorkeeper?
+    package var authorizer: Authorizer?
     /// Who is believed when it says for whom it asks.
     package var trustedProxies = TrustedProxies()
     /// The node's cart service, which gRPC shares.

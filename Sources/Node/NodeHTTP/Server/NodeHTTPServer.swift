@@ -58,7 +58,7 @@ package struct NodeHTTPServer: Service {
             recorder: vitals,
             limits: limits,
             session: SessionResponder(
-                doorkeeper: configuration.doorkeeper,
+                authorizer: configuration.authorizer,
                 cookie: .node,
                 isSecure: configuration.prepareChannel != nil
             ),

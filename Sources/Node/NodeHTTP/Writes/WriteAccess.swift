@@ -12,14 +12,14 @@ enum WriteAccess: Sendable {
     /// Whoever gets there: the address is for staff alone.
     case everybody
     /// Whom the connection's handler has let in.
-    case admitted(Doorkeeper)
+    case admitted(Authorizer)
     /// Who shows a token.
-    case tokens(Doorkeeper)
+    case tokens(Authorizer)
 
-    var doorkeeper: Doorkeeper? {
+    var authorizer: Authorizer? {
         switch self {
         case .nobody, .everybody: nil
-        case .admitted(let doorkeeper), .tokens(let doorkeeper): doorkeeper
+        case .admitted(let authorizer), .tokens(let authorizer): authorizer
         }
     }
 
@@ -32,19 +32,19 @@ enum WriteAccess: Sendable {
                 detail: "ask at the node's --staff-address, or start it with --access roles"
             )
         case .everybody: return nil
-        case .admitted(let doorkeeper):
+        case .admitted(let authorizer):
             let name = request[header: HTTPCaller.nameField].flatMap { Ledger.Actor($0) }
             // What was taken from somebody a moment ago is taken.
             // The token in the node's own data directory has no grant that a name would find.
             let grant =
                 if let token = HTTPCaller.token(in: request, or: .node) {
-                    doorkeeper.book.grant(token: token)
+                    authorizer.grants.grant(token: token)
                 } else {
-                    doorkeeper.book.grant(named: name ?? .anonymous)
+                    authorizer.grants.grant(named: name ?? .anonymous)
                 }
             guard let grant else { throw HTTPProblem(.unauthenticated(showsToken: false)) }
             return grant
-        case .tokens(let doorkeeper): return try ImportCaller.grant(request, doorkeeper).0
+        case .tokens(let authorizer): return try ImportCaller.grant(request, authorizer).0
         }
     }
 }

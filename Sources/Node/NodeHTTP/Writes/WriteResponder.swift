@@ -46,8 +46,8 @@ final class WriteResponder: Sendable {
             let ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
             try ledgerRequest.check()
             let deadline = NIODeadline.now() + limits.writeTimeout
-            if let grant, let doorkeeper = access.doorkeeper {
-                try await doorkeeper.check(
+            if let grant, let authorizer = access.authorizer {
+                try await authorizer.check(
                     command,
                     of: grant,
                     from: RequestOrigin(request),
@@ -73,7 +73,7 @@ final class WriteResponder: Sendable {
     }
 }
 
-extension Doorkeeper {
+extension Authorizer {
     /// Throws unless the caller may have the command done, at all the places that it reaches.
     fileprivate func check(
         _ command: Command,
@@ -84,7 +84,7 @@ extension Doorkeeper {
     ) async throws(HTTPProblem) {
         let name = command.kind.word
         let remaining: Set<CommandReach>
-        do throws(CommandObjection) {
+        do throws(CommandAuthorizationError) {
             remaining = try reach(of: command, by: grant, name, from: origin)
         } catch {
             throw HTTPProblem(error)

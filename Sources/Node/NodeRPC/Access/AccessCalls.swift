@@ -21,23 +21,23 @@ extension LedgerServices {
             in: &router,
             path: "/estoque.v1.AccessService/"
         ) { (request, call) throws(InvalidRequest) in
-            let place: LocationID = try identifier(request.locationID, "location_id")
-            if let problem = objection(to: call, at: place) {
+            let location: LocationID = try identifier(request.locationID, "location_id")
+            if let problem = denial(to: call, at: location) {
                 call.fail(GRPCStatus(problem))
                 return
             }
             // The state that says that there is such a location lacks no revocation either.
             node.find(
-                .location(place),
+                .location(location),
                 consistency: .linearizable,
                 deadline: deadline(of: call),
                 completion: reply(to: call) {
                     (read) -> Result<ProtoListStoreAccessResponse, Problem> in
                     guard read.value != nil else {
-                        return .failure(Problem(.locationNotFound(place)))
+                        return .failure(Problem(.locationNotFound(location)))
                     }
                     var response = ProtoListStoreAccessResponse()
-                    response.grants = access.all.filter { $0.reaches(place) }
+                    response.grants = access.all.filter { $0.reaches(location) }
                         .map(ProtoStoreAccessGrant.init)
                     return .success(response)
                 }

@@ -9,13 +9,13 @@ import Node
 extension LedgerServices {
     /// Looks at each call before its method does.
     func admit(_ call: GRPCServerCall) -> GRPCStatus? {
-        admit(call, to: MethodNeeds.need(of: call.path))
+        admit(call, to: MethodPermissions.need(of: call.path))
     }
 
     /// Returns the refusal if the caller may not use what has this need.
     func admit(_ call: GRPCServerCall, to need: AccessNeed) -> GRPCStatus? {
-        guard let doorkeeper, need != .nothing else { return nil }
-        switch caller(call, doorkeeper, to: need) {
+        guard let authorizer, need != .nothing else { return nil }
+        switch caller(call, authorizer, to: need) {
         case .failure(let problem): return GRPCStatus(problem)
         case .success(let grant):
             if grant.name != .anonymous { call.markCallerAuthenticated() }
@@ -26,12 +26,12 @@ extension LedgerServices {
     /// Who calls, if they may use what has this need; only on the call's loop.
     private func caller(
         _ call: GRPCServerCall,
-        _ doorkeeper: Doorkeeper,
+        _ authorizer: Authorizer,
         to need: AccessNeed
     ) -> Result<AccessGrant, Problem> {
-        do throws(Doorkeeper.Objection) {
+        do throws(Authorizer.AuthorizationError) {
             return .success(
-                try doorkeeper.admit(
+                try authorizer.authorize(
                     on: call.channel,
                     token: call.token,
                     to: need,
@@ -52,7 +52,7 @@ extension LedgerServices {
     }
 
     /// The sender of a message with commands.
-    struct Asker: Sendable {
+    struct Requester: Sendable {
         /// Its grant, or why it may send no commands; nil where everybody may do everything.
         let grant: Result<AccessGrant, Problem>?
         /// The text that it presents as a cart's secret.
@@ -61,10 +61,10 @@ extension LedgerServices {
     }
 
     /// Looked up for each message, on the call's loop: what was taken from somebody is taken from open sessions, too.
-    func asker(of call: GRPCServerCall) -> Asker {
+    func requester(of call: GRPCServerCall) -> Requester {
         let secret = call.header(CartToken.metadataName)
-        return Asker(
-            grant: doorkeeper.map { caller(call, $0, to: secret == nil ? .commands : .carts) },
+        return Requester(
+            grant: authorizer.map { caller(call, $0, to: secret == nil ? .commands : .carts) },
             cartSecret: secret,
             origin: origin(of: call)
         )
@@ -75,42 +75,42 @@ extension LedgerServices {
     /// Every command passes through here, alone or from a Batch or a Session.
     func submit(
         _ incoming: [IncomingRequest],
-        by asker: Asker,
+        by requester: Requester,
         deadline: NIODeadline,
         completion: @escaping @Sendable (Int, CommandResult) -> Void
     ) {
         let grant: AccessGrant?
         do throws(Problem) {
-            grant = try asker.grant?.get()
+            grant = try requester.grant?.get()
         } catch {
             for index in incoming.indices { completion(index, .failed(error)) }
             return
         }
-        if let secret = asker.cartSecret {
+        if let secret = requester.cartSecret {
             let requests = grant.map { grant in incoming.map { $0.asked(by: grant) } } ?? incoming
             return submit(
                 requests,
                 ofCart: secret,
                 by: grant,
-                from: asker.origin,
+                from: requester.origin,
                 deadline,
                 completion
             )
         }
-        let completion = auditingGrants(in: incoming, by: grant, from: asker.origin, completion)
-        guard let doorkeeper, let grant else {
+        let completion = auditingGrants(in: incoming, by: grant, from: requester.origin, completion)
+        guard let authorizer, let grant else {
             return submit(incoming, deadline: deadline, completion: completion)
         }
-        var places: [Int] = []
+        var indices: [Int] = []
         for (index, one) in incoming.enumerated() {
-            let asked = one.request.command.kind.word
-            let rest: Set<CommandReach>
-            do throws(CommandObjection) {
-                rest = try doorkeeper.reach(
+            let operation = one.request.command.kind.word
+            let unchecked: Set<CommandReach>
+            do throws(CommandAuthorizationError) {
+                unchecked = try authorizer.reach(
                     of: one.request.command,
                     by: grant,
-                    asked,
-                    from: asker.origin
+                    operation,
+                    from: requester.origin
                 )
             } catch {
                 completion(index, .failed(problem(error)))
@@ -118,29 +118,34 @@ extension LedgerServices {
             }
             // Without a name or a cart's secret, nothing shows that a hold is the caller's own.
             guard grant.name != .anonymous else {
-                doorkeeper.note(.unauthenticated, of: grant, asked, from: asker.origin)
+                authorizer.recordDenial(
+                    .unauthenticated,
+                    of: grant,
+                    operation,
+                    from: requester.origin
+                )
                 completion(index, .failed(.cartSecretMissing))
                 continue
             }
-            guard !rest.isEmpty else {
-                places.append(index)
+            guard !unchecked.isEmpty else {
+                indices.append(index)
                 continue
             }
-            doorkeeper.check(
-                rest,
+            authorizer.check(
+                unchecked,
                 of: grant,
-                asked,
-                from: asker.origin,
+                operation,
+                from: requester.origin,
                 on: node,
                 deadline: deadline
-            ) { objection in
-                if let objection { return completion(index, .failed(problem(objection))) }
+            ) { denial in
+                if let denial { return completion(index, .failed(problem(denial))) }
                 submit([one.asked(by: grant)], deadline: deadline) { completion(index, $1) }
             }
         }
-        submit(places.map { incoming[$0].asked(by: grant) }, deadline: deadline) {
-            [places] place, result in
-            completion(places[place], result)
+        submit(indices.map { incoming[$0].asked(by: grant) }, deadline: deadline) {
+            [indices] offset, result in
+            completion(indices[offset], result)
         }
     }
 
@@ -149,8 +154,8 @@ extension LedgerServices {
         _ status: ProtoGetStatusResponse,
         to call: GRPCServerCall
     ) -> ProtoGetStatusResponse {
-        guard let doorkeeper,
-            doorkeeper.grant(on: call.channel, token: call.token)?.allows(.named) != true
+        guard let authorizer,
+            authorizer.grant(on: call.channel, token: call.token)?.allows(.named) != true
         else { return status }
         var visible = ProtoGetStatusResponse()
         visible.ready = status.ready
@@ -167,26 +172,26 @@ extension LedgerServices {
     }
 
     /// Whether what is answered without the log may be: otherwise the usual way says why not.
-    func mayHear(_ incoming: IncomingRequest, from call: GRPCServerCall) -> Bool {
-        guard let known = asker(of: call).grant else { return true }
+    func maySendHeartbeat(_ incoming: IncomingRequest, from call: GRPCServerCall) -> Bool {
+        guard let known = requester(of: call).grant else { return true }
         guard case .success(let grant) = known else { return false }
         return grant.reachToCheck(of: incoming.request.command)?.isEmpty ?? false
     }
 
     /// Why a caller isn't told of a location; an admin is, and a store of its own ones.
-    func objection(to call: GRPCServerCall, at place: LocationID) -> Problem? {
-        guard let doorkeeper else { return nil }
-        switch caller(call, doorkeeper, to: .shop) {
+    func denial(to call: GRPCServerCall, at location: LocationID) -> Problem? {
+        guard let authorizer else { return nil }
+        switch caller(call, authorizer, to: .shop) {
         case .failure(let problem): return problem
         case .success(let grant):
-            guard !grant.reaches(place) else { return nil }
-            doorkeeper.note(.storeScope, of: grant, call.path, from: origin(of: call))
+            guard !grant.reaches(location) else { return nil }
+            authorizer.recordDenial(.storeScope, of: grant, call.path, from: origin(of: call))
             return .outOfScope(grant)
         }
     }
 
-    private func problem(_ objection: CommandObjection) -> Problem {
-        switch objection {
+    private func problem(_ denial: CommandAuthorizationError) -> Problem {
+        switch denial {
         case .role(let grant): .roleForbids(grant)
         case .scope(let grant): .outOfScope(grant)
         case .refused(let refusal): Problem(refusal)

@@ -85,6 +85,6 @@ extension LedgerServices {
     }
 
     private func callerName(of call: GRPCServerCall) -> Ledger.Actor? {
-        doorkeeper?.grant(on: call.channel, token: call.token)?.name
+        authorizer?.grant(on: call.channel, token: call.token)?.name
     }
 }

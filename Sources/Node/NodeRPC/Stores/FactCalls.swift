@@ -19,7 +19,7 @@ extension LedgerServices {
             }
             do throws(Problem) {
                 let incoming = try CommandMethod.submitFacts.request(from: span)
-                if incoming.onlySaysHowThingsStand, mayHear(incoming, from: call) {
+                if incoming.onlySaysHowThingsStand, maySendHeartbeat(incoming, from: call) {
                     hear(incoming, bytes: span.byteCount, for: call)
                 } else {
                     submitFacts(incoming, bytes: span.byteCount, for: call)
@@ -79,8 +79,8 @@ extension LedgerServices {
                     handle.run { end($0, withCredit: result) }
                 }
                 do throws(Problem) {
-                    let asker = asker(of: handle.onLoop)
-                    submit([try read()], by: asker, deadline: deadline, completion: done)
+                    let requester = requester(of: handle.onLoop)
+                    submit([try read()], by: requester, deadline: deadline, completion: done)
                 } catch {
                     done(0, .failed(error))
                 }

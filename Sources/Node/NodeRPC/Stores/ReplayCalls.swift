@@ -12,18 +12,18 @@ import NodeInterface
 /// The client names the fact and nothing else, so nobody can book another in its place; what the log gets
 /// has the fact as this node reads it, with its link, and applies only while that is still put aside.
 extension LedgerServices {
-    func registerReplay(of books: any LedgerBooks, in router: inout GRPCRouter) {
+    func registerReplay(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
         router.method(CommandMethod.replayFact.path) { bytes throws(Problem) in
             try IncomingRequest.replay(from: Array(bytes.readableBytesView))
         } then: { read, call in
-            replay(read.0, drops: read.1, books, for: call)
+            replay(read.0, drops: read.1, queries, for: call)
         }
     }
 
     private func replay(
         _ incoming: IncomingRequest,
         drops: Bool,
-        _ books: any LedgerBooks,
+        _ queries: any LedgerQueryService,
         for call: GRPCServerCall
     ) {
         guard case .replayFact(let bare) = incoming.request.command else {
@@ -38,22 +38,22 @@ extension LedgerServices {
             switch read {
             case .failure(let failure): fail(problem(failure))
             case .success(let location):
-                books.quarantinedFact(
+                queries.quarantinedFact(
                     bare.mark,
                     minPosition: location.stamp.position,
                     deadline: deadline
                 ) { [self] found in
                     switch found {
                     case .failure(let failure): fail(problem(failure))
-                    case .success(let aside):
-                        guard let aside = aside.value else {
-                            answerAgain(incoming, bare, books, deadline, handle)
+                    case .success(let quarantined):
+                        guard let quarantined = quarantined.value else {
+                            answerAgain(incoming, bare, queries, deadline, handle)
                             return
                         }
                         do throws(Problem) {
                             var incoming = incoming
                             incoming.request.command = .replayFact(
-                                try bare.completed(with: aside, drops: drops)
+                                try bare.completed(with: quarantined, drops: drops)
                             )
                             handle.run { [incoming] call in submit(incoming, for: call) }
                         } catch {
@@ -69,12 +69,12 @@ extension LedgerServices {
     private func answerAgain(
         _ incoming: IncomingRequest,
         _ bare: ReplayFact,
-        _ books: any LedgerBooks,
+        _ queries: any LedgerQueryService,
         _ deadline: NIODeadline,
         _ handle: GRPCServerCallHandle
     ) {
         let id = incoming.request.id
-        books.history(
+        queries.history(
             HistoryQuery(.request(id)),
             minPosition: nil,
             deadline: deadline
@@ -99,13 +99,13 @@ extension LedgerServices {
 extension ReplayFact {
     /// With the link and, unless it is dropped, what the payload says.
     fileprivate func completed(
-        with aside: QuarantinedFact,
+        with quarantined: QuarantinedFact,
         drops: Bool
     ) throws(Problem) -> ReplayFact {
         var whole = self
-        whole.hash = aside.fact.hash
+        whole.hash = quarantined.fact.hash
         guard !drops else { return whole }
-        switch aside.fact.content {
+        switch quarantined.fact.content {
         case .known(let fact): whole.fact = fact
         case .unknown(let unread):
             let content = FactPayload.decode(

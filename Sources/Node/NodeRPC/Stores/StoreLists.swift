@@ -12,10 +12,10 @@ import SwiftProtobuf
 extension LedgerServices {
     private static let path = "/estoque.v1.StoreService/"
 
-    func registerStoreLists(of books: any LedgerBooks, in router: inout GRPCRouter) {
-        list("ListStores", ProtoListStoresRequest.self, of: books, in: &router) {
+    func registerStoreLists(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
+        list("ListStores", ProtoListStoresRequest.self, of: queries, in: &router) {
             (request) throws(InvalidRequest) in
-            .stores(try place(request.locationID))
+            .stores(try optionalLocation(request.locationID))
         } respond: { rows, token, stamp in
             var response = ProtoListStoresResponse()
             if case .stores(let reports) = rows {
@@ -25,9 +25,9 @@ extension LedgerServices {
             response.stamp = stamp
             return response
         }
-        list("ListConflicts", ProtoListConflictsRequest.self, of: books, in: &router) {
+        list("ListConflicts", ProtoListConflictsRequest.self, of: queries, in: &router) {
             (request) throws(InvalidRequest) in
-            .conflicts(try place(request.locationID))
+            .conflicts(try optionalLocation(request.locationID))
         } respond: { rows, token, stamp in
             var response = ProtoListConflictsResponse()
             if case .conflicts(let rows) = rows {
@@ -37,9 +37,9 @@ extension LedgerServices {
             response.stamp = stamp
             return response
         }
-        list("ListQuarantined", ProtoListQuarantinedRequest.self, of: books, in: &router) {
+        list("ListQuarantined", ProtoListQuarantinedRequest.self, of: queries, in: &router) {
             (request) throws(InvalidRequest) in
-            .quarantined(try place(request.locationID))
+            .quarantined(try optionalLocation(request.locationID))
         } respond: { rows, token, stamp in
             var response = ProtoListQuarantinedResponse()
             if case .quarantined(let facts) = rows {
@@ -49,11 +49,12 @@ extension LedgerServices {
             response.stamp = stamp
             return response
         }
-        registerListsOfOne(of: books, in: &router)
+        registerListsOfOne(of: queries, in: &router)
     }
 
-    private func registerListsOfOne(of books: any LedgerBooks, in router: inout GRPCRouter) {
-        list("ListAllotments", ProtoListAllotmentsRequest.self, of: books, in: &router) {
+    private func registerListsOfOne(of queries: any LedgerQueryService, in router: inout GRPCRouter)
+    {
+        list("ListAllotments", ProtoListAllotmentsRequest.self, of: queries, in: &router) {
             (request) throws(InvalidRequest) in
             .allotments(try identifier(request.locationID, "location_id"))
         } respond: { rows, token, stamp in
@@ -65,7 +66,7 @@ extension LedgerServices {
             response.stamp = stamp
             return response
         }
-        list("ListStoreRows", ProtoListStoreRowsRequest.self, of: books, in: &router) {
+        list("ListStoreRows", ProtoListStoreRowsRequest.self, of: queries, in: &router) {
             (request) throws(InvalidRequest) in
             try StoreTable(
                 request.table,
@@ -87,21 +88,21 @@ extension LedgerServices {
         }
     }
 
-    private func place(_ text: String) throws(InvalidRequest) -> LocationID? {
+    private func optionalLocation(_ text: String) throws(InvalidRequest) -> LocationID? {
         text.isEmpty ? nil : try identifier(text, "location_id")
     }
 
     private func list<Request: StoreListRequest & Sendable, Response: SwiftProtobuf.Message>(
         _ method: String,
         _ type: Request.Type,
-        of books: any LedgerBooks,
+        of queries: any LedgerQueryService,
         in router: inout GRPCRouter,
         _ table: @escaping @Sendable (Request) throws(InvalidRequest) -> StoreTable,
         respond: @escaping @Sendable (StoreRows, _ token: String, ProtoReadStamp) -> Response
     ) {
         register(method, type, in: &router, path: Self.path) {
             (request, call) throws(InvalidRequest) in
-            books.list(
+            queries.list(
                 try table(request),
                 pageSize: request.pageSize == 0
                     ? HistoryQuery.pageSizeDefault : Int(request.pageSize),

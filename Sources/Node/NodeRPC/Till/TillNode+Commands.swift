@@ -12,24 +12,26 @@ extension TillNode {
         completion: @escaping @Sendable (Int, SubmitResult) -> Void
     ) {
         for (index, request) in requests.enumerated() {
-            let tell = { @Sendable [eventLoop] (result: SubmitResult) in
+            let reply = { @Sendable [eventLoop] (result: SubmitResult) in
                 eventLoop.execute { completion(index, result) }
             }
-            guard let asked = till(request) else {
-                let isBegun = begin { tell((try? await self.send(request, deadline)) ?? .unknown) }
-                if !isBegun { tell(.overloaded) }
+            guard let tillRequest = till(request) else {
+                let isBegun = begin { reply((try? await self.send(request, deadline)) ?? .unknown) }
+                if !isBegun { reply(.overloaded) }
                 continue
             }
-            guard takePlace() else {
-                tell(.overloaded)
+            guard reserveSlot() else {
+                reply(.overloaded)
                 continue
             }
             // Asked from here, since jobs run in any order: a sale may count on the delivery before it.
-            desk.submit(asked) { answer in
-                let isBegun = self.beginInPlace {
-                    tell((try? await self.result(answer.get(), of: asked.command)) ?? .unknown)
+            tillService.submit(tillRequest) { answer in
+                let isBegun = self.beginInReservedSlot {
+                    reply(
+                        (try? await self.result(answer.get(), of: tillRequest.command)) ?? .unknown
+                    )
                 }
-                if !isBegun { tell(.unknown) }
+                if !isBegun { reply(.unknown) }
             }
         }
     }
@@ -44,14 +46,14 @@ extension TillNode {
     }
 
     private func result(
-        _ told: TillAnswer,
+        _ tillAnswer: TillAnswer,
         of command: Command
     ) async throws(AgentStopped) -> SubmitResult {
-        switch told {
+        switch tillAnswer {
         case .done(let receipt): .answered(try await answer(receipt, to: command))
         case .refused(let refusal): .answered(try await answer(.refused(refusal)))
         case .unavailable(.frozen):
-            .answered(try await answer(.refused(.storeFrozen(desk.location))))
+            .answered(try await answer(.refused(.storeFrozen(tillService.location))))
         case .unavailable(.notReady): .noLeader
         case .unavailable: .overloaded
         }
@@ -66,7 +68,7 @@ extension TillNode {
             sell.sale = sell.sale ?? SaleID(request.id)
             command = .sell(sell)
         case .setOffer(let offer):
-            guard offer.location == desk.location, offer.fields == .price,
+            guard offer.location == tillService.location, offer.fields == .price,
                 offer.expectedVersion == nil
             else { return nil }
         case .returnAllotment: return nil
@@ -79,8 +81,8 @@ extension TillNode {
         _ request: Request,
         _ deadline: NIODeadline
     ) async throws(AgentStopped) -> SubmitResult {
-        let status = try await desk.status()
-        note(status)
+        let status = try await tillService.status()
+        remember(status)
         let left = deadline - .now()
         guard !status.isCutOff, left > .zero else { return .noLeader }
         return await forward(request, .nanoseconds(left.nanoseconds))
@@ -88,8 +90,8 @@ extension TillNode {
 
     /// An answer as of what the agent knows.
     private func answer(_ outcome: Outcome) async throws(AgentStopped) -> Answer {
-        let status = try await desk.status()
-        note(status)
+        let status = try await tillService.status()
+        remember(status)
         return Answer(
             position: status.head.mirror?.position ?? Position(0),
             logTime: status.head.lastSeenTime,
@@ -108,11 +110,11 @@ extension TillNode {
         case .returnGoods(let goods): outcome = try await returned(goods)
         case .fulfill(let fulfil):
             let id = fulfil.reservation
-            outcome = .reservation(try await desk.pickUp(id) ?? Reservation(gone: id))
+            outcome = .reservation(try await tillService.pickUp(id) ?? Reservation(gone: id))
         case .shipTransfer(let ship): outcome = try await moved(ship.transfer)
         case .receiveTransfer(let arrival): outcome = try await moved(arrival.transfer)
         case .setOffer(let offer):
-            let own = try await desk.offer(offer.sku)
+            let own = try await tillService.offer(offer.sku)
             outcome = .offer(own ?? Self.nothing(offer))
         default: outcome = .levels(try await levels(receipt))
         }
@@ -125,9 +127,9 @@ extension TillNode {
     private func returned(_ goods: ReturnGoods) async throws(AgentStopped) -> Outcome {
         switch goods.origin {
         case .sale(let id):
-            .sale(try await desk.sale(id) ?? Sale(id: id, lines: [], version: 0))
+            .sale(try await tillService.sale(id) ?? Sale(id: id, lines: [], version: 0))
         case .reservation(let id):
-            if let found = try await desk.pickUp(id) {
+            if let found = try await tillService.pickUp(id) {
                 .reservation(found)
             } else {
                 .levels([])
@@ -136,7 +138,9 @@ extension TillNode {
     }
 
     private func moved(_ id: TransferID) async throws(AgentStopped) -> Outcome {
-        .transfer(try await desk.transfer(id) ?? Transfer(gone: id, from: desk.location))
+        .transfer(
+            try await tillService.transfer(id) ?? Transfer(gone: id, from: tillService.location)
+        )
     }
 
     private static func nothing(_ offer: SetOffer) -> Offer {
@@ -152,10 +156,10 @@ extension TillNode {
     private func levels(_ receipt: TillReceipt) async throws(AgentStopped) -> [LevelView] {
         var views: [LevelView] = []
         for line in receipt.lines {
-            guard let stock = try await desk.stock(line.sku) else { continue }
+            guard let stock = try await tillService.stock(line.sku) else { continue }
             var level = StockLevel(of: stock)
             level.onHand = line.onHand
-            views.append(LevelView(sku: line.sku, location: desk.location, level: level))
+            views.append(LevelView(sku: line.sku, location: tillService.location, level: level))
         }
         return views
     }

@@ -13,15 +13,15 @@ extension TillNode {
         deadline: NIODeadline,
         completion: @escaping @Sendable (Result<Stamped<[ItemView?]>, ReadFailure>) -> Void
     ) {
-        let location = desk.location
-        read(consistency, completion) { desk throws(AgentStopped) in
+        let location = tillService.location
+        read(consistency, completion) { tillService throws(AgentStopped) in
             var views: [ItemView?] = []
             for sku in skus {
-                guard let stock = try await desk.stock(sku) else {
+                guard let stock = try await tillService.stock(sku) else {
                     views.append(nil)
                     continue
                 }
-                views.append(ItemView(stock, at: location, try await desk.offer(sku)))
+                views.append(ItemView(stock, at: location, try await tillService.offer(sku)))
             }
             return views
         }
@@ -38,36 +38,37 @@ extension TillNode {
     ) {
         switch lookup.name {
         case .reservation(let id):
-            read(consistency, completion) { desk throws(AgentStopped) in
-                try await desk.pickUp(id) as? Row
+            read(consistency, completion) { tillService throws(AgentStopped) in
+                try await tillService.pickUp(id) as? Row
             }
         case .sale(let id):
-            read(consistency, completion) { desk throws(AgentStopped) in
-                try await desk.sale(id) as? Row
+            read(consistency, completion) { tillService throws(AgentStopped) in
+                try await tillService.sale(id) as? Row
             }
         case .transfer(let id):
-            read(consistency, completion) { desk throws(AgentStopped) in
-                try await desk.transfer(id) as? Row
+            read(consistency, completion) { tillService throws(AgentStopped) in
+                try await tillService.transfer(id) as? Row
             }
-        case .offer(let sku, desk.location):
-            read(consistency, completion) { desk throws(AgentStopped) in
-                try await desk.offer(sku) as? Row
+        case .offer(let sku, tillService.location):
+            read(consistency, completion) { tillService throws(AgentStopped) in
+                try await tillService.offer(sku) as? Row
             }
         case .level(let sku, let location):
-            let isOwn = location == desk.location
+            let isOwn = location == tillService.location
             read(consistency) { (result: Result<Stamped<Row?>, ReadFailure>) in
                 // Of another location it can only say that there is no such item.
                 completion(
                     result.flatMap { isOwn || $0.value == nil ? result : .failure(.noQuorum) }
                 )
-            } _: { desk throws(AgentStopped) in
-                try await desk.stock(sku).map { LevelFound.level(StockLevel(of: $0)) } as? Row
+            } _: { tillService throws(AgentStopped) in
+                try await tillService.stock(sku).map { LevelLookupResult.level(StockLevel(of: $0)) }
+                    as? Row
             }
         case .items(let skus):
-            read(consistency, completion) { desk throws(AgentStopped) in
+            read(consistency, completion) { tillService throws(AgentStopped) in
                 var items: [Item] = []
                 for sku in skus {
-                    if let stock = try await desk.stock(sku) { items.append(stock.item) }
+                    if let stock = try await tillService.stock(sku) { items.append(stock.item) }
                 }
                 return items as? Row
             }
@@ -80,10 +81,10 @@ extension TillNode {
     private func read<Value: Sendable>(
         _ consistency: Consistency,
         _ completion: @escaping @Sendable (Result<Stamped<Value>, ReadFailure>) -> Void,
-        _ look: @escaping @Sendable (any TillService) async throws(AgentStopped) -> Value
+        _ body: @escaping @Sendable (any TillService) async throws(AgentStopped) -> Value
     ) {
         let isBegun = begin { [self] in
-            let result = await result(consistency, look)
+            let result = await result(consistency, body)
             eventLoop.execute { completion(result) }
         }
         if !isBegun { eventLoop.execute { completion(.failure(.overloaded)) } }
@@ -91,26 +92,26 @@ extension TillNode {
 
     private func result<Value: Sendable>(
         _ consistency: Consistency,
-        _ look: @Sendable (any TillService) async throws(AgentStopped) -> Value
+        _ body: @Sendable (any TillService) async throws(AgentStopped) -> Value
     ) async -> Result<Stamped<Value>, ReadFailure> {
         do throws(AgentStopped) {
-            let status = try await desk.status()
-            note(status)
-            guard let copy = status.head.mirror else { return .failure(.notReady) }
+            let status = try await tillService.status()
+            remember(status)
+            guard let mirror = status.head.mirror else { return .failure(.notReady) }
             switch consistency {
             case .stale: break
-            case .bounded: return .failure(.tooStale(age: nil))
-            case .session(let position) where position <= copy.position: break
-            case .session: return .failure(.sessionAhead(applied: copy.position))
+            case .bounded: return .failure(.tooStale(staleness: nil))
+            case .session(let position) where position <= mirror.position: break
+            case .session: return .failure(.sessionAhead(applied: mirror.position))
             case .linearizable: return .failure(.noQuorum)
             }
             let stamp = ReadStamp(
-                position: copy.position,
+                position: mirror.position,
                 staleness: nil,
                 node: id,
                 role: .follower
             )
-            return .success(Stamped(value: try await look(desk), stamp: stamp))
+            return .success(Stamped(value: try await body(tillService), stamp: stamp))
         } catch {
             return .failure(.notReady)
         }
@@ -136,7 +137,7 @@ extension TillNode {
     package func digest(
         at position: Position?,
         deadline: NIODeadline,
-        completion: @escaping @Sendable (Result<LedgerDigest, BookFailure>) -> Void
+        completion: @escaping @Sendable (Result<LedgerDigest, QueryFailure>) -> Void
     ) {
         eventLoop.execute { completion(.failure(.read(.noQuorum))) }
     }
@@ -145,7 +146,7 @@ extension TillNode {
 extension ItemView {
     /// An item at the one location that the agent knows.
     fileprivate init(_ stock: AgentStock, at location: LocationID, _ offer: Offer?) {
-        let place = Place(
+        let place = LocationInfo(
             Location(
                 id: location,
                 name: location.text,

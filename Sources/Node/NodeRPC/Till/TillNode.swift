@@ -18,27 +18,27 @@ package final class TillNode: LedgerNode, Service {
     typealias Job = @Sendable () async -> Void
 
     package let eventLoop: any EventLoop
-    let desk: any TillService
+    let tillService: any TillService
     let forward: Forward
     let id: NodeID
     private let jobs: AsyncStream<Job>
     private let sink: AsyncStream<Job>.Continuation
     private let waiting = Atomic<Int>(0)
-    private let shown = Mutex<AgentStatus?>(nil)
+    private let lastStatus = Mutex<AgentStatus?>(nil)
 
     /// Jobs under way at once; more are answered as OVERLOADED.
     private static let jobsMax = 4_096
 
     /// The agent behind a desk; answers on a loop.
     package init(
-        desk: any TillService,
+        tillService: any TillService,
         on eventLoop: any EventLoop,
         forward: @escaping Forward
     ) {
-        self.desk = desk
+        self.tillService = tillService
         self.eventLoop = eventLoop
         self.forward = forward
-        id = NodeID(desk.location.text) ?? "store"
+        id = NodeID(tillService.location.text) ?? "store"
         (jobs, sink) = AsyncStream.makeStream()
     }
 
@@ -58,10 +58,10 @@ package final class TillNode: LedgerNode, Service {
     }
 
     /// Has something done; false when there is too much already, or nothing is done any more.
-    func begin(_ job: @escaping Job) -> Bool { takePlace() && beginInPlace(job) }
+    func begin(_ job: @escaping Job) -> Bool { reserveSlot() && beginInReservedSlot(job) }
 
     /// Counts a job that is to come; false when there are too many.
-    func takePlace() -> Bool {
+    func reserveSlot() -> Bool {
         guard waiting.add(1, ordering: .relaxed).newValue <= Self.jobsMax else {
             waiting.subtract(1, ordering: .relaxed)
             return false
@@ -70,7 +70,7 @@ package final class TillNode: LedgerNode, Service {
     }
 
     /// False when nothing is done any more; either way the place is given back.
-    func beginInPlace(_ job: @escaping Job) -> Bool {
+    func beginInReservedSlot(_ job: @escaping Job) -> Bool {
         let result = sink.yield { [self] in
             await job()
             waiting.subtract(1, ordering: .relaxed)
@@ -83,11 +83,11 @@ package final class TillNode: LedgerNode, Service {
     }
 
     /// Remembers how it stands, for those who can't wait.
-    func note(_ status: AgentStatus) { shown.withLock { $0 = status } }
+    func remember(_ status: AgentStatus) { lastStatus.withLock { $0 = status } }
 
     /// What the agent said last of itself.
     package var status: NodeStatus {
-        let agent = shown.withLock { $0 }
+        let agent = lastStatus.withLock { $0 }
         let position = agent?.head.mirror?.position ?? Position(0)
         return NodeStatus(
             id: id,

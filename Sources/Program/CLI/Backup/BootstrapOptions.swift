@@ -15,11 +15,11 @@ struct BootstrapOptions: ParsableArguments {
     @Option(name: .long, help: "table for people, json for programs.")
     var output: OutputFormat = .table
 
-    func cluster() throws -> NewCluster {
+    func cluster() throws -> ClusterBootstrap {
         guard let node = NodeID(id) else { throw ValidationError("--id \(id) is no node's name") }
         guard let address = PeerAddress(peerAddress) else {
             throw ValidationError("--peer-address \(peerAddress) is not HOST:PORT")
         }
-        return NewCluster(node: node, address: address)
+        return ClusterBootstrap(node: node, address: address)
     }
 }

@@ -112,7 +112,7 @@ struct RestoreCommand: AsyncParsableCommand {
         _ backup: BackupFile,
         at path: String,
         into directory: DataDirectory,
-        as cluster: NewCluster
+        as cluster: ClusterBootstrap
     ) async throws -> Report {
         let label = backup.label
         try backup.unpack(to: directory.database)

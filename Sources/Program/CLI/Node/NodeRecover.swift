@@ -38,11 +38,15 @@ struct NodeRecover: AsyncParsableCommand {
         let cluster = try node.cluster()
         let directory = DataDirectory(path: data)
         do {
-            if try Survivor.finish(in: directory) {
-                let started = try NewCluster(in: directory, node: cluster.node, cluster.address)
+            if try SurvivingNode.finish(in: directory) {
+                let started = try ClusterBootstrap(
+                    in: directory,
+                    node: cluster.node,
+                    cluster.address
+                )
                 return try report(started, json: [:], "The recovery that was cut off is done.")
             }
-            let survivor = try Survivor(
+            let survivor = try SurvivingNode(
                 cluster.node,
                 in: directory,
                 logger: Logger(label: "recover")
@@ -66,7 +70,7 @@ struct NodeRecover: AsyncParsableCommand {
         }
     }
 
-    private func report(_ cluster: NewCluster, json: JSONValue, _ note: String) throws {
+    private func report(_ cluster: ClusterBootstrap, json: JSONValue, _ note: String) throws {
         let directory = DataDirectory(path: data)
         let reader = try DatabaseFile(path: directory.database, cluster: cluster.id.description)
             .openSnapshotReader()

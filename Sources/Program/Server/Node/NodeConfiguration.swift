@@ -244,7 +244,7 @@ package struct NodeConfiguration {
 
     /// An open node knows no names, so that everybody would be a visitor.
     private static func visitors(_ settings: Settings, hasRoles: Bool) throws -> VisitorLimits {
-        let usual = hasRoles ? VisitorLimits.usual : VisitorLimits()
+        let usual = hasRoles ? VisitorLimits.standard : VisitorLimits()
         let holds = 1...VisitorLimits.countedMax
         return VisitorLimits(
             holdsPerClientMax: try settings.limit(

@@ -87,14 +87,14 @@ package struct NodeProcess {
         http.prepareChannel = configuration.wire?.preparation(
             for: configuration.sharesPort ? .rpcAndHTTP : .http
         )
-        let doorkeeper =
+        let authorizer =
             try configuration.hasRoles
-            ? Doorkeeper(
+            ? Authorizer(
                 of: node,
                 admin: AdminToken.prepare(in: configuration.node.dataDirectory),
                 logger
             ) : nil
-        http.doorkeeper = doorkeeper
+        http.authorizer = authorizer
         http.storefront = configuration.storefront
         http.trustedProxies = configuration.trustedProxies
         http.limits = budget.http
@@ -109,9 +109,9 @@ package struct NodeProcess {
         http.requestLog = requestLog
         let services = LedgerServices(
             node: node,
-            books: node,
+            queries: node,
             access: node.access,
-            doorkeeper: doorkeeper,
+            authorizer: authorizer,
             carts: carts,
             trustedProxies: configuration.trustedProxies,
             requestLog: requestLog,
@@ -119,9 +119,9 @@ package struct NodeProcess {
         )
         let health = ServiceHealth(of: node)
         var router = try GRPCRouter(services, health, on: loops.next())
-        router.whenFull = { services.fullStatus(room: node.rooms.others) }
+        router.whenFull = { services.fullStatus(room: node.connectionCapacities.others) }
         let acceptor = GRPCAcceptor(router: router, limits: budget.rpc)
-        node.rooms.measure { acceptor.room }
+        node.connectionCapacities.measure { acceptor.room }
         var rpc = RPCService.listening(
             acceptor,
             at: configuration.rpc,
@@ -146,7 +146,7 @@ package struct NodeProcess {
                 logger: logger,
                 samples: { [wire = configuration.wire] in
                     let optional = [
-                        doorkeeper?.samples, archive?.samples, wire?.samples,
+                        authorizer?.samples, archive?.samples, wire?.samples,
                         MachineSamples.read(disk: data.path),
                     ]
                     let connections = NodeMetrics.Sample(
@@ -179,7 +179,7 @@ package struct NodeProcess {
                     directory: configuration.node.dataDirectory,
                     node: node,
                     ledger: configuration.rpc,
-                    doorkeeper: doorkeeper,
+                    authorizer: authorizer,
                     trustedProxies: configuration.trustedProxies,
                     requestLog: requestLog,
                     on: httpLoops,
@@ -242,7 +242,7 @@ package struct NodeProcess {
     }
 }
 
-extension Doorkeeper {
+extension Authorizer {
     /// Whoever has the token of this machine is an admin here; all others are in the ledger.
     convenience init(of node: ReplicaNode, admin token: BearerToken, _ logger: Logger) {
         node.access.admit(token.digest, as: Ledger.Actor(unchecked: "admin"))

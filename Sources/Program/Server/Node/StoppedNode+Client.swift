@@ -25,9 +25,9 @@ extension StoppedNode {
         let node = try await start(in: DataDirectory(path: work.path), on: loop)
         // Others on this machine can reach the port, too.
         let token = try AdminToken.prepare(in: work.path)
-        let doorkeeper = Doorkeeper(of: node, admin: token, Self.logger)
+        let authorizer = Authorizer(of: node, admin: token, Self.logger)
         var router = GRPCRouter()
-        LedgerServices(node: node, books: node, access: node.access, doorkeeper: doorkeeper)
+        LedgerServices(node: node, queries: node, access: node.access, authorizer: authorizer)
             .register(in: &router)
         let server = try await GRPCServer.start(
             on: loop,
@@ -52,7 +52,10 @@ extension StoppedNode {
 
     private func start(in copy: DataDirectory, on loop: any EventLoop) async throws -> ReplicaNode {
         try withFiles { try $0.copyLedger(to: copy.database) }
-        let cluster = NewCluster(node: "copy", address: PeerAddress(host: "127.0.0.1", port: 0))
+        let cluster = ClusterBootstrap(
+            node: "copy",
+            address: PeerAddress(host: "127.0.0.1", port: 0)
+        )
         try cluster.found(in: copy)
         var settings = NodeSettings(
             id: cluster.node,

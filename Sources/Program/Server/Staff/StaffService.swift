@@ -21,7 +21,7 @@ struct StaffService: Service {
         directory: String,
         node ledgerNode: any LedgerNode,
         ledger: PeerAddress,
-        doorkeeper: Doorkeeper?,
+        authorizer: Authorizer?,
         trustedProxies: TrustedProxies = TrustedProxies(),
         requestLog: RequestLog? = nil,
         on loops: any EventLoopGroup,
@@ -36,12 +36,12 @@ struct StaffService: Service {
             directory: "\(directory)/imports",
             node: "\(node)",
             certificates: wire?.folder.path,
-            hasRoles: doorkeeper != nil
+            hasRoles: authorizer != nil
         )
         server = ImportServer(
             service: service,
             node: ledgerNode,
-            doorkeeper: doorkeeper,
+            authorizer: authorizer,
             trustedProxies: trustedProxies,
             requestLog: requestLog,
             host: address.host,

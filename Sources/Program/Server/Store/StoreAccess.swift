@@ -18,7 +18,7 @@ final class StoreAccess: Service {
     /// While nobody is known.
     private static let firstInterval = Duration.seconds(1)
 
-    private let book = AccessBook()
+    private let book = GrantTable()
     private let isKnown = Atomic(false)
     private let file: AccessFile
     private let cluster: GRPCClusterConnection
@@ -49,8 +49,8 @@ final class StoreAccess: Service {
     }
 
     /// Lets in who is known.
-    var doorkeeper: Doorkeeper {
-        Doorkeeper(book, logger: logger) { [self] in
+    var authorizer: Authorizer {
+        Authorizer(book, logger: logger) { [self] in
             isKnown.load(ordering: .acquiring)
                 ? nil
                 : "this store hasn't heard yet who may do what; until the cluster can be reached, only the "

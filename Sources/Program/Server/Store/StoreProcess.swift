@@ -73,7 +73,7 @@ package struct StoreProcess {
         let agent = try makeAgent(cluster, binding, directory)
         let desk = AgentTillService(of: agent, settings: configuration.settings)
         let forward: TillServer.Forward = { await Self.forward($0, $1, through: cluster) }
-        let till = TillNode(desk: desk, on: loops.next(), forward: forward)
+        let till = TillNode(tillService: desk, on: loops.next(), forward: forward)
         let health = ServiceHealth(of: till, needsLeader: false)
         let access =
             try configuration.hasRoles
@@ -83,8 +83,8 @@ package struct StoreProcess {
                 cluster,
                 logger: logger
             ) : nil
-        let doorkeeper = access?.doorkeeper
-        let rpc = try await startRPC(till, health, doorkeeper, budget.rpc, on: loops)
+        let authorizer = access?.authorizer
+        let rpc = try await startRPC(till, health, authorizer, budget.rpc, on: loops)
         let rpcAddress =
             "\(configuration.rpc.host):\(rpc.localAddress.port ?? configuration.rpc.port)"
         let http = TillServer(
@@ -92,7 +92,7 @@ package struct StoreProcess {
             host: configuration.http.host,
             port: configuration.http.port,
             limits: TillLimits(listener: budget.staffOrTills),
-            doorkeeper: doorkeeper,
+            authorizer: authorizer,
             prepareChannel: try preparation(of: configuration.http, for: .http),
             forward: forward,
             eventLoopGroup: loops
@@ -181,11 +181,11 @@ package struct StoreProcess {
     private func startRPC(
         _ till: TillNode,
         _ health: ServiceHealth,
-        _ doorkeeper: Doorkeeper?,
+        _ authorizer: Authorizer?,
         _ limits: GRPCLimits,
         on loops: any EventLoopGroup
     ) async throws -> GRPCServer {
-        let services = LedgerServices(node: till, books: nil, doorkeeper: doorkeeper)
+        let services = LedgerServices(node: till, queries: nil, authorizer: authorizer)
         let router = try GRPCRouter(services, health, on: loops.next())
         let prepareChannel = try preparation(of: configuration.rpc, for: .rpc)
         do {

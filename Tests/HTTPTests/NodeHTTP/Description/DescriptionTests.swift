@@ -188,7 +188,7 @@ import Testing
         let node = FakeNode.documented()
         let samples = WriteSample.all()
         #expect(Set(samples.map(\.route)) == Set(Route.allCases.filter(\.isShopWrite)))
-        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+        try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in samples {
                 let operation = APIOperation.all.first { $0.route == sample.route }
                 check.check(try parse(sample.body), by: operation?.body ?? "")

@@ -9,13 +9,13 @@ import Testing
 @Suite struct VisitorHoldsTests {
     private static let start = NIODeadline.uptimeNanoseconds(5_000_000_000)
 
-    private static func wish(
+    private static func request(
         _ id: String,
         of client: String = "c",
         _ units: [SKU: Quantity] = ["tea": 1],
         replaces: ReservationID? = nil
-    ) -> VisitorHolds.Wish {
-        VisitorHolds.Wish(
+    ) -> VisitorHolds.HoldRequest {
+        VisitorHolds.HoldRequest(
             id: ReservationID(unchecked: id),
             client: client,
             units: units,
@@ -25,12 +25,12 @@ import Testing
 
     private static func take(
         _ holds: inout VisitorHolds,
-        _ wish: VisitorHolds.Wish,
+        _ request: VisitorHolds.HoldRequest,
         promisable: [SKU: Quantity] = [:],
         after seconds: Int64 = 0
-    ) -> VisitorHolds.Excess? {
+    ) -> VisitorHolds.LimitViolation? {
         let now = start + .seconds(seconds)
-        return holds.take(wish, until: now + .minutes(10), promisable: promisable, at: now)
+        return holds.take(request, until: now + .minutes(10), promisable: promisable, at: now)
     }
 
     @Test(
@@ -58,19 +58,19 @@ import Testing
             let end = now + .milliseconds(.random(in: 1...20_000, using: &random))
             switch Int.random(in: 0...9, using: &random) {
             case 0...4:
-                var wish = Self.wish(id.text, of: random.pick(["c1", "c2", "c3"]), [:])
-                for sku in skus where wish.units.isEmpty || random.once(in: 3) {
-                    wish.units[sku] = Quantity.random(in: 1...3, using: &random)
+                var request = Self.request(id.text, of: random.pick(["c1", "c2", "c3"]), [:])
+                for sku in skus where request.units.isEmpty || random.once(in: 3) {
+                    request.units[sku] = Quantity.random(in: 1...3, using: &random)
                 }
-                if random.once(in: 3) { wish.replaces = random.pick(ids) }
+                if random.once(in: 3) { request.replaces = random.pick(ids) }
                 var promisable: [SKU: Quantity] = [:]
                 for sku in skus where !random.once(in: 9) {
                     promisable[sku] = Quantity.random(in: 0...30, using: &random)
                 }
-                let expected = naive.take(wish, until: end, promisable: promisable, at: now)
-                let excess = holds.take(wish, until: end, promisable: promisable, at: now)
-                #expect(excess == expected, "step \(step)")
-                if excess != nil { refusals += 1 }
+                let expected = naive.take(request, until: end, promisable: promisable, at: now)
+                let violation = holds.take(request, until: end, promisable: promisable, at: now)
+                #expect(violation == expected, "step \(step)")
+                if violation != nil { refusals += 1 }
             case 5:
                 naive.refused(id)
                 holds.refused(id)
@@ -87,8 +87,8 @@ import Testing
             default:
                 let states: [Reservation.State?] = [nil, .held, .held, .released, .confirmed]
                 let state = random.pick(states)
-                naive.saw(id, state)
-                holds.saw(id, state)
+                naive.observe(id, state)
+                holds.observe(id, state)
             }
             let open = naive.count(at: now)
             #expect(holds.count(at: now) == open, "step \(step)")
@@ -99,26 +99,26 @@ import Testing
 
     @Test func `a hold frees its room with its time, which an extension moves`() {
         var holds = VisitorHolds(VisitorLimits(holdsPerClientMax: 2))
-        #expect(Self.take(&holds, Self.wish("a")) == nil)
-        #expect(Self.take(&holds, Self.wish("b")) == nil)
+        #expect(Self.take(&holds, Self.request("a")) == nil)
+        #expect(Self.take(&holds, Self.request("b")) == nil)
         holds.taken("a", until: Self.start + .seconds(60))
         holds.taken("b", until: Self.start + .seconds(60))
         holds.extended("b", until: Self.start + .seconds(90))
-        #expect(Self.take(&holds, Self.wish("c"), after: 59) == .client(open: 2))
-        #expect(Self.take(&holds, Self.wish("c"), after: 61) == nil)
-        #expect(Self.take(&holds, Self.wish("d"), after: 89) == .client(open: 2))
-        #expect(Self.take(&holds, Self.wish("d"), after: 91) == nil)
+        #expect(Self.take(&holds, Self.request("c"), after: 59) == .client(open: 2))
+        #expect(Self.take(&holds, Self.request("c"), after: 61) == nil)
+        #expect(Self.take(&holds, Self.request("d"), after: 89) == .client(open: 2))
+        #expect(Self.take(&holds, Self.request("d"), after: 91) == nil)
     }
 
     @Test func `a hold makes room for one that takes its place, and only for one`() {
         var holds = VisitorHolds(VisitorLimits(holdsPerClientMax: 1))
-        #expect(Self.take(&holds, Self.wish("a")) == nil)
+        #expect(Self.take(&holds, Self.request("a")) == nil)
         holds.taken("a", until: Self.start + .minutes(10))
-        #expect(Self.take(&holds, Self.wish("b", replaces: "a")) == nil)
-        #expect(Self.take(&holds, Self.wish("c", replaces: "a")) == .client(open: 1))
+        #expect(Self.take(&holds, Self.request("b", replaces: "a")) == nil)
+        #expect(Self.take(&holds, Self.request("c", replaces: "a")) == .client(open: 1))
         holds.refused("b")
-        #expect(Self.take(&holds, Self.wish("d")) == .client(open: 1))
-        #expect(Self.take(&holds, Self.wish("e", replaces: "a")) == nil)
+        #expect(Self.take(&holds, Self.request("d")) == .client(open: 1))
+        #expect(Self.take(&holds, Self.request("e", replaces: "a")) == nil)
         holds.taken("e", until: Self.start + .minutes(10))
         #expect(holds.count(at: Self.start) == 1)
     }
@@ -128,50 +128,52 @@ import Testing
         // The node's own state doesn't show any of it yet.
         let taken = (0..<40)
             .count {
-                let excess = Self.take(&holds, Self.wish("r\($0)"), promisable: ["tea": 10])
-                return excess == nil
+                let violation = Self.take(&holds, Self.request("r\($0)"), promisable: ["tea": 10])
+                return violation == nil
             }
         #expect(taken == 5)
-        for number in 0..<5 { holds.saw(ReservationID(unchecked: "r\(number)"), .held) }
+        for number in 0..<5 { holds.observe(ReservationID(unchecked: "r\(number)"), .held) }
         // Now it does.
-        let more = Self.take(&holds, Self.wish("more"), promisable: ["tea": 5])
+        let more = Self.take(&holds, Self.request("more"), promisable: ["tea": 5])
         #expect(more == .item("tea", left: 0))
         // Ten have come in.
-        #expect(Self.take(&holds, Self.wish("more"), promisable: ["tea": 15]) == nil)
+        #expect(Self.take(&holds, Self.request("more"), promisable: ["tea": 15]) == nil)
     }
 
     @Test func `a look from before a hold was there frees no room, however late it comes`() {
         var holds = VisitorHolds(VisitorLimits(sharePercentMax: 50))
-        #expect(Self.take(&holds, Self.wish("a", ["tea": 5]), promisable: ["tea": 10]) == nil)
+        #expect(Self.take(&holds, Self.request("a", ["tea": 5]), promisable: ["tea": 10]) == nil)
         holds.taken("a", until: Self.start + .minutes(10))
-        holds.saw("a", .held)
-        holds.saw("a", nil)
-        #expect(Self.take(&holds, Self.wish("b"), promisable: ["tea": 5]) == .item("tea", left: 0))
+        holds.observe("a", .held)
+        holds.observe("a", nil)
+        #expect(
+            Self.take(&holds, Self.request("b"), promisable: ["tea": 5]) == .item("tea", left: 0)
+        )
     }
 
     @Test func `the last unit can be held, and large numbers are numbers`() {
         var holds = VisitorHolds(VisitorLimits(sharePercentMax: 1))
         #expect(
-            Self.take(&holds, Self.wish("a", ["tea": 2]), promisable: ["tea": 1])
+            Self.take(&holds, Self.request("a", ["tea": 2]), promisable: ["tea": 1])
                 == .item("tea", left: 1)
         )
-        #expect(Self.take(&holds, Self.wish("a"), promisable: ["tea": 1]) == nil)
-        let many = Self.wish("b", ["oak": .max / 200])
+        #expect(Self.take(&holds, Self.request("a"), promisable: ["tea": 1]) == nil)
+        let many = Self.request("b", ["oak": .max / 200])
         #expect(Self.take(&holds, many, promisable: ["oak": .max]) == nil)
     }
 
     @Test func `holds that may have ended elsewhere are named in turns, and not all the time`() {
         var holds = VisitorHolds(VisitorLimits(holdsMax: 100))
-        for number in 0..<100 { #expect(Self.take(&holds, Self.wish("r\(number)")) == nil) }
-        let excess = VisitorHolds.Excess.node(open: 100)
-        let first = holds.suspects(of: excess, from: "c", at: Self.start)
-        #expect(first.count == HoldRound.turnMax)
-        #expect(holds.suspects(of: excess, from: "c", at: Self.start) == [])
-        let later = Self.start + HoldRound.pause
-        let second = holds.suspects(of: excess, from: "c", at: later)
+        for number in 0..<100 { #expect(Self.take(&holds, Self.request("r\(number)")) == nil) }
+        let violation = VisitorHolds.LimitViolation.node(open: 100)
+        let first = holds.candidatesToRecheck(of: violation, from: "c", at: Self.start)
+        #expect(first.count == HoldRotation.turnMax)
+        #expect(holds.candidatesToRecheck(of: violation, from: "c", at: Self.start) == [])
+        let later = Self.start + HoldRotation.pause
+        let second = holds.candidatesToRecheck(of: violation, from: "c", at: later)
         #expect(Set(first + second).count == 100)
         // One that has ended is a reason to look for more at once.
-        holds.saw(first[0], .released)
-        #expect(holds.suspects(of: excess, from: "c", at: later) != [])
+        holds.observe(first[0], .released)
+        #expect(holds.candidatesToRecheck(of: violation, from: "c", at: later) != [])
     }
 }

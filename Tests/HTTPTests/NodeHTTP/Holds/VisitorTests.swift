@@ -158,11 +158,11 @@ import Testing
     }
 
     @Test func `who is known by name has no such limits`() async throws {
-        let book = AccessBook()
+        let book = GrantTable()
         let grants = [AccessGrant.of("till", .channel), .of(.anonymous, .channel)]
         book.take(.access(grants), of: 0)
         let isNamed = Mutex(true)
-        let doorkeeper = Doorkeeper(book, logger: Logger(label: "test")) {
+        let authorizer = Authorizer(book, logger: Logger(label: "test")) {
             nil
         } certificateName: { _ in
             isNamed.withLock { $0 } ? "till" : nil
@@ -171,7 +171,7 @@ import Testing
         try await withServer(
             Self.willing(),
             limits: limits,
-            doorkeeper: doorkeeper
+            authorizer: authorizer
         ) { server in
             func answers(_ numbers: ClosedRange<Int>) async throws -> [Int] {
                 var codes: [Int] = []

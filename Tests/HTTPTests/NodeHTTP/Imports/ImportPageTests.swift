@@ -50,7 +50,7 @@ import Testing
     private let staff = Staff()
 
     private func withPage(
-        _ doorkeeper: Doorkeeper?,
+        _ authorizer: Authorizer?,
         node: FakeNode = FakeNode(),
         _ body: (TestServer) async throws -> Void
     ) async throws {
@@ -58,7 +58,7 @@ import Testing
             ImportServer(
                 service: FakeImportService(),
                 node: node,
-                doorkeeper: doorkeeper,
+                authorizer: authorizer,
                 host: "127.0.0.1",
                 port: 0,
                 eventLoopGroup: MultiThreadedEventLoopGroup.singleton,
@@ -91,13 +91,13 @@ import Testing
     }
 
     @Test func `what shops write is taken, from whoever may`() async throws {
-        for doorkeeper in [nil, staff.doorkeeper] {
+        for authorizer in [nil, staff.authorizer] {
             let node = FakeNode()
             node.with { $0.submitResult = .answered(HoldTests.answer(.levels([]))) }
-            try await withPage(doorkeeper, node: node) { server in
+            try await withPage(authorizer, node: node) { server in
                 let own = try await sell(server, at: "s1", by: .store)
                 #expect(own == 200)
-                let isOpen = doorkeeper == nil
+                let isOpen = authorizer == nil
                 let name: Ledger.Actor = isOpen ? "staff" : "the-store"
                 #expect(node.with { $0.submitted.map(\.actor) } == [name])
                 #expect(try await sell(server, at: "s2", by: .store) == (isOpen ? 200 : 403))
@@ -112,7 +112,7 @@ import Testing
     }
 
     @Test func `with roles, who may write brings in files, and nobody else`() async throws {
-        try await withPage(staff.doorkeeper) { server in
+        try await withPage(staff.authorizer) { server in
             for (method, path) in Self.asked {
                 for (role, token) in staff.tokens {
                     let answer = try await server.get(
@@ -141,7 +141,7 @@ import Testing
     }
 
     @Test func `a browser signs in once`() async throws {
-        try await withPage(staff.doorkeeper) { server in
+        try await withPage(staff.authorizer) { server in
             let token = try #require(staff.tokens[.store])
             let json = ["Content-Type: application/json"]
             let body = "{\"token\":\"\(token.text)\"}"
@@ -166,7 +166,7 @@ import Testing
     }
 
     @Test func `a node without its state knows nobody yet`() async throws {
-        let empty = Doorkeeper(AccessBook(), logger: Logger(label: "test")) {
+        let empty = Authorizer(GrantTable(), logger: Logger(label: "test")) {
             "it has just started"
         } certificateName: { _ in
             nil

@@ -89,7 +89,7 @@ import Testing
         (.noQuorum, "no-quorum", "1"),
         (.notReady, "not-ready", "5"),
         (.overloaded, "overloaded", "1"),
-        (.tooStale(age: .milliseconds(3)), "stale", "1"),
+        (.tooStale(staleness: .milliseconds(3)), "stale", "1"),
     ])
     func `each failure of the node has its problem`(
         failure: ReadFailure,

@@ -91,7 +91,7 @@ import Testing
 
     @Test func `tell of a bound that doesn't hold`() async throws {
         let node = FakeNode.documented()
-        node.with { $0.behaviour = .fails(.tooStale(age: .milliseconds(900))) }
+        node.with { $0.behaviour = .fails(.tooStale(staleness: .milliseconds(900))) }
         try await withServer(node) { server in
             let response = try await server.get(
                 "/v1/sales/till-1?consistency=bounded&max_staleness=5"

@@ -136,14 +136,14 @@ import Testing
     }
 
     @Test(arguments: [
-        (BookFailure.itemNotFound("a"), 404, "item-not-found"),
+        (QueryFailure.itemNotFound("a"), 404, "item-not-found"),
         (.locationNotFound("s1"), 404, "location-not-found"),
         (.ahead(applied: Position(42)), 503, "session-ahead"),
         (.read(.overloaded), 503, "overloaded"), (.cancelled, 503, "not-ready"),
         (.store("i/o"), 500, "unreadable"),
     ])
     func `what the books can't answer is a problem`(
-        failure: BookFailure,
+        failure: QueryFailure,
         status: Int,
         problem: String
     )

@@ -52,7 +52,7 @@ import Testing
             lastSeen: LogTime(microseconds: 1)
         )
         agent.link.isConnected = true
-        shelf.place = Place(place("x"), agent: agent)
+        shelf.place = LocationInfo(place("x"), agent: agent)
         node.put("K0", levels: [shelf])
         try await withServer(node) { server in
             for second in UInt64(1)...2 {

@@ -27,7 +27,7 @@ import Testing
 
     @Test func `each body becomes its command, by the name of who asked`() async throws {
         let node = Self.arriving()
-        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+        try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in WriteSample.all() {
                 node.with {
                     $0.submitted = []
@@ -49,7 +49,7 @@ import Testing
         let sample = try #require(WriteSample.all().first { $0.path == "/v1/sales" })
         let node = FakeNode()
         node.with { $0.submitResult = .answered(HoldTests.answer(sample.outcome)) }
-        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+        try await withServer(node, authorizer: staff.authorizer) { server in
             let answer = try await post(server, sample.path, sample.body)
             let start = """
                 {"time":"1970-01-01T00:00:05.000000Z","position":77,"replayed":false,"sale":"r-1",\
@@ -61,7 +61,7 @@ import Testing
 
     @Test func `only admins and the shop itself write, each where they may`() async throws {
         let node = Self.arriving()
-        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+        try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in WriteSample.all() {
                 node.with { $0.submitResult = .answered(HoldTests.answer(sample.outcome)) }
                 let isOfAdmins = WriteSample.ofAdmins.contains { $0.path == sample.path }
@@ -88,7 +88,7 @@ import Testing
             $0.books.transfer?.to = "s2"
             $0.books.reservation?.lines[0].location = "s2"
         }
-        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+        try await withServer(node, authorizer: staff.authorizer) { server in
             for sample in WriteSample.ofShops() {
                 let body = sample.body.replacing(":\"s1\"", with: ":\"s2\"")
                 let answer = try await post(server, sample.path, body)
@@ -130,7 +130,7 @@ import Testing
         async throws
     {
         let node = FakeNode()
-        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+        try await withServer(node, authorizer: staff.authorizer) { server in
             let answer = try await post(server, path, body)
             #expect(answer.status == 400)
             #expect(answer.body.contains(word), "\(answer.body)")
@@ -154,7 +154,7 @@ import Testing
         word: String
     ) async throws {
         let node = FakeNode()
-        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+        try await withServer(node, authorizer: staff.authorizer) { server in
             let known = staff.headers(.admin).suffix(1)
             let answer = try await server.get(
                 "/v1/sales",
@@ -176,7 +176,7 @@ import Testing
             (.transferClosed("t1", .closed), 409, "TRANSFER_CLOSED"),
             (.idempotencyKeyReused("k-1"), 422, "IDEMPOTENCY_KEY_REUSED"),
         ]
-        try await withServer(node, doorkeeper: staff.doorkeeper) { server in
+        try await withServer(node, authorizer: staff.authorizer) { server in
             for (refusal, status, word) in refusals {
                 node.with { $0.submitResult = .answered(HoldTests.answer(.refused(refusal))) }
                 let answer = try await post(server, "/v1/sales", Self.sale)

@@ -1,23 +1,23 @@
 /// What will happen, by time; of events at the same time, the one scheduled first comes first.
 struct TimedQueue<Event: Sendable>: Sendable {
-    private struct Place: Sendable {
+    private struct Slot: Sendable {
         let time: WorldTime
         let order: UInt64
         let event: Event
 
-        func isBefore(_ other: Place) -> Bool {
+        func isBefore(_ other: Slot) -> Bool {
             time != other.time ? time < other.time : order < other.order
         }
     }
 
-    private var heap: [Place] = []
+    private var heap: [Slot] = []
     private var lastOrder: UInt64 = 0
 
     var count: Int { heap.count }
 
     mutating func schedule(_ event: Event, at time: WorldTime) {
         lastOrder += 1
-        heap.append(Place(time: time, order: lastOrder, event: event))
+        heap.append(Slot(time: time, order: lastOrder, event: event))
         var child = heap.count - 1
         while child > 0 {
             let parent = (child - 1) / 2

@@ -63,11 +63,11 @@ final class SimulatedNode {
 
     // States on their way.
     let directory: DataDirectory
-    var shelf = SnapshotShelf()
+    var shelf = SnapshotCache()
     var incoming: IncomingSnapshot?
     /// When the last of what is to be done to the incoming state will have been done.
     var incomingUntil = WorldTime.zero
-    var installFiles: StateExchange?
+    var installFiles: SnapshotInstaller?
     let signals = InstallSignals()
     /// The exchange that is under way, as the loop knows it.
     var exchange: PendingInstall?
@@ -90,8 +90,8 @@ final class SimulatedNode {
     var isRotten = false
     /// Until a copy has taken its state's place.
     var isStateDamaged = false
-    var marks = DiskMarks()
-    var savedMarks = DiskMarks()
+    var marks = DiskWatermarks()
+    var savedMarks = DiskWatermarks()
     var marksSavedAt = WorldTime.zero
     /// What its disk will go back to.
     var copy: DiskImage?
@@ -135,7 +135,7 @@ final class SimulatedNode {
         groupStart = 0
         isWriting = false
         isShortOfSpace = false
-        shelf = SnapshotShelf()
+        shelf = SnapshotCache()
         incoming = nil
         incomingUntil = .zero
         installFiles = nil

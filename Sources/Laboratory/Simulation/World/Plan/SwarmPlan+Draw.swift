@@ -96,9 +96,9 @@ extension SwarmPlan {
 
     private static func snapshotLimits(_ chance: inout Chance) -> SnapshotLimits {
         var limits = SnapshotLimits()
-        limits.copyIdleMilliseconds = chance.pick([200, 60_000])
-        limits.copyReuseMilliseconds = chance.pick([0, 500, 60_000])
-        limits.copyRetryMilliseconds = chance.pick([20, 500])
+        limits.snapshotIdleMilliseconds = chance.pick([200, 60_000])
+        limits.snapshotReuseMilliseconds = chance.pick([0, 500, 60_000])
+        limits.snapshotRetryMilliseconds = chance.pick([20, 500])
         limits.incomingSyncBytes = chance.pick([1, 3_000, 1 << 20])
         limits.incomingReserveBytes = chance.pick([0, 4_000])
         return limits

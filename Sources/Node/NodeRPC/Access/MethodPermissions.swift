@@ -1,0 +1,52 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+
+/// The permission that each gRPC method needs; a method that is not listed needs an admin.
+enum MethodPermissions {
+    static func need(of path: String) -> AccessNeed { known[path] ?? .administration }
+
+    private static let known: [String: AccessNeed] = {
+        var needs: [String: AccessNeed] = [
+            ServicePath.batch: .commands,
+            ServicePath.session: .commands,
+            ServicePath.getItem: .goods,
+            ServicePath.batchGetItems: .goods,
+            ServicePath.getLocation: .goods,
+            ServicePath.getStockLevel: .goods,
+            ServicePath.getAvailability: .goods,
+            ServicePath.getOffer: .goods,
+            ServicePath.searchItems: .goods,
+            // A client finds its way by it. A visitor gets only what `/readyz` shows.
+            ServicePath.getStatus: .goods,
+            ServicePath.getReservation: .holds,
+            ServicePath.getSale: .books,
+            ServicePath.getTransfer: .books,
+            ServicePath.listHistory: .books,
+            ServicePath.getStockAsOf: .named,
+            // The locations are public, as over HTTP. The method checks `.books` for the other tables.
+            ServicePath.listTable: .goods,
+            ServicePath.watchChanges: .books,
+            ServicePath.listStores: .books,
+            ServicePath.listConflicts: .books,
+            ServicePath.listQuarantined: .books,
+            ServicePath.listAllotments: .books,
+            ServicePath.listStoreRows: .books,
+            ServicePath.verify: .operations,
+            ServicePath.backup: .operations,
+            ServicePath.readVolume: .operations,
+            ServicePath.getRetention: .operations,
+            ServicePath.getDigest: .operations,
+            ServicePath.listAccess: .operations,
+            ServicePath.listStoreAccess: .shop,
+            "/grpc.health.v1.Health/Check": .nothing,
+            "/grpc.health.v1.Health/Watch": .nothing,
+            "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo": .nothing,
+            "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo": .nothing,
+        ]
+        for method in CommandMethod.allCases { needs[method.path] = .commands }
+        // The fact is looked up before there is a command.
+        needs[CommandMethod.replayFact.path] = .administration
+        return needs
+    }()
+}

@@ -1,0 +1,166 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import NIOCore
+import Node
+import NodeInterface
+import Raft
+import Replica
+
+/// What a node knows of itself and of its cluster.
+extension LedgerServices {
+    static let clusterPath = "/estoque.v1.ClusterService/"
+
+    func registerCluster(in router: inout GRPCRouter) {
+        router.method(Self.clusterPath + "GetStatus", ProtoGetStatusRequest.self) { request, call in
+            if request.ofLeader {
+                respondWithLeaderStatus(to: call)
+            } else {
+                let status = node.status
+                var response = ProtoGetStatusResponse(status)
+                response.ports = ProtoPorts(status.ports)
+                call.respond(visible(response, to: call).wireBytes)
+            }
+        }
+        register("GetDigest", ProtoGetDigestRequest.self, in: &router, path: Self.clusterPath) {
+            request,
+            call in
+            node.digest(
+                at: request.hasPosition ? Position(request.position) : nil,
+                deadline: deadline(of: call),
+                completion: reply(to: call) { (digest: LedgerDigest) in
+                    var response = ProtoGetDigestResponse()
+                    response.position = digest.position.rawValue
+                    response.digest = digest.description
+                    return response
+                }
+            )
+        }
+        registerChanges(in: &router)
+    }
+
+    private func respondWithLeaderStatus(to call: GRPCServerCall) {
+        let handle = call.handle
+        let requestedAt = NIODeadline.now()
+        node.leaderStatus(deadline: earlyDeadline(of: call)) { status in
+            handle.run { call in
+                if let status {
+                    let response = ProtoGetStatusResponse(status.aged(since: requestedAt))
+                    call.respond(visible(response, to: call).wireBytes)
+                } else {
+                    call.fail(GRPCStatus(noLeader))
+                }
+            }
+        }
+    }
+
+    /// Three quarters of the time that the caller gives, so that it hears "no leader" rather than
+    /// nothing: nothing would mean that its change may have been made.
+    func earlyDeadline(of call: GRPCServerCall) -> NIODeadline {
+        let now = NIODeadline.now()
+        let left = min(deadline(of: call) - now, limits.patience)
+        return now + .nanoseconds(max(left.nanoseconds, 0) / 4 * 3)
+    }
+}
+
+extension ProtoGetStatusResponse {
+    init(_ status: NodeStatus) {
+        self.init()
+        nodeID = "\(status.id)"
+        role = ProtoNodeRole(status.role)
+        term = status.term
+        if let leader = status.leader { leaderID = "\(leader)" }
+        commitPosition = status.commit.rawValue
+        appliedPosition = status.applied.rawValue
+        storedPosition = status.stored.rawValue
+        logFirstPosition = status.logFirst.rawValue
+        logLastPosition = status.logLast.rawValue
+        if let staleness = status.staleness { stalenessMs = Staleness.milliseconds(staleness) }
+        ready = status.isReady
+        writeRefusal = status.writeRefusal ?? ""
+        members = status.members.map(ProtoMember.init)
+        clusterID = status.cluster
+        ledgerID = status.ledger?.description ?? ""
+        configurationPosition = status.configurationIndex.rawValue
+        joint = status.isJoint
+        if let joining = status.joining { self.joining = ProtoJoining(joining) }
+        if let givenUp = status.givenUp { self.givenUp = ProtoGivenUp(givenUp) }
+        if let target = status.transferTarget { transferTargetID = "\(target)" }
+        removed = status.isRemoved
+        clocks = ProtoClocks(status.clocks)
+        for (node, version) in status.versions { versions["\(node)"] = version }
+    }
+}
+
+extension ProtoPorts {
+    fileprivate init(_ ports: PortStatus) {
+        self.init()
+        if let end = ports.certificatesEnd { certificatesEndSeconds = end }
+        plaintext = ports.plaintext
+        unguarded = ports.unguarded
+    }
+}
+
+extension ProtoClocks {
+    fileprivate init(_ clocks: ClockStatus) {
+        self.init()
+        wrong = clocks.wrong.map { clock in
+            var wrong = ProtoWrongClock()
+            wrong.nodeID = "\(clock.node)"
+            wrong.aheadMs = clock.microsecondsAhead / 1_000
+            return wrong
+        }
+        disputed = clocks.isDisputed
+        ledgerAheadMs = clocks.ledgerMicrosecondsAhead / 1_000
+    }
+}
+
+extension ProtoJoining {
+    fileprivate init(_ joining: JoiningStatus) {
+        self.init()
+        nodeID = "\(joining.node)"
+        if let replaced = joining.replacing { replacingID = "\(replaced)" }
+        if let round = joining.round { self.round = UInt32(clamping: round) }
+        if let target = joining.target { targetPosition = target.rawValue }
+    }
+}
+
+extension ProtoGivenUp {
+    fileprivate init(_ givenUp: AbandonedPromotion) {
+        self.init()
+        nodeID = "\(givenUp.node)"
+        switch givenUp.reason {
+        case .tooSlow: reason = .tooSlow
+        case .noProgress: reason = .noProgress
+        }
+        configurationPosition = givenUp.configurationIndex.rawValue
+    }
+}
+
+extension ProtoMember {
+    init(_ member: MemberStatus) {
+        self.init()
+        nodeID = "\(member.id)"
+        peerAddress = member.peerAddress
+        voter = member.isVoter
+        connection = member.connection
+        if let match = member.match { matchPosition = match.rawValue }
+        if let silence = member.silence { silentMs = Staleness.milliseconds(silence) }
+        if let state = member.state {
+            stateSentBytes = state.sentBytes
+            stateBytes = state.bytes
+        }
+        switch member.part {
+        case .voter: part = .voter
+        case .learner: part = .learner
+        case .incoming: part = .incoming
+        case .outgoing: part = .outgoing
+        }
+        switch member.mode {
+        case "probe": mode = .probe
+        case "replicate": mode = .replicate
+        case "snapshot": mode = .snapshot
+        default: break
+        }
+    }
+}

@@ -1,0 +1,46 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import NIOCore
+import Node
+
+/// A unary method for every command.
+extension LedgerServices {
+    func registerCommands(in router: inout GRPCRouter) {
+        // Those two have a way of their own.
+        for method in CommandMethod.allCases where ![.submitFacts, .replayFact].contains(method) {
+            router.method(method.path) { bytes throws(Problem) in
+                try method.request(from: bytes.readableBytesSpan)
+            } then: {
+                submit($0, for: $1)
+            }
+        }
+    }
+
+    func submit(_ incoming: IncomingRequest, for call: GRPCServerCall) {
+        let handle = call.handle
+        submit([incoming], by: requester(of: call), deadline: deadline(of: call)) { _, result in
+            handle.run { $0.end(with: result, \.messageBytes) }
+        }
+    }
+}
+
+extension GRPCServerCall {
+    func end(with result: CommandResult, _ bytes: (Answer) -> [UInt8]) {
+        switch result {
+        case .failed(let problem): fail(GRPCStatus(problem))
+        case .answered(let answer):
+            if case .refused(let refusal) = answer.outcome {
+                fail(GRPCStatus(Problem(refusal), of: answer))
+            } else {
+                respond(bytes(answer))
+            }
+        }
+    }
+}
+
+extension InvalidRequest {
+    init(field: String, _ description: String) {
+        self.init(violations: [FieldViolation(field: field, description: description)])
+    }
+}

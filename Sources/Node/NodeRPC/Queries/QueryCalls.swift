@@ -1,0 +1,197 @@
+import GRPCWire
+import Ledger
+import LedgerAPI
+import LedgerDatabase
+import LedgerQueries
+import NIOCore
+import Node
+import NodeInterface
+import SwiftProtobuf
+
+/// The journal and what follows from it, over gRPC.
+extension LedgerServices {
+    static let bookServicePath = "/estoque.v1.BookService/"
+
+    /// Adds the service, if the node keeps books that can be asked.
+    func registerQueries(in router: inout GRPCRouter) {
+        guard let queries else { return }
+        registerHistory(of: queries, in: &router)
+        registerTables(of: queries, in: &router)
+        registerRetention(of: queries, in: &router)
+        registerWatch(queries, in: &router)
+        registerVerify(queries, in: &router)
+        registerBackup(queries, in: &router)
+        registerStoreLists(of: queries, in: &router)
+        registerReplay(of: queries, in: &router)
+    }
+
+    private func registerHistory(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
+        register(
+            "ListHistory",
+            ProtoListHistoryRequest.self,
+            in: &router,
+            path: Self.bookServicePath
+        ) {
+            (request, call) throws(InvalidRequest) in
+            queries.history(
+                try HistoryQuery(request),
+                minPosition: Position(optional: request.minPosition),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read: Stamped<HistoryPage>) -> ProtoListHistoryResponse in
+                    var response = ProtoListHistoryResponse()
+                    response.entries = read.value.entries.map(ProtoJournalEntry.init)
+                    response.nextPageToken = read.value.nextPageToken ?? ""
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return response
+                }
+            )
+        }
+        register(
+            "GetStockAsOf",
+            ProtoGetStockAsOfRequest.self,
+            in: &router,
+            path: Self.bookServicePath
+        ) {
+            (request, call) throws(InvalidRequest) in
+            let moment: AsOf
+            switch request.asOf {
+            case .position(let position): moment = .position(Position(position))
+            case .timeUs(let time): moment = .time(LogTime(microseconds: time))
+            case nil: throw InvalidRequest(field: "as_of", "is required")
+            }
+            queries.levels(
+                try identifier(request.sku, "sku"),
+                at: request.locationID.isEmpty
+                    ? nil : try identifier(request.locationID, "location_id"),
+                asOf: moment,
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read: Stamped<LevelsAsOf>) -> ProtoGetStockAsOfResponse in
+                    var response = ProtoGetStockAsOfResponse()
+                    response.levels = read.value.levels.map(ProtoStockLevel.init)
+                    response.position = read.value.position.rawValue
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return response
+                }
+            )
+        }
+    }
+
+    private func registerTables(of queries: any LedgerQueryService, in router: inout GRPCRouter) {
+        register(
+            "SearchItems",
+            ProtoSearchItemsRequest.self,
+            in: &router,
+            path: Self.bookServicePath
+        ) {
+            (request, call) throws(InvalidRequest) in
+            queries.searchItems(
+                ItemSearch(request),
+                minPosition: Position(optional: request.minPosition),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read: Stamped<ItemPage>) -> ProtoSearchItemsResponse in
+                    var response = ProtoSearchItemsResponse()
+                    response.items = read.value.items.map(ProtoItem.init)
+                    response.nextPageToken = read.value.nextPageToken ?? ""
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return response
+                }
+            )
+        }
+        register("ListTable", ProtoListTableRequest.self, in: &router, path: Self.bookServicePath) {
+            (request, call) throws(InvalidRequest) in
+            let table = try LedgerTable(request.table)
+            if table != .locations, let refusal = admit(call, to: .books) {
+                return call.fail(refusal)
+            }
+            queries.list(
+                table,
+                pageSize: request.pageSize == 0
+                    ? HistoryQuery.pageSizeDefault : Int(request.pageSize),
+                pageToken: request.pageToken.isEmpty ? nil : request.pageToken,
+                minPosition: Position(optional: request.minPosition),
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read: Stamped<LedgerTablePage>) -> ProtoListTableResponse in
+                    var response = ProtoListTableResponse(read.value.rows)
+                    response.nextPageToken = read.value.nextPageToken ?? ""
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return response
+                }
+            )
+        }
+    }
+
+    private func registerRetention(of queries: any LedgerQueryService, in router: inout GRPCRouter)
+    {
+        register(
+            "GetRetention",
+            ProtoGetRetentionRequest.self,
+            in: &router,
+            path: Self.bookServicePath
+        ) {
+            (_, call) throws(InvalidRequest) in
+            queries.retention(
+                deadline: deadline(of: call),
+                completion: reply(to: call) {
+                    (read: Stamped<RetentionReport>) -> ProtoGetRetentionResponse in
+                    let report = read.value
+                    var response = ProtoGetRetentionResponse()
+                    response.days = report.retention.days
+                    response.horizonUs = report.retention.horizon.microseconds
+                    response.rowsInDatabase = report.rowsLive
+                    response.rowsInVolumes = report.rowsCut - report.rowsDropped
+                    response.rowsDropped = report.rowsDropped
+                    response.directory = report.directory
+                    response.volumes = UInt32(clamping: report.volumes)
+                    response.volumesMissing = UInt32(clamping: report.missing.count)
+                    response.stamp = ProtoReadStamp(read.stamp)
+                    return response
+                }
+            )
+        }
+    }
+
+    /// What completes a question to the books: its answer as a message, or why there is none.
+    func reply<Value: Sendable, Response: SwiftProtobuf.Message>(
+        to call: GRPCServerCall,
+        _ respond: @escaping @Sendable (Value) -> Response
+    ) -> @Sendable (Result<Value, QueryFailure>) -> Void {
+        let handle = call.handle
+        return { answer in
+            // On the reader's thread: large pages don't hold up the connections' loop.
+            let bytes = answer.mapError(problem).map { respond($0).wireBytes }
+            handle.run { call in
+                switch bytes {
+                case .success(let bytes): call.respond(bytes)
+                case .failure(let problem): call.fail(GRPCStatus(problem))
+                }
+            }
+        }
+    }
+
+    /// Why the books have no answer.
+    func problem(_ failure: QueryFailure) -> Problem {
+        switch failure {
+        case .read(let failure): problem(failure)
+        case .malformed(let field, let reason): Problem(InvalidRequest(field: field, reason))
+        case .itemNotFound(let sku): Problem(.itemNotFound(sku))
+        case .locationNotFound(let id): Problem(.locationNotFound(id))
+        case .ahead(let applied):
+            .sessionAhead(applied: applied, retryDelay: limits.retryDelay)
+        case .notKept(let text): Problem(reason: .notKept, message: text)
+        case .store(let text): .unreadable(text)
+        case .cancelled: .notReady(retryDelay: limits.retryDelay)
+        }
+    }
+}
+
+extension Position {
+    /// Messages say none by 0.
+    init?(optional number: UInt64) {
+        guard number > 0 else { return nil }
+        self.init(number)
+    }
+}

@@ -1,0 +1,58 @@
+import GRPCWire
+import LedgerAPI
+import NIOCore
+import SwiftProtobuf
+
+extension ByteBuffer {
+    /// Reading it may take milliseconds, which the loop that sends heartbeats can't spare.
+    var isLongMessage: Bool { readableBytes >= 32 << 10 }
+}
+
+extension GRPCServerCall {
+    /// Does work that grows with a message: at once, or for a long one on another thread.
+    func work<Value: Sendable>(
+        on message: ByteBuffer,
+        _ work: @escaping @Sendable (ByteBuffer) -> Value,
+        then proceed: @escaping (Value) -> Void = { _ in }
+    ) {
+        guard message.isLongMessage else { return proceed(work(message)) }
+        offload(on: message, work, then: proceed)
+    }
+}
+
+extension GRPCRouter {
+    /// Adds a method with one request, which is read on another thread if it is long.
+    mutating func method<Request: Sendable>(
+        _ path: String,
+        reading read: @escaping @Sendable (ByteBuffer) throws(Problem) -> Request,
+        then handle: @escaping @Sendable (Request, GRPCServerCall) -> Void
+    ) {
+        let tryToRead = { @Sendable (bytes: ByteBuffer) in
+            Result { () throws(Problem) in try read(bytes) }
+        }
+        let proceed = { @Sendable (result: Result<Request, Problem>, call: GRPCServerCall) in
+            switch result {
+            case .success(let request): handle(request, call)
+            case .failure(let problem): call.fail(GRPCStatus(problem))
+            }
+        }
+        unary(path) { bytes, call in
+            guard bytes.isLongMessage else { return proceed(tryToRead(bytes), call) }
+            call.offload(on: bytes, tryToRead) { proceed($0, call) }
+        }
+    }
+
+    /// The same for a generated message.
+    mutating func method<Request: Message & Sendable>(
+        _ path: String,
+        _ type: Request.Type,
+        then handle: @escaping @Sendable (Request, GRPCServerCall) -> Void
+    ) {
+        let read = { @Sendable (bytes: ByteBuffer) throws(Problem) -> Request in
+            guard let request = try? Request(serializedBytes: Array(bytes.readableBytesView))
+            else { throw .notAMessage }
+            return request
+        }
+        method(path, reading: read, then: handle)
+    }
+}

@@ -1,0 +1,62 @@
+import Node
+import Raft
+import TestSupport
+import Testing
+
+struct ArchiveSegmentTests {
+    private static func entries(_ indices: [UInt64], seed: UInt64 = 1) -> [Entry] {
+        var random = SplitMix(seed: seed)
+        return indices.map { index in
+            let payload = (0..<random.next() % 20).map { _ in UInt8(random.next() % 256) }
+            return Entry(term: 3, index: LogIndex(index), kind: .command, payload: payload)
+        }
+    }
+
+    @Test(arguments: 1...5 as ClosedRange<UInt64>)
+    func `a piece is read whole or not at all`(seed: UInt64) throws {
+        let entries = Self.entries([7, 8, 9], seed: seed)
+        let ledger = seed == 1 ? .legacy : LedgerID(high: seed, low: 7)
+        let piece = try #require(
+            ArchiveSegment(of: entries, cluster: "c1", ledger: ledger, node: "eu-west/1")
+        )
+        let bytes = piece.encode(entries)
+        #expect(ArchiveSegment(name: piece.name)?.decode(bytes) == entries)
+        for place in bytes.indices {
+            var damaged = bytes
+            damaged[place] ^= 1 << seed
+            #expect(piece.decode(damaged) == nil)
+            #expect(piece.decode(Array(bytes[..<place])) == nil)
+        }
+    }
+
+    @Test(arguments: ["c2-7-9-n1", "c1-6-9-n1", "c1-7-8-n1", "c1-7-10-n1"])
+    func `a piece under another name is refused`(name: String) throws {
+        let entries = Self.entries([7, 8, 9])
+        let piece = try #require(
+            ArchiveSegment(of: entries, cluster: "c1", ledger: .legacy, node: "n1")
+        )
+        let other = try #require(ArchiveSegment(name: name + ".entries"))
+        #expect(other.decode(piece.encode(entries)) == nil)
+    }
+
+    @Test func `pieces of two ledgers have different names, and neither is read as the other`()
+        throws
+    {
+        let entries = Self.entries([7, 8, 9])
+        let pieces = [.legacy, LedgerID(high: 1, low: 1), LedgerID(high: 1, low: 2)].compactMap {
+            ArchiveSegment(of: entries, cluster: "c1", ledger: $0, node: "n.1")
+        }
+        #expect(Set(pieces.map(\.name)).count == 3)
+        for written in pieces {
+            #expect(ArchiveSegment(name: written.name) == written)
+            for read in pieces {
+                #expect((read.decode(written.encode(entries)) != nil) == (read == written))
+            }
+        }
+    }
+
+    @Test(arguments: [
+        "c1-9-7-n1.entries", "c1-0-7-n1.entries", "c1-7-9-n1.entries.tmp", ".entries",
+    ])
+    func `other files are no pieces`(name: String) { #expect(ArchiveSegment(name: name) == nil) }
+}

@@ -1,0 +1,108 @@
+import LedgerDatabase
+import Testing
+
+@testable import Node
+
+struct DatabaseMonitorTests {
+    private func at(_ milliseconds: UInt64) -> NodeInstant {
+        NodeInstant(nanoseconds: (1_000 + milliseconds) * 1_000_000)
+    }
+
+    @Test func `a slow transaction is no trouble while there is room`() {
+        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
+        for time in stride(from: UInt64(0), to: 60_000, by: 100) {
+            watch.look(unstored: 49, of: 100, at: at(time))
+            #expect(watch.trouble == nil)
+        }
+        #expect(watch.waited(at: at(60_000)) == 60_000_000_000)
+        watch.look(unstored: 50, of: 100, at: at(60_000))
+        #expect(watch.trouble == .stalled)
+    }
+
+    @Test func `a database is behind from a quarter on, for as long as it gets on`() {
+        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
+        watch.look(unstored: 24, of: 100, at: at(0))
+        #expect(!watch.isBehind)
+        watch.look(unstored: 25, of: 100, at: at(900))
+        #expect(watch.isBehind)
+        // Nobody waits for one that takes nothing: the leader's may be sound.
+        watch.look(unstored: 25, of: 100, at: at(1_000))
+        #expect(!watch.isBehind)
+        watch.committed(at: at(1_100))
+        watch.look(unstored: 25, of: 100, at: at(1_100))
+        #expect(watch.isBehind)
+        watch.failed(DatabaseError(.full, "no room"))
+        watch.look(unstored: 25, of: 100, at: at(1_200))
+        #expect(!watch.isBehind)
+    }
+
+    @Test func `work puts trouble off, and ends none`() {
+        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
+        watch.look(unstored: 60, of: 100, at: at(0))
+        watch.note(activityCount: 1, at: at(600))
+        watch.note(activityCount: 1, at: at(1_500))
+        watch.look(unstored: 60, of: 100, at: at(1_500))
+        #expect(watch.trouble == nil)
+        watch.look(unstored: 60, of: 100, at: at(1_600))
+        #expect(watch.trouble == .stalled)
+        watch.note(activityCount: 2, at: at(1_700))
+        watch.look(unstored: 60, of: 100, at: at(1_700))
+        #expect(watch.trouble == .stalled)
+    }
+
+    @Test func `a database at work has ten times as long for a transaction`() {
+        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
+        for time in stride(from: UInt64(0), to: 15_000, by: 100) {
+            watch.note(activityCount: Int(time), at: at(time))
+            watch.look(unstored: 60, of: 100, at: at(time))
+            #expect(watch.trouble == (time < 10_000 ? nil : .stalled), "\(time)")
+        }
+    }
+
+    @Test func `who holds the database is asked for now and then, and named`() {
+        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
+        watch.look(unstored: 60, of: 100, at: at(0))
+        var asks = watch.shouldFindHolders(at: at(0))
+        #expect(!asks)
+        watch.look(unstored: 60, of: 100, at: at(1_000))
+        asks = watch.shouldFindHolders(at: at(1_000))
+        #expect(asks)
+        asks = watch.shouldFindHolders(at: at(1_100))
+        #expect(!asks)
+        watch.heldBy("process 7 (sqlite3)")
+        watch.look(unstored: 70, of: 100, at: at(1_100))
+        #expect(watch.trouble == .held)
+        asks = watch.shouldFindHolders(at: at(3_000))
+        #expect(asks)
+        watch.committed(at: at(3_100))
+        watch.look(unstored: 70, of: 100, at: at(3_100))
+        #expect(watch.trouble == nil)
+        #expect(watch.holders == nil)
+    }
+
+    @Test func `a full disk is known at once, and forgotten with the next transaction`() {
+        var watch = DatabaseMonitor(patienceMilliseconds: 1_000)
+        watch.failed(DatabaseError(.full, "no room"))
+        watch.look(unstored: 1, of: 100, at: at(0))
+        #expect(watch.trouble == .full)
+        let asks = watch.shouldFindHolders(at: at(5_000))
+        #expect(!asks)
+        watch.committed(at: at(5_000))
+        watch.look(unstored: 0, of: 100, at: at(5_000))
+        #expect(watch.trouble == nil)
+        #expect(watch.waited(at: at(9_000)) == 0)
+    }
+
+    @Test func `those who have a transaction open are found among the system's locks`() {
+        let locks = """
+            1: POSIX  ADVISORY  READ 4711 fe:01:262157 123 123
+            1: -> POSIX  ADVISORY  WRITE 99 fe:01:262157 123 123
+            2: POSIX  ADVISORY  READ 4712 fe:01:262157 128 128
+            3: POSIX  ADVISORY  WRITE 4713 fe:01:262157 120 120
+            4: POSIX  ADVISORY  READ 4714 fe:01:262158 124 124
+            5: FLOCK  ADVISORY  WRITE 4715 fe:01:262157 0 EOF
+            6: POSIX  ADVISORY  READ -1 fe:01:262157 124 124
+            """
+        #expect(FileHolders.processes(in: locks, inode: 262157) == [4711, 4713])
+    }
+}
