@@ -1,4 +1,4 @@
-/// The store's bounds, all in one place.
+/// The sizes, rates and timeouts of the ledger's database.
 package struct DatabaseLimits: Equatable, Sendable {
     /// Bytes of a page of the database file; a power of two, fixed when the file is created.
     package var pageBytes = 4_096
@@ -26,7 +26,7 @@ package struct DatabaseLimits: Equatable, Sendable {
     package var identitiesPendingMin = 262_144
     /// If that is more, one in so many of those that there are may wait.
     package var identitiesPendingFraction = 8
-    /// Identities merged with one generation, beyond twice those that it brings.
+    /// Identities merged with one write batch, beyond twice those that it brings.
     package var identitiesMergedMin = 8_192
     /// Answers are forgotten by so many rows of the journal at a time.
     package var forgottenStrideRows = 4_096
@@ -43,7 +43,7 @@ package struct DatabaseLimits: Equatable, Sendable {
     /// See ``levelSweepChanges``.
     package var levelSweepFraction = 8
 
-    /// Rows of the journal whose traces wait before they are sorted into a segment of its index.
+    /// Rows of the journal whose index entries wait before they are sorted into a segment of its index.
     package var indexSegmentRows = 131_072
     /// Traces that wait at most, where rows have many lines: they are sorted in memory, and a reader's first question reads them.
     package var indexSegmentEntries = 1_048_576
@@ -64,12 +64,12 @@ package struct DatabaseLimits: Equatable, Sendable {
     /// A page of a list ends after about so many bytes: an answer by gRPC has 64 MiB at most.
     package var pageBytesMax = 56 << 20
 
-    /// Generations handed to the writer that it has not committed; the caller waits at the bound.
+    /// Write batches handed to the writer that it has not committed; the caller waits at the bound.
     package var writeBatchesMax = 64
     /// Bytes of those.
     package var backlogBytesMax = 256 << 20
 
-    /// Journal rows in one transaction, when several generations wait for the writer.
+    /// Journal rows in one transaction, when several write batches wait for the writer.
     package var transactionEntriesMax = 16_384
 
     /// Pages in the write-ahead log from which a checkpoint is due.
@@ -98,7 +98,7 @@ package struct DatabaseLimits: Equatable, Sendable {
     /// Room that a copy must leave on the disk, for the log above all.
     package var snapshotCopyReserveBytes = 64 << 20
 
-    /// The patrol reads no faster than this.
+    /// The scrubber reads no faster than this.
     package var scrubBytesPerSecond = 8 << 20
     /// It rests so long between two rounds.
     package var scrubPauseMilliseconds = 5_000

@@ -1,13 +1,13 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Why a question about the books has no answer; whoever asked can mend it.
+/// The reason why a query failed.
 package enum LedgerQueryError: Error, Equatable, Sendable {
     case malformed(field: String, reason: String)
     case itemNotFound(SKU)
     case locationNotFound(LocationID)
-    /// Asked about a position that the store has not reached.
+    /// Asked about a position that the database has not reached.
     case ahead(stored: Position)
-    /// The store could not read.
+    /// The database could not read.
     case database(DatabaseError)
 }

@@ -2,10 +2,10 @@ package import LedgerDatabase
 package import SQLiteSupport
 import Threads
 
-/// A verification of a store on a thread of its own, while the store's writer goes on.
+/// Verifies the database on a background thread, while the writer continues.
 ///
-/// It sees one position throughout; meanwhile the write-ahead log can't be emptied, so at three quarters of
-/// that one's bound it gives up, as a copy does.
+/// It reads one position throughout, so the write-ahead log grows meanwhile. Like a snapshot, it gives up when the log
+/// reaches three quarters of its maximum size.
 package final class BackgroundVerification: Sendable {
     private let isCancelled = Monitor(false)
     private let isOver = Monitor(false)
@@ -39,6 +39,6 @@ package final class BackgroundVerification: Sendable {
     /// Asks it to end; it does so soon, and reports that.
     package func cancel() { isCancelled.update { $0 = true } }
 
-    /// Returns after `report` has: the store's files are not in use any more.
+    /// Returns after `report` has: the database's files are not in use any more.
     package func join() { thread.join() }
 }

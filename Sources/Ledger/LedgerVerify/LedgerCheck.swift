@@ -2,7 +2,7 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// The first look at a whole store: everything is seen once, in bounded memory, and compared by sums; where
+/// The first look at a whole database: everything is seen once, in bounded memory, and compared by sums; where
 /// a sum isn't zero, ``DamageSearch`` looks again.
 ///
 /// What is held against what (the numbers are those of the ledger's invariants):

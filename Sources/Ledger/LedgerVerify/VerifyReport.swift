@@ -17,7 +17,7 @@ package struct VerifyProgress: Equatable, Sendable {
 
 /// What a verification has found.
 package struct VerifyReport: Equatable, Sendable {
-    /// Where in the log the store was.
+    /// Where in the log the database was.
     package var position: Position
     /// Of everything there, to compare with other nodes at the same position.
     package var digest: LedgerDigest

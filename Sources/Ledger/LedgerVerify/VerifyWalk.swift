@@ -2,7 +2,7 @@ import Ledger
 import LedgerDatabase
 import SQLiteSupport
 
-/// Who sees what a ``VerifyWalk`` comes across.
+/// Receives the rows and the faults that a ``VerifyWalk`` finds.
 protocol VerifyVisitor {
     /// Something that the walk itself has found.
     mutating func fault(_ invariant: Int, _ detail: String)
@@ -29,10 +29,10 @@ protocol VerifyVisitor {
     mutating func visit(_ entry: JournalIndexEntry)
 }
 
-/// Goes through a whole store once, in one read transaction and bounded memory, and past damage: what can't
-/// be read is named, and the walk goes on behind it.
+/// Reads the whole database once, in one read transaction and in bounded memory.
 ///
-/// Tables whose keys are sequences of the journal are followed side by side with it.
+/// A row that cannot be read is reported, and the walk continues after it. Tables that are keyed by journal sequence
+/// are read in step with the journal.
 final class VerifyWalk {
     let connection: Connection
     let rows: RowReader

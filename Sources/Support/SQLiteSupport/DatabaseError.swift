@@ -1,4 +1,6 @@
-/// Why the store could not read or write; whoever applies the log stops then, except for `.full`.
+/// A failure to read or write a database or the files that belong to it.
+///
+/// A node stops applying its log after such a failure, unless the disk is merely full or the file is busy.
 package struct DatabaseError: Error, Equatable, Sendable, CustomStringConvertible {
     /// What an operator or the replica can do something about is told apart; the rest is SQLite's.
     package enum Code: String, Equatable, Sendable {
@@ -14,17 +16,19 @@ package struct DatabaseError: Error, Equatable, Sendable, CustomStringConvertibl
         case io
         /// The file is damaged, or holds what this version could not have written.
         case corrupt
-        /// The file is no store of this program.
+        /// The file is not the expected database.
+        ///
+        /// The raw value appears in logs and messages.
         case unrecognizedFile = "notAStore"
-        /// The store belongs to another cluster.
+        /// The database belongs to another cluster.
         case foreignCluster
-        /// The store was written by a version with another schema.
+        /// The database was written by a version with another schema.
         case unknownSchema
         /// Whoever asked for it, or a bound, has put an end to it; nothing is wrong.
         case cancelled
-        /// A volume that the question needs isn't here, or can't be read; the database is sound.
+        /// A file of archived rows is missing or unreadable, but the database itself is intact.
         case volumeMissing
-        /// The question is about rows that have left the database, and were dropped or can't be used for it.
+        /// The requested rows have left the database, and were dropped or cannot serve the request.
         case notKept
         /// Whatever else SQLite says.
         case sqlite

@@ -1,6 +1,6 @@
 import Glibc
 
-/// What SQLite leaves to its caller.
+/// The file system calls that SQLite leaves to its caller, with failures reported as ``DatabaseError``.
 package enum FileOperations {
     /// Makes the entry of a file that was just created durable.
     package static func sync(containing path: String) throws(DatabaseError) {

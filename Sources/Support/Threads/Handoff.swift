@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A value on its way from one thread to another, taken once.
+/// Transfers a value that is not `Sendable` from one thread to another, which can take it once.
 package final class Handoff<Value>: Sendable {
     private let value: Mutex<Value?>
 

@@ -1,7 +1,7 @@
-/// A thread for calls that may never return, such as those to a disk that another machine shares.
+/// A thread for blocking calls that may never return, such as calls to a network file system.
 ///
-/// Nothing gets a thread out of such a call, but whoever has sent this one can give up. Calls are made in their order,
-/// those that were given up too.
+/// Such a call cannot be interrupted, but its caller can stop waiting after a timeout. Calls run in order, including
+/// those that have timed out.
 package final class IOWorker: Sendable {
     private struct State {
         var waiting: [@Sendable () -> Void] = []

@@ -74,7 +74,7 @@ struct JournalIndexCostTests {
     }
 
     @Test(arguments: [false, true])
-    func `each row of a long generation is found, also in the one block of earlier programs`(
+    func `each row of a long write batch is found, also in the one block of earlier programs`(
         isOneBlock: Bool
     ) throws {
         let directory = try TemporaryDirectory()

@@ -66,7 +66,7 @@ struct FrameBufferTests {
     }
 
     @Test(.enabled(if: FileManager.default.fileExists(atPath: counters)))
-    func `a generation takes few system calls, and its checkpoint one a page`() throws {
+    func `a write batch takes few system calls, and its checkpoint one a page`() throws {
         let directory = try TemporaryDirectory()
         let file = try Table(at: directory.database().path).file
         var twin = try Twin(file)

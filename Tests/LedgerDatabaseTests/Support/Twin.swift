@@ -4,7 +4,7 @@ import Testing
 
 /// A ledger in SQLite beside one in memory, fed with the same entries; every answer is compared.
 ///
-/// Generations are sealed, written and reported when the test says so, and a crash drops whatever
+/// Write batches are sealed, written and reported when the test says so, and a crash drops whatever
 /// was not written: the log is then replayed from the position that the file holds.
 struct Twin {
     let file: DatabaseFile
@@ -61,7 +61,7 @@ struct Twin {
         sealed.append(state.seal(term: 3, membership: [1, 2, UInt8(log.count & 0xFF)]))
     }
 
-    /// Writes so many of the sealed generations in one transaction.
+    /// Writes so many of the sealed write batches in one transaction.
     mutating func writeNext(_ count: Int = 1) throws {
         let batches = Array(sealed.prefix(count))
         sealed.removeFirst(batches.count)

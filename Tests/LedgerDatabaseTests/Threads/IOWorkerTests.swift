@@ -23,7 +23,7 @@ struct IOWorkerTests {
         #expect(made.current == ["hung", "later"])
     }
 
-    @Test func `what was left for later is done when the courier is gone`() async throws {
+    @Test func `what was left for later is done when the worker is gone`() async throws {
         let (isLetGo, isDone) = (Monitor(false), Monitor(false))
         do {
             let courier = IOWorker(name: "test", patience: .zero)

@@ -2,7 +2,7 @@
 /// ones.
 ///
 /// Invariant (visibility): a row that is here is the newest there is. A row that was written in
-/// generation g is *pinned* until g is committed **and** its owner has been told so; only then may it
+/// write batch g is *pinned* until g is committed **and** its owner has been told so; only then may it
 /// be evicted. So whoever misses here and then asks SQLite, in a read transaction that begins after
 /// the miss, sees a snapshot that has every write of every evicted row: no read ever goes back to
 /// an older row than the one that was handed to the writer.
@@ -12,9 +12,9 @@ struct RowCache<Key: SlotKey, Value> {
     private struct Slot {
         var key: Key
         var value: Value
-        /// The last generation that wrote the row; 0 for one that was only read.
+        /// The last write batch that wrote the row; 0 for one that was only read.
         var written: UInt64
-        /// The row stays until this generation is committed.
+        /// The row stays until this write batch is committed.
         var pinned: UInt64
         var isReferenced: Bool
     }
@@ -29,7 +29,7 @@ struct RowCache<Key: SlotKey, Value> {
     private var hand = 0
     private let countMax: Int
 
-    /// Rows of generations up to here may be evicted.
+    /// Rows of write batches up to here may be evicted.
     var committed: UInt64 = 0
 
     /// Clean rows are bounded by `countMax`; pinned ones by the writer's backlog.
@@ -40,7 +40,7 @@ struct RowCache<Key: SlotKey, Value> {
     /// Rows in memory, clean or not.
     var count: Int { slots.count }
 
-    /// The row, if it is in memory; it stays at least until generation `pinned` is committed.
+    /// The row, if it is in memory; it stays at least until write batch `pinned` is committed.
     mutating func find(_ key: Key, pinning pinned: UInt64 = 0) -> Value? {
         guard let slot = slot(of: key) else { return nil }
         slots[slot].isReferenced = true
@@ -74,7 +74,7 @@ struct RowCache<Key: SlotKey, Value> {
         )
     }
 
-    /// A row before it was written, and the generation for which it stayed.
+    /// A row before it was written, and the write batch for which it stayed.
     struct Previous {
         var value: Value
         var pinned: UInt64
@@ -82,9 +82,9 @@ struct RowCache<Key: SlotKey, Value> {
 
     /// What writing a row found.
     enum Written {
-        /// The row's first write in its generation, and what was in memory of it before.
+        /// The row's first write in its write batch, and what was in memory of it before.
         case first(previous: Previous?)
-        /// The generation has written the row before.
+        /// The write batch has written the row before.
         case again
     }
 
@@ -120,7 +120,7 @@ struct RowCache<Key: SlotKey, Value> {
         return .first(previous: previous)
     }
 
-    /// Has a row that is here stay until a generation is committed, and no longer.
+    /// Has a row that is here stay until a write batch is committed, and no longer.
     mutating func pin(_ key: Key, until batch: UInt64) {
         guard let slot = slot(of: key) else { return }
         slots[slot].pinned = batch

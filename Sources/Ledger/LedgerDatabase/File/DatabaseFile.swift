@@ -1,11 +1,11 @@
 import Ledger
 package import SQLiteSupport
 
-/// A store's database file: where it is, whose it is, and how it is opened.
+/// The ledger's database file: its path, the cluster that owns it, and the ways to open it.
 package struct DatabaseFile: Sendable {
     /// The file; others are beside it, see ``companions(of:)``.
     package let path: String
-    /// The name of the cluster that the store belongs to.
+    /// The name of the cluster that the database belongs to.
     package let cluster: String
     package let limits: DatabaseLimits
     /// Checks its pages, from ``beginChecking(report:)`` on; files that pass through have a checksum of the whole instead.
@@ -29,7 +29,7 @@ package struct DatabaseFile: Sendable {
         self.checksumVFS = checksumVFS
     }
 
-    /// Creates the file if it isn't there, and checks that it is this cluster's store.
+    /// Creates the file if it isn't there, and checks that it is this cluster's database.
     ///
     /// With `verifying`, SQLite looks through the whole file for damage first. Gives the header: the
     /// log is replayed from behind its position.
@@ -41,7 +41,7 @@ package struct DatabaseFile: Sendable {
         return try DatabaseHeader.read(connection)
     }
 
-    /// Opens the state as of the last committed generation, for the replica's thread.
+    /// Opens the state as of the last committed write batch, for the replica's thread.
     package func openState() throws(DatabaseError) -> SQLiteLedgerState {
         try prepare()
         let connection = try openForReading(cacheBytes: limits.readCacheBytes, user: "state")
@@ -108,7 +108,7 @@ package struct DatabaseFile: Sendable {
     }
 
     /// Creates the tables in an empty file, brings those of an earlier version up to date, and refuses
-    /// what is not this cluster's store.
+    /// what is not this cluster's database.
     func check(
         _ connection: Connection,
         mayMigrate: Bool = true
@@ -159,7 +159,7 @@ package struct DatabaseFile: Sendable {
         )
     }
 
-    /// Refuses what is no store, or one of another version.
+    /// Refuses what is no database, or one of another version.
     func requireLedgerDatabase(_ connection: Connection) throws(DatabaseError) {
         let application = try connection.integer("PRAGMA application_id")
         guard application == Schema.applicationID else {
@@ -178,7 +178,7 @@ package struct DatabaseFile: Sendable {
         )
     }
 
-    /// Refuses another cluster's store.
+    /// Refuses another cluster's database.
     func requireOwner(_ owner: String) throws(DatabaseError) {
         guard owner == cluster else {
             throw DatabaseError(
@@ -202,7 +202,7 @@ package struct DatabaseFile: Sendable {
 
     private func create(_ connection: Connection) throws(DatabaseError) {
         try createTables(connection)
-        // Without its log the file is an empty store, and not nothing.
+        // Without its log the file is an empty database, and not nothing.
         _ = try Checkpoint(self).copy(holding: .writer)
         try FileOperations.sync(containing: path)
     }
@@ -216,7 +216,7 @@ package struct DatabaseFile: Sendable {
             DatabaseHeader().bind(to: statement, cluster: cluster)
             try statement.run()
             // These are pages of the file too, and so within the transaction: a crash leaves an
-            // empty file or a whole store.
+            // empty file or a whole database.
             try connection.execute(
                 """
                 PRAGMA application_id = \(Schema.applicationID);

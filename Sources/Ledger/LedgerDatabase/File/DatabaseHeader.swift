@@ -2,17 +2,17 @@ import CChecksum
 package import Ledger
 import SQLiteSupport
 
-/// What a store's one transaction says of itself: the place in the log that its rows show.
+/// The log position that the database's rows reflect, with the ledger's counters and the membership at that position.
 ///
-/// It is written in the same transaction as the rows, and is the only truth on start: the log is
-/// replayed from behind `ledger.position` (rule 20). SQLite keeps no checksums, so this
-/// row has one of its own: a bit that flips in the position must not go unnoticed.
+/// The header is written in the same transaction as the rows, and a starting node replays the log after
+/// `ledger.position` (rule 20). The row has a checksum of its own, because a flipped bit in the position must be
+/// detected even in a file without page checksums.
 package struct DatabaseHeader: Equatable, Sendable {
     /// The ledger's own counters and clocks, the position among them.
     package var ledger: LedgerHeader
     /// The term of the log entry at the position.
     package var term: UInt64
-    /// The group's configuration as of the position, in bytes that the store does not look into.
+    /// The group's configuration as of the position, in bytes that the database does not look into.
     package var membership: [UInt8]
 
     package init(

@@ -19,7 +19,7 @@ import Ledger
 /// hold              the open holds (HELD, CONFIRMED), packed by 64 creating sequences
 /// identity          hash of the id of a request, reservation, sale or transfer → journal sequence,
 ///                   packed and sorted, a range of hashes a row; requests' are dropped after a while
-/// identity_pending  the same, not yet merged into `identity`, a generation a row
+/// identity_pending  the same, not yet merged into `identity`, a write batch a row
 /// item_field        barcodes and other fields that came after the first release
 /// location_field    the same of locations
 /// item_search       the words of titles, kept by triggers (SQLite's FTS5)

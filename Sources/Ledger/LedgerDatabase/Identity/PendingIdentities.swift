@@ -3,7 +3,7 @@
 /// Writing each new identity to a random place on disk would cost a page each. They wait here
 /// instead, until a hand that sweeps over the bins takes so many at a time that each page it touches
 /// receives several. What waits is on disk too, as one appended row of `identity_pending` per
-/// generation; a row is dropped when a sweep that began after it is complete.
+/// write batch; a row is dropped when a sweep that began after it is complete.
 struct PendingIdentities {
     /// Whole bins, taken for a merge: still looked into until the merge is committed.
     struct Slice: Sendable {

@@ -1,14 +1,14 @@
 package import Ledger
 
-/// What a trace is of: a level, a location, or the hash of a name, in one number.
+/// A key of the journal index: a stock level, a location or the hash of an identifier, packed into one number.
 ///
 /// ```
 /// 00 item (30 bits) location (32 bits)     a level; location 0 is the item itself
 /// 01 location, shifted by 24               a location
 /// 1  hash (63 bits)                        a request, reservation, document, …
 /// ```
-/// A leaf of the index on disk is found by the topmost 40 bits, which keep all levels of an item
-/// together and locations apart. A hash finds candidates: whoever reads compares the names in the row.
+/// The top 40 bits select a leaf on disk, so all levels of an item share a leaf. A hash only finds candidates, and the
+/// reader must compare the identifier in the row.
 package struct IndexTerm: BitwiseCopyable, Hashable, Comparable, Sendable {
     /// Bits that decide which leaf a term is in.
     package static let prefixBits: UInt64 = 40
@@ -52,7 +52,7 @@ package struct IndexTerm: BitwiseCopyable, Hashable, Comparable, Sendable {
     package static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
-/// That a journal row concerns something.
+/// Records that the journal row with a sequence number concerns a term.
 package struct JournalIndexEntry: IndexEntry, Equatable {
     package var term: IndexTerm
     package var sequence: UInt64
@@ -65,7 +65,7 @@ package struct JournalIndexEntry: IndexEntry, Equatable {
     package var key: UInt64 { term.rawValue }
 }
 
-/// Which terms a question is about: one, or an item with all its levels.
+/// The terms that a query looks for: a single term, or an item with all its levels.
 package struct IndexTermRange: Equatable, Sendable {
     var terms: ClosedRange<IndexTerm>
 

@@ -1,7 +1,9 @@
 package import Ledger
 package import SQLiteSupport
 
-/// What each row concerns, found anew from the row alone: the index was filled another way.
+/// Derives the index terms of a journal row from the row alone.
+///
+/// Volumes build their index with it. The live index is filled by separate code, so verification can compare the two.
 package final class IndexTermExtractor {
     private let hasher: IdentityHasher
     private let rows: RowReader

@@ -1,8 +1,8 @@
 import SQLiteSupport
 
-/// Finds the rows of the journal that concern something, on a reader's connection.
+/// Finds the journal rows that concern a term.
 ///
-/// To be used within a read transaction: what waits and the segments belong together.
+/// Use it within a read transaction, because the pending entries and the segments must be of the same state.
 final class JournalIndex {
     private let pending: PendingJournalIndex
     private let segments: Statement

@@ -1,14 +1,15 @@
 import Bytes
 package import SQLiteSupport
 
-/// The traces of neighbouring rows as they wait to be sorted: 8 bytes of term and 4 of distance from the
-/// block's first row each, little-endian, as they came.
+/// The stored form of the unsorted index entries of consecutive journal rows.
+///
+/// Each entry is an 8-byte term and a 4-byte distance from the block's first row, both little-endian.
 package enum JournalIndexBlock {
     static let entryBytes = 12
     /// A block is read whole for each question that it may concern; earlier programs wrote longer ones.
     static let rowsMax: UInt64 = 256
 
-    /// The traces that identities are, and others, of some rows: a block for each ``rowsMax`` of them.
+    /// The index entries that identities are, and others, of some rows: a block for each ``rowsMax`` of them.
     static func pack(
         _ identities: [IdentityEntry],
         _ indexEntries: [JournalIndexEntry],

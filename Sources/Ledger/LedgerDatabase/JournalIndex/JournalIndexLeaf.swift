@@ -1,7 +1,7 @@
 import Bytes
 package import SQLiteSupport
 
-/// The packed form of traces in a segment: groups in the order of their terms.
+/// The stored form of the index entries in a segment, grouped and sorted by term.
 ///
 /// ```
 /// term       the first one, then the distance from the term before

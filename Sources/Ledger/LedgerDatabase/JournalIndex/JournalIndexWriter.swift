@@ -1,13 +1,12 @@
 import SQLiteSupport
 import Threads
 
-/// Writes the index of the journal, as a part of the writer's transactions.
+/// Writes the journal index as part of the writer's transactions.
 ///
-/// Traces are not put into a sorted table one by one: most rows touch names and levels that no other
-/// row near them does, so each would cost a page. A generation's wait as they came, in appended rows of
-/// `trace_pending`; once enough rows of the journal wait, all their traces are sorted and written
-/// as one *segment*, a run of full pages at the table's end, which is never written again. A question looks
-/// at what waits and into each segment, the newest first: the price of cheap writes.
+/// Inserting entries into a sorted table one by one would cost a page each, because neighbouring rows rarely share a
+/// term. Entries are therefore appended unsorted to `trace_pending`. Once there are enough, they are sorted into a
+/// *segment*, a run of full pages that is never rewritten. In return, a query must read the pending entries and search
+/// every segment.
 final class JournalIndexWriter {
     private let connection: Connection
     private let appendPending: Statement
@@ -52,7 +51,7 @@ final class JournalIndexWriter {
         set { (segment, covered, waitingBytes) = newValue }
     }
 
-    /// Notes what a generation's journal rows concern.
+    /// Notes what a write batch's journal rows concern.
     func note(_ batch: WriteBatch) throws(DatabaseError) {
         let rows = batch.journal.sequences
         guard !rows.isEmpty else { return }
@@ -96,7 +95,7 @@ final class JournalIndexWriter {
         (covered, waitingBytes) = (last, 0)
     }
 
-    /// All that waits; a level's traces are its location's too.
+    /// All that waits; a level's index entries are its location's too.
     private func waiting() throws(DatabaseError) -> [JournalIndexEntry] {
         var entries: [JournalIndexEntry] = []
         // Room that stays unused is never touched, and costs nothing; growing copies megabytes.

@@ -1,9 +1,9 @@
 import SQLiteSupport
 
-/// Finds rows among the traces that wait unsorted, which are megabytes.
+/// Searches the index entries that are not yet sorted into a segment, which can amount to megabytes.
 ///
-/// It reads them by *stretches*, the blocks that begin within the same 256 rows, and keeps a sieve of each that it
-/// has read. Blocks never change, so later questions read only the stretches that may concern them.
+/// It reads them by *stretches*, the blocks that begin within the same 256 rows, and caches a Bloom filter for each
+/// stretch. Blocks never change, so later queries read only the stretches that may match.
 final class PendingJournalIndex {
     private struct Stretch {
         /// Where its blocks begin; the last stretch grows.

@@ -1,6 +1,6 @@
 import Ledger
 
-/// Says of most questions that some traces have nothing for them: a Bloom filter of four bytes a trace.
+/// A Bloom filter over index terms, with four bytes for each entry.
 struct TermBloomFilter {
     private let words: [UInt64]
 

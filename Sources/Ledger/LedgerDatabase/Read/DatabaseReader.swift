@@ -1,9 +1,9 @@
 package import Ledger
 package import SQLiteSupport
 
-/// Reads what is committed, on a connection and thread of its own.
+/// Reads committed rows on a connection of its own, from one thread at a time.
 ///
-/// Each method sees one consistent state; `snapshot` makes several see the same one.
+/// Each method sees one consistent state, and `snapshot` lets several calls see the same state.
 package final class DatabaseReader {
     package let connection: Connection
     package let rows: RowReader

@@ -1,7 +1,7 @@
 import Ledger
 import SQLiteSupport
 
-/// A walk over everything that the store holds, within the read transaction under way.
+/// A walk over everything that the database holds, within the read transaction under way.
 struct LedgerWalk {
     private let connection: Connection
     private let rows: RowReader

@@ -330,7 +330,7 @@ package final class RowReader {
     }
 }
 
-/// Where the newest state of a reservation is.
+/// Where the newest state of a reservation is stored.
 package enum ReservationSource: Equatable, Sendable {
     /// In the journal row with this sequence.
     case journal(UInt64)

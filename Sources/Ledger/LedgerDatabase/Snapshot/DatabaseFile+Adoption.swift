@@ -1,7 +1,7 @@
 package import SQLiteSupport
 
 extension DatabaseFile {
-    /// Makes a store that nobody has open this cluster's, with another header; leaves one file, and it is durable.
+    /// Makes a database that nobody has open this cluster's, with another header; leaves one file, and it is durable.
     package func adopt(
         _ change: (inout DatabaseHeader) throws(DatabaseError) -> Void
     ) throws(DatabaseError) {

@@ -1,7 +1,7 @@
 package import SQLiteSupport
 
 extension DatabaseFile {
-    /// Looks through a file that was brought here whether it is a whole, sound store of this
+    /// Looks through a file that was brought here whether it is a whole, sound database of this
     /// cluster, and gives its header.
     ///
     /// It is opened as a file that nobody changes, so that SQLite puts nothing beside it. What SQLite

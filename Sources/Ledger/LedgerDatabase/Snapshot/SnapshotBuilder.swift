@@ -1,11 +1,11 @@
 package import SQLiteSupport
 import Threads
 
-/// A copy of a store, made on a thread of its own while the store's writer goes on.
+/// Copies the database into a snapshot file on a background thread, while the writer continues.
 ///
-/// It is at exactly one position, which its own header tells. It is made at a bounded rate; while it
-/// is made, the write-ahead log grows, so from a quarter of that one's bound the copy hurries, and at
-/// three quarters it gives up: the writer never waits for it.
+/// The snapshot is at exactly one position, which its header records. The write-ahead log grows during the copy, and
+/// the writer must never wait for it. So the copy ignores its rate limit once the log reaches a quarter of its maximum
+/// size, and gives up at three quarters.
 package final class SnapshotBuilder: Sendable {
     private let isCancelled = Monitor(false)
     private let thread: PlatformThread
@@ -32,7 +32,7 @@ package final class SnapshotBuilder: Sendable {
         }
     }
 
-    /// Puts an end to it, and returns after `report` has: the store's files are not in use any more.
+    /// Puts an end to it, and returns after `report` has: the database's files are not in use any more.
     package func cancel() {
         isCancelled.update { $0 = true }
         thread.join()

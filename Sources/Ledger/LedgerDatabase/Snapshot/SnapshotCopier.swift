@@ -1,9 +1,9 @@
 import SQLiteSupport
 
-/// A copy of a store in the making: it is as of the moment that this was made.
+/// Copies the database page by page, as of the moment when the copier was created.
 ///
-/// Confined to one thread. As long as it lives, the write-ahead log can't be emptied beyond its
-/// position, so whoever drives it must bring it to an end: see ``SnapshotBuilder``.
+/// It is confined to one thread. While it exists, the write-ahead log cannot be checkpointed past its position, so its
+/// owner must finish or drop it soon; see ``SnapshotBuilder``.
 final class SnapshotCopier {
     /// What the copy is at.
     let header: DatabaseHeader

@@ -9,13 +9,13 @@ struct AnswerRetention {
     /// Rows of the journal whose answers are forgotten.
     var forgottenRows: UInt64
     var horizon = LogTime(microseconds: 0)
-    /// So many rows are looked at when a generation is closed.
+    /// So many rows are looked at when a write batch is closed.
     static let strides = 8
 
     init(forgottenRows: UInt64) { self.forgottenRows = forgottenRows }
 }
 
-/// The answers that a store remembers, for metrics.
+/// The answers that a database remembers, for metrics.
 package struct RememberedAnswers: Equatable, Sendable {
     /// Rows of the journal that may still be asked for as answers.
     package var count: UInt64
@@ -34,7 +34,7 @@ extension SQLiteLedgerState {
         answers.horizon = horizon
     }
 
-    /// Moves on what is forgotten, by strides: a few point reads a generation.
+    /// Moves on what is forgotten, by strides: a few point reads a write batch.
     mutating func advanceForgottenRows() throws(DatabaseError) {
         cutRows = try reader.cut().sequence
         answers.forgottenRows = max(answers.forgottenRows, cutRows)

@@ -1,7 +1,7 @@
 import Ledger
 import SQLiteSupport
 
-/// What a state needs in memory from the start, read in one transaction.
+/// The data that ``SQLiteLedgerState`` needs in memory from the start, read in one transaction.
 struct LoadedState {
     let header: DatabaseHeader
     let reader: RowReader

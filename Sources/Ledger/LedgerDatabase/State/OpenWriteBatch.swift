@@ -1,7 +1,8 @@
 import Ledger
 
-/// The generation that is being filled: which rows it has written (their newest values are in the
-/// caches), and what it appends.
+/// The write batch that is being filled.
+///
+/// It holds the appended journal rows, and only the keys of changed rows, whose newest values are in the caches.
 struct OpenWriteBatch {
     let number: UInt64
     var journal = JournalArena()
@@ -42,7 +43,7 @@ struct OpenWriteBatch {
     }
 }
 
-/// A generation that was handed to the writer and is not committed yet: it stays readable.
+/// A write batch that the writer has received but not yet committed, and that reads must still consult.
 struct SealedWriteBatch {
     let batch: WriteBatch
     let newLevels: [LevelKey]

@@ -77,7 +77,7 @@ extension SQLiteLedgerState {
 
     /// What is under a key; nil when that is something else.
     ///
-    /// It stays in memory until the open generation is committed, since a write must find it.
+    /// It stays in memory until the open write batch is committed, since a write must find it.
     private mutating func load(
         _ key: UInt64,
         as name: Document.Name

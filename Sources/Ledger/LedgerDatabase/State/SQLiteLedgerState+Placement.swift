@@ -49,9 +49,9 @@ extension SQLiteLedgerState {
     }
 }
 
-/// Some of the locations where nothing of an item can be placed.
+/// A bit set of locations that are known to have no units of an item available.
 ///
-/// A bit for each; so that it stays small, those after the first few thousand are never in it.
+/// To stay small, it covers only the first few thousand locations.
 struct StockOuts {
     /// Then the index is asked who never had the item, which costs as much as some more looks.
     static let missesBeforeIndex = 4

@@ -1,25 +1,25 @@
 import Ledger
 import Threads
 
-/// Closing generations, and hearing of what was committed.
+/// Closing write batches, and hearing of what was committed.
 extension SQLiteLedgerState {
     /// What was sealed and is not committed yet.
     package var backlog: WriteBatchSize { backlogSize }
-    /// Roughly what the generation being filled has.
+    /// Roughly what the write batch being filled has.
     package var unsealedBytes: Int { open.size.bytes }
     /// Whether the backlog is at its bound: the caller seals nothing more until some is committed.
     package var isBacklogFull: Bool {
         sealed.count >= limits.writeBatchesMax || backlogSize.bytes >= limits.backlogBytesMax
     }
 
-    /// Closes the generation being filled, at the header's position, for the writer.
+    /// Closes the write batch being filled, at the header's position, for the writer.
     ///
     /// `term` is that of the log entry at the position, `membership` the configuration as of it.
-    /// Everything in it stays readable here. Generations are written in the order of their numbers;
+    /// Everything in it stays readable here. Write batches are written in the order of their numbers;
     /// the caller reports each with `committed(through:)`.
     package mutating func seal(term: UInt64, membership: [UInt8]) -> WriteBatch {
         settleCreated()
-        // What a failed read leaves undone, the next generation does.
+        // What a failed read leaves undone, the next write batch does.
         try? advanceForgottenRows()
         let size = open.size
         let firstLevelNumber = lastLevelNumber + 1
@@ -101,7 +101,7 @@ extension SQLiteLedgerState {
         )
     }
 
-    /// A level that has waited, as it is now: in its own row once this generation is committed.
+    /// A level that has waited, as it is now: in its own row once this write batch is committed.
     private mutating func settle(_ key: LevelKey) -> WriteBatch.LevelRow {
         levels.pin(key, until: open.number)
         return WriteBatch.LevelRow(key: key, level: written(key, levels))
@@ -114,7 +114,7 @@ extension SQLiteLedgerState {
         return value
     }
 
-    /// Takes note that the generations up to a number are committed: their rows are clean now.
+    /// Takes note that the write batches up to a number are committed: their rows are clean now.
     package mutating func committed(through number: UInt64) {
         precondition(number < open.number, "only what was sealed can be committed")
         // From here on rows are evicted that the transaction would not see.

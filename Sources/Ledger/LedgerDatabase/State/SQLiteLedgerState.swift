@@ -5,7 +5,7 @@ import Threads
 /// The ledger in SQLite, as a unit of work with write-behind.
 ///
 /// A row is read once, changed in memory, and each row that changed is written once, with the
-/// generation that `seal` closes. Whoever owns the state hands generations to a `TransactionWriter`
+/// write batch that `seal` closes. Whoever owns the state hands write batches to a `TransactionWriter`
 /// in order, and reports what was committed.
 ///
 /// A value confined to one thread: it holds a connection to the database of its own. Copying it
@@ -13,14 +13,14 @@ import Threads
 ///
 /// Where the newest of a row is (see ``RowCache`` for why no read goes back to an older one):
 /// ```
-///                     written by this or a sealed generation      else
+///                     written by this or a sealed write batch      else
 /// item, location,     the cache, pinned until committed           the cache, or SQLite
 /// reservation,
 /// store record
 /// level               the cache, pinned until its own row is      the cache, or SQLite
 ///                     brought up to date and committed
-/// journal row         the generation's arena, by sequence         SQLite
-/// identity            pending, or a sealed generation's slice     pending, or SQLite's index
+/// journal row         the write batch's arena, by sequence         SQLite
+/// identity            pending, or a sealed write batch's slice     pending, or SQLite's index
 /// open hold           memory, all of them                         memory
 /// ```
 package struct SQLiteLedgerState: LedgerState {
@@ -202,7 +202,7 @@ package struct SQLiteLedgerState: LedgerState {
         return try arena.row(sequence)
     }
 
-    /// The generation in memory that has appended a row, if it is not committed yet.
+    /// The write batch in memory that has appended a row, if it is not committed yet.
     func arena(of sequence: UInt64) -> JournalArena? {
         if open.journal.sequences.contains(sequence) { return open.journal }
         for sealed in sealed.reversed()

@@ -1,11 +1,10 @@
 package import Ledger
 
-/// Everything that changed between two positions, for one transaction; a value that is handed to
-/// the writer's thread.
+/// All changes between two log positions, which the writer's thread commits atomically.
 package struct WriteBatch: Sendable {
-    /// 1, 2, 3, … since the store was opened.
+    /// 1, 2, 3, … since the database was opened.
     package let number: UInt64
-    /// What the store is at once the generation is committed.
+    /// What the database is at once the write batch is committed.
     package let header: DatabaseHeader
 
     let journal: JournalArena
@@ -18,7 +17,7 @@ package struct WriteBatch: Sendable {
     let newLevels: [LevelRow]
     /// Levels whose own rows are brought up to date.
     let settledLevels: [LevelRow]
-    /// Appended changes up to this one are in the levels' own rows once this generation is written.
+    /// Appended changes up to this one are in the levels' own rows once this write batch is written.
     let settledLevelNumber: UInt64
     let reservations: [ReservationRow]
     let documents: [DocumentRow]
@@ -82,7 +81,7 @@ package struct WriteBatch: Sendable {
     package var position: Position { header.ledger.position }
 }
 
-/// How much a generation, or a backlog of them, holds.
+/// The size of one write batch, or of a backlog of them.
 package struct WriteBatchSize: Equatable, Sendable {
     /// Rows of the journal.
     package var entries = 0

@@ -2,7 +2,7 @@ package import Ledger
 package import SQLiteSupport
 import Threads
 
-/// How far the store's threads have come; they share it, and anyone may look.
+/// The progress of the writer and the checkpointer, which any thread may read.
 package final class DatabaseProgress: Sendable {
     struct State: Sendable {
         var committed = Position(0)
@@ -25,7 +25,7 @@ package final class DatabaseProgress: Sendable {
         monitor = Monitor(State(committed: header.ledger.position))
     }
 
-    /// The position of the last committed generation: it survives the death of the process.
+    /// The position of the last committed write batch: it survives the death of the process.
     package var committed: Position { monitor.current.committed }
     /// The position that survives a loss of power too: the log is needed from behind it.
     package var durable: Position { monitor.current.durable }

@@ -2,21 +2,20 @@ package import Ledger
 package import SQLiteSupport
 import Threads
 
-/// The thread that writes generations behind the answers.
+/// The thread that commits write batches after their commands have been answered.
 ///
-/// It is thin: what is written, and how, is `TransactionWriter`'s. When it falls behind, generations
-/// that wait go into one transaction, up to a boundary or a bound: the more there are, the less each
-/// costs.
+/// ``TransactionWriter`` does the writing. When this thread falls behind, it combines waiting batches into one
+/// transaction, which makes each of them cheaper.
 package final class DatabaseWriter: Sendable {
     /// What the writer reports, on its own thread.
     package enum Event: Equatable, Sendable {
-        /// Everything up to this generation is committed. The next transaction begins after this
+        /// Everything up to this write batch is committed. The next transaction begins after this
         /// was reported: a reader that pins its snapshot meanwhile sees exactly this position.
         case committed(batch: UInt64, position: Position)
         /// The disk is full, or another process holds the file. Nothing is lost: the transaction is
         /// tried again until it succeeds. Reported once for each transaction.
         case stalled(DatabaseError)
-        /// The store can't go on, and neither can the node: nothing more is written.
+        /// The database can't go on, and neither can the node: nothing more is written.
         case failed(DatabaseError)
     }
 
@@ -61,7 +60,7 @@ package final class DatabaseWriter: Sendable {
         }
     }
 
-    /// Hands over the next generation, in the order in which they were sealed.
+    /// Hands over the next write batch, in the order in which they were sealed.
     ///
     /// With `mayJoinNext`, the next one may be in the same transaction. Without, the transaction ends
     /// exactly here, so that whoever reads between it and the next sees exactly this position.

@@ -5,7 +5,7 @@ package import SQLiteSupport
 extension DatabaseReader {
     private static let rowsPerRead = 1_024
 
-    /// Writes the next volume, if one is due, and unless the shelf would drop it at once; the database doesn't know of
+    /// Writes the next volume, if one is due, and unless the archive would drop it at once; the database doesn't know of
     /// it yet.
     ///
     /// `pause` is called between pieces of the work, and ends it with false.
@@ -30,7 +30,7 @@ extension DatabaseReader {
                 for row in found { try sealer.add(row) }
                 next = last.sequence + 1
             }
-            // Not within the snapshot: the shelf may take long.
+            // Not within the snapshot: the archive may take long.
             try sealer.writeFullBlocks()
             guard pause() else { throw DatabaseError(.cancelled, "the volume was given up") }
         }

@@ -10,7 +10,7 @@ package struct RetentionReport: Equatable, Sendable {
     package var rowsCut: UInt64 = 0
     package var rowsDropped: UInt64 = 0
     package var directory = ""
-    /// Volumes on the shelf.
+    /// Volumes on the archive.
     package var volumes = 0
     /// Those that should be there and aren't, the newest first.
     package var missing: [Volume] = []
@@ -103,7 +103,7 @@ extension DatabaseReader {
         limit: Int
     ) throws(DatabaseError) -> [UInt64] {
         let cut = try rows.cut().sequence
-        // The shelf is left alone while the database has enough.
+        // The archive is left alone while the database has enough.
         if newestFirst, bounds.lowerBound <= cut, cut < bounds.upperBound {
             var found: [UInt64] = []
             for part in [cut + 1...bounds.upperBound, bounds.lowerBound...cut]

@@ -1,6 +1,6 @@
 import Ledger
 
-/// An item, a location, or with both an offer.
+/// Names the subject of a catalogue edit: an item, a location, or an offer if both are set.
 package struct EditedName {
     package var sku: String
     package var location: String

@@ -21,7 +21,7 @@ package struct Volume: Equatable, Sendable {
     }
 }
 
-/// A row of the journal, and where it stands in the log and in time.
+/// The sequence number, log position and log time of a journal row.
 package struct JournalPoint: Equatable, Sendable {
     package var sequence: UInt64 = 0
     package var position = Position(0)

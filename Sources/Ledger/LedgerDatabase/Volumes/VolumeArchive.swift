@@ -3,11 +3,11 @@ import Ledger
 package import SQLiteSupport
 import Threads
 
-/// The directory of a node's volumes, and how long they stay there.
+/// The directory that holds a node's volumes, and how long they are retained there.
 ///
-/// Volumes never change, and several nodes may share a directory. The file `dropped` has the last row that is no longer
-/// wanted: what is missing up to there was dropped, and what is missing behind it is missed. That file's name ends with
-/// the ledger's identity, so a ledger never takes another ledger's dropped rows for its own.
+/// Volumes never change, so several nodes may share a directory. The file `dropped` holds the last row that is no
+/// longer wanted: a volume up to that row was dropped on purpose, and any later one that is absent must be fetched.
+/// That file's name ends with the ledger's identity, so that ledgers which share a directory do not affect each other.
 package struct VolumeArchive: Sendable {
     package var directory: String
     /// Days beyond the horizon that a volume is kept for; nil: for good.

@@ -2,10 +2,10 @@ import Glibc
 import SQLiteSupport
 import Threads
 
-/// How the files of a shelf are reached: by the thread that needs them, or by a courier where the disk may not answer.
+/// Runs file operations on volumes, either directly or, for a disk that may hang, on an ``IOWorker`` with a timeout.
 ///
-/// Nodes share such a disk, so it is silent for all at once. Whoever waited for it would keep a reader from other
-/// questions, and its read transaction would let the write-ahead log grow until no node writes.
+/// A shared disk hangs for all nodes at once. A reader that waited for it would hold its read transaction open, and
+/// the write-ahead log would grow until no node could write.
 struct VolumeIO: Sendable {
     var worker: IOWorker?
 
@@ -22,7 +22,9 @@ struct VolumeIO: Sendable {
     }
 }
 
-/// An open file of a shelf; it is closed in its turn, so a call that was given up never finds another file under its number.
+/// An open file in the directory of volumes.
+///
+/// It is closed in order with the other calls, so a call that has timed out never finds its descriptor reused.
 final class VolumeDescriptor: Sendable {
     let descriptor: Int32
     private let io: VolumeIO

@@ -2,12 +2,11 @@ import Ledger
 package import SQLiteSupport
 import Threads
 
-/// The thread that seals old rows into volumes, has them cut out of the database, drops volumes that are too old, and
-/// fetches those that are missing.
+/// The thread that moves old journal rows into volumes, drops expired volumes and fetches missing ones.
 ///
-/// It rests for as long as it has worked. Whatever fails is tried again in the next round, and nothing else waits for it.
+/// It sleeps for as long as it has worked. A step that fails is retried in the next round, and nothing else waits for it.
 package final class VolumeManager: Sendable {
-    /// What another node has said to the question for a piece of a volume.
+    /// Another node's reply to a request for a chunk of a volume.
     package enum Chunk: Sendable {
         /// Empty at the file's end.
         case bytes([UInt8])
@@ -24,7 +23,7 @@ package final class VolumeManager: Sendable {
             _ answer: @escaping @Sendable (Chunk) -> Void
         ) -> Void
 
-    /// What a round has come to: how it stands, if the shelf has told, and what has failed.
+    /// What a round has come to: how it stands, if the archive has told, and what has failed.
     package typealias Report = @Sendable (RetentionReport?, DatabaseError?) -> Void
 
     private let isStopping = Monitor(false)
@@ -65,7 +64,7 @@ package final class VolumeManager: Sendable {
 
         mutating func run(_ report: Report) {
             number += 1
-            // Damage to the database is the patrol's to tell.
+            // Damage to the database is the scrubber's to tell.
             guard let reader = try? file.openReader() else { return }
             var failure: DatabaseError?
             do throws(DatabaseError) {

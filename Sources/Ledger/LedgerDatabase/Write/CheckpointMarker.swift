@@ -2,17 +2,17 @@ import CChecksum
 import Ledger
 import SQLiteSupport
 
-/// How much of its write-ahead log a database file has, noted beside the two.
+/// Records, in a file beside the database, how much of the write-ahead log has been checkpointed.
 ///
-/// SQLite drops what is behind the first damaged frame of a log, and reads the rest over the file. That is
-/// right as long as nothing of what it drops had been copied already; else pages of two times are mixed. This
-/// note tells the one from the other: it is there before a checkpoint copies the first page.
+/// SQLite drops the log from its first damaged frame on, and reads the earlier frames in place of the file's pages.
+/// That is correct only if none of the dropped frames was checkpointed; otherwise pages of two states are mixed. The
+/// marker distinguishes the two cases, because it is durable before a checkpoint copies its first page.
 struct CheckpointMarker: Equatable {
     /// The log's own, so that a note isn't taken for one of another log.
     var salts: UInt64
     /// What has been copied is of this position at the latest.
     var position: Position
-    /// The file alone is the store as of that position.
+    /// The file alone is the database as of that position.
     var isWhole: Bool
 
     private static let magic: UInt32 = 0x4B43_5145  // "EQCK"

@@ -1,10 +1,10 @@
 import Ledger
 package import SQLiteSupport
 
-/// Writes generations, each in one transaction with the position that it brings the store to.
+/// Commits write batches in one transaction together with the position that they reach.
 ///
-/// Confined to one thread; it is the only writer of the file. After an error nothing of the
-/// generation is kept, and the same generation may be written again.
+/// It is the only writer of the file, and is confined to one thread. A failed transaction leaves nothing behind, so
+/// the same batches may be written again.
 package final class TransactionWriter {
     let connection: Connection
     private let rows: RowWriter
@@ -19,7 +19,7 @@ package final class TransactionWriter {
     private let rollback: Statement
     package private(set) var header: DatabaseHeader
 
-    /// What is written beside the generations; it changes nothing that the rules can see.
+    /// Work between write batches that changes nothing that the ledger's rules can see.
     package enum MaintenanceTask: Sendable {
         /// Lists a volume that was sealed.
         case record(SealedVolume)
@@ -46,10 +46,10 @@ package final class TransactionWriter {
         connection.setBusyTimeout(milliseconds: Int32(patience))
     }
 
-    /// Pages in the write-ahead log after the last generation.
+    /// Pages in the write-ahead log after the last write batch.
     package var walPages: Int { connection.walPages }
 
-    /// Commits generations in one transaction; durable once a checkpoint after it is complete.
+    /// Commits write batches in one transaction; durable once a checkpoint after it is complete.
     ///
     /// A row that several of them changed is written once, and pages that they share are too.
     ///
@@ -126,7 +126,7 @@ package final class TransactionWriter {
         var retained: [(changes: [WriteBatch.LevelRow], from: UInt64)] = []
         for batch in batches.reversed() {
             let changes = batch.levels.filter { !later.contains($0.key) }
-            // They move up to the last numbers of their generation: none is dropped sooner than it would have been.
+            // They move up to the last numbers of their write batch: none is dropped sooner than it would have been.
             let from = batch.firstLevelNumber + UInt64(batch.levels.count - changes.count)
             retained.append((changes, from))
             if retained.count < batches.count { later.formUnion(changes.lazy.map(\.key)) }

@@ -2,7 +2,7 @@ package import Ledger
 package import LedgerDatabase
 package import SQLiteSupport
 
-/// The journal as a feed of changes.
+/// Reads the journal in order, for the change feed.
 package struct ChangeReader {
     let reader: DatabaseReader
 

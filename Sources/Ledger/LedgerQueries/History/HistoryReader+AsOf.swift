@@ -25,7 +25,7 @@ package struct LevelsAsOf: Equatable, Sendable {
 
 /// Levels of the past, from what the journal says they were after each movement.
 extension HistoryReader {
-    /// An item's level at a location, or all levels of the item, and the position of the store.
+    /// An item's level at a location, or all levels of the item, and the position of the database.
     package func levels(
         _ sku: SKU,
         at location: LocationID?,

@@ -1,8 +1,9 @@
 package import Ledger
 package import LedgerDatabase
 
-/// Pages of history, each from one read transaction: its cost is that of the page, and a look into each
-/// part of the journal's index that may hold rows of it.
+/// Answers queries about the past: the journal rows that concern a subject, and stock levels at an earlier moment.
+///
+/// Each page is read in one transaction. It costs its rows plus one lookup in each relevant segment of the journal index.
 package struct HistoryReader {
     let reader: DatabaseReader
 

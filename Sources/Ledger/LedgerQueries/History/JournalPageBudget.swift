@@ -1,8 +1,8 @@
 package import Ledger
 
-/// What one portion of the feed, or a page of history, has room for: so many rows, and fewer where they are long.
+/// Limits a page of history or changes by its number of rows and by its number of lines.
 ///
-/// gRPC's clients take 4 MiB in a message unless they are told otherwise, and one that is refused comes again and again.
+/// By default, gRPC clients refuse messages over 4 MiB, and would request a refused page again forever.
 package struct JournalPageBudget {
     /// With the longest names a line comes to some 500 bytes, its movement included.
     private static let linesMax = 4_096

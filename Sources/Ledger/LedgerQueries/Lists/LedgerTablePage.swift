@@ -1,6 +1,6 @@
 package import Ledger
 
-/// A table of the ledger that can be read as a whole, page by page.
+/// A table of the ledger that can be listed page by page.
 package enum LedgerTable: UInt8, Equatable, Sendable {
     case locations = 1
     case levels = 2
@@ -9,7 +9,7 @@ package enum LedgerTable: UInt8, Equatable, Sendable {
     case transfers = 5
 }
 
-/// Rows of one table, in the order of their keys.
+/// Rows of one ledger table, in the order of their keys.
 package enum LedgerTableRows: Equatable, Sendable {
     case locations([Location])
     case levels([LevelView])
@@ -20,7 +20,7 @@ package enum LedgerTableRows: Equatable, Sendable {
     case transfers([Transfer])
 }
 
-/// A page of a table.
+/// One page of a ledger table.
 package struct LedgerTablePage: Equatable, Sendable {
     package var rows: LedgerTableRows
     /// Nil when there is nothing behind this page.

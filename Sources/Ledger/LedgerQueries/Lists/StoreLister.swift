@@ -2,7 +2,7 @@ package import Ledger
 package import LedgerDatabase
 import SQLiteSupport
 
-/// What is known of stores, page by page: each page reads a bounded number of rows by their keys.
+/// Lists what the ledger knows about stores and their agents, reading a bounded number of rows for each page.
 package struct StoreLister {
     let reader: DatabaseReader
 

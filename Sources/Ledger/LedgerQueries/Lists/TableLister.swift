@@ -2,7 +2,7 @@ package import Ledger
 package import LedgerDatabase
 import SQLiteSupport
 
-/// Whole tables, page by page, for exports.
+/// Lists whole tables of the ledger page by page, for exports.
 package struct TableLister {
     let reader: DatabaseReader
 

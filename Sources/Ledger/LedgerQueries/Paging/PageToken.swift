@@ -83,7 +83,7 @@ extension PageToken {
     }
 }
 
-/// A question's fingerprint: equal questions have equal ones on every node.
+/// A hash of a query's parameters that is the same on every node, and binds a page token to its query.
 package struct QueryFingerprint: Hashable {
     private var bytes: [UInt8]
 

@@ -2,11 +2,11 @@ package import Ledger
 package import LedgerDatabase
 import SQLiteSupport
 
-/// Items by words of their titles and by the beginnings of their SKUs; a code finds its item alone.
+/// Finds items by words of their titles, by SKU prefix or by barcode.
 ///
-/// With words, or without anything, in the order of their creation; by SKU alone, in the order of SKUs. Both are
-/// the same on every node, and a page's cost is its own: pages go on behind a key, not at an offset.
-/// Other orders, filters and facets look at all that is found, in a ``CatalogueIndex``.
+/// A search by prefix alone is ordered by SKU, and any other by creation. Both orders are the same on every node, and a
+/// page continues after a key, so its cost does not depend on earlier pages. Other orders, filters and facets examine
+/// every match, using a ``CatalogueIndex``.
 package struct ItemSearcher {
     let reader: DatabaseReader
 

@@ -1,4 +1,4 @@
-/// What a ``CatalogueIndex`` answers.
+/// The result of a search in a ``CatalogueIndex``.
 struct SearchResult {
     /// Of a page's items, and of one more if there is a next page.
     var keys: [Int]
@@ -6,7 +6,7 @@ struct SearchResult {
     var facets: [UInt32]
 }
 
-/// Findings by their questions: all visitors of a shop begin with the same few.
+/// Caches search results, because most visitors of a storefront begin with the same few searches.
 struct SearchResultCache {
     static let bytesMax = 8 << 20
 

@@ -1,9 +1,9 @@
 import Glibc
 import Synchronization
 
-/// Numbers of 32 bits in a file, each beside its complement: one that is damaged, or was never written, is unknown.
+/// A file of 32-bit checksums, each stored with its complement so that a damaged or unwritten one reads as unknown.
 ///
-/// Any thread may read, and one at a time writes.
+/// Any thread may read, but only one at a time may write.
 final class ChecksumFile: Sendable {
     /// Neighbouring numbers that the file doesn't have yet, as they will be stored.
     private struct Run {

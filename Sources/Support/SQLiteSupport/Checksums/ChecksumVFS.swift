@@ -3,8 +3,7 @@ import Glibc
 import Synchronization
 import Threads
 
-/// Stands between SQLite and the files of one database, as a VFS: pages are summed as they are written, and checked
-/// as they are read.
+/// A SQLite VFS for one database that checksums each page when it is written and verifies it when it is read.
 package final class ChecksumVFS: @unchecked Sendable {
     // Proof for @unchecked Sendable: what `vfs` points at is changed by SQLite alone, under its own lock.
     private let vfs = UnsafeMutablePointer<sqlite3_vfs>.allocate(capacity: 1)

@@ -3,7 +3,7 @@ import CSQLite
 import Glibc
 import Synchronization
 
-/// An open file of SQLite's with some of its methods replaced.
+/// A database file or write-ahead log that SQLite has opened, with its I/O methods wrapped to maintain checksums.
 struct ChecksummedFile {
     typealias Handle = UnsafeMutablePointer<sqlite3_file>
 

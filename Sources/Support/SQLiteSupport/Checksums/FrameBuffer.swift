@@ -1,9 +1,9 @@
 import CSQLite
 
-/// Frames of the write-ahead log that go to its file together: SQLite writes each with two system calls, its header and its page.
+/// Coalesces frames of the write-ahead log, which SQLite would write with two system calls each.
 ///
-/// Only frames that commit nothing wait, and whatever else is written takes them along first. So a transaction is whole
-/// in the file, or has been told why not, before anybody can take it for committed.
+/// Only frames that commit nothing are buffered, and any other write flushes them first. So a transaction is complete
+/// in the file, or has failed, before anyone can see it as committed.
 struct FrameBuffer {
     typealias Write = (_ bytes: UnsafeRawBufferPointer, _ offset: Int) -> Int32
 

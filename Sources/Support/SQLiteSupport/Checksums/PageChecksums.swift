@@ -2,11 +2,11 @@ import CChecksum
 import Synchronization
 import Threads
 
-/// A CRC-32C of each page of a database and of its write-ahead log.
+/// The CRC-32C of each page of a database and of its write-ahead log.
 ///
-/// They stand beside the file, which so stays what any SQLite and any earlier program opens; and a write that the
-/// disk has dropped shows, too. The two files can't change as one, and need not: a checkpoint writes only pages that
-/// the log has, and the log stays until both are synced.
+/// The checksums are in a separate file, so any SQLite can still open the database, and a write that the disk has lost
+/// is detected too. The two files cannot change atomically, and need not: a checkpoint writes only pages that the log
+/// has, and the log remains until both files are synced.
 final class PageChecksums: Sendable {
     let pageBytes: Int
     /// The first that anybody has found.
@@ -23,7 +23,7 @@ final class PageChecksums: Sendable {
 
     /// Pages count from 1; this place names the log of a checkpoint that hasn't ended.
     private static let unfinished = 0
-    /// The page with the store's header, which each transaction changes, and which has a checksum of its own.
+    /// The root page of the first table, which every transaction must change so that it identifies the database's state.
     private static let headerPage = 2
 
     /// Opens the sums of a database that nobody has open; drops them if a program without sums has written it.

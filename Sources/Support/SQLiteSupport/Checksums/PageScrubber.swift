@@ -1,7 +1,7 @@
 import CSQLite
 import Threads
 
-/// The thread that reads all pages, slowly and again and again, so that damage is found before anybody needs the page.
+/// A thread that slowly rereads every page, so that damage is found before a request needs the page.
 package final class PageScrubber: Sendable {
     private let isStopping = Monitor(false)
     private let checksums: PageChecksums

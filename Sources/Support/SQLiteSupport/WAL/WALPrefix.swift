@@ -1,6 +1,6 @@
 import Glibc
 
-/// The beginning of a write-ahead log, read as SQLite reads it when a process opens the database first.
+/// The header and first frames of a write-ahead log, read as SQLite reads them when it opens a database.
 ///
 /// The format is described at https://www.sqlite.org/fileformat2.html#walformat.
 package struct WALPrefix {

@@ -44,7 +44,7 @@ struct RecoveryTests {
         #expect(try twin.file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `membership and term are those of the last generation`() throws {
+    @Test func `membership and term are those of the last write batch`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         var state = try file.openState()

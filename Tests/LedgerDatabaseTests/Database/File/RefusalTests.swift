@@ -108,7 +108,7 @@ struct RefusalTests {
         #expect(error?.code == .corrupt)
     }
 
-    @Test func `rule 20: a full disk loses nothing, and the same generation can be written later`()
+    @Test func `rule 20: a full disk loses nothing, and the same write batch can be written later`()
         throws
     {
         let directory = try TemporaryDirectory()

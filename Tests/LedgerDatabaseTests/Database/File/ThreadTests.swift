@@ -83,7 +83,7 @@ struct ThreadTests {
         #expect(file.writes > before + 5)
     }
 
-    @Test func `generations are committed in order, and the log stays bounded`() throws {
+    @Test func `write batches are committed in order, and the log stays bounded`() throws {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.walPagesDue = 30

@@ -34,7 +34,7 @@ struct MemoryTests {
         #expect(cache.peek(8) == nil)
     }
 
-    @Test func `a write says whether it is the generation's first, and what was there`() {
+    @Test func `a write says whether it is the write batch's first, and what was there`() {
         var cache = RowCache<UInt64, String>(countMax: 4)
         func first(_ written: RowCache<UInt64, String>.Written) -> String?? {
             if case .first(let previous) = written { .some(previous?.value) } else { nil }
