@@ -329,7 +329,10 @@ let testing: [Target] = [
     ),
     tests(
         "LedgerDatabaseTests",
-        imports: ["CSQLite", "Ledger", "LedgerDatabase", "TestSupport", "Threads"]
+        imports: [
+            "CSQLite", "Ledger", "LedgerDatabase", "LedgerQueries", "LedgerVerify", "SQLiteSupport",
+            "TestSupport", "Threads",
+        ]
     ),
     tests("LedgerTests", imports: ["Ledger", "TestSupport"]),
     tests(

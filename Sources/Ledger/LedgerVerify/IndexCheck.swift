@@ -1,7 +1,6 @@
 import Ledger
 import LedgerDatabase
 import SQLiteSupport
-import Threads
 
 /// The other side of the indexes: what they say, taken away from what the journal says.
 struct IndexCheck {

@@ -1,8 +1,10 @@
 import Ledger
+import SQLiteSupport
 import TestSupport
 import Testing
 
 @testable import LedgerDatabase
+@testable import LedgerQueries
 
 /// Filters, orders and facets come from a reader's memory, which follows the database.
 struct CatalogueIndexTests {
@@ -188,7 +190,7 @@ struct CatalogueIndexTests {
                 ]
             )
         }
-        #expect(try #require(reader.catalogue).numbers.count <= 3)
+        #expect(try #require(reader.searchIndex as? CatalogueIndex).numbers.count <= 3)
     }
 
     @Test func `facets have values of up to 60 characters, and attributes with up to 100 of them`()
@@ -233,9 +235,9 @@ struct CatalogueIndexTests {
 
     @Test func `findings are kept within a bound`() {
         var kept = SearchResultCache()
-        let finding = Finding(keys: Array(0..<1_000), facets: [])
-        let queries = (0..<2_000).map { ItemSearch().question(after: $0) }
-        for question in queries { kept.keep(finding, for: question) }
+        let finding = SearchResult(keys: Array(0..<1_000), facets: [])
+        let queries = (0..<2_000).map { ItemSearch().cacheKey(after: $0) }
+        for question in queries { kept.insert(finding, for: question) }
         let count = queries.count { kept[$0] != nil }
         #expect((1...SearchResultCache.bytesMax / 8_000).contains(count))
     }

@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import LedgerDatabase
+@testable import LedgerQueries
 
 /// Pages of history say the same as a look through the whole journal, however the index is cut up.
 struct HistoryTests {

@@ -1,3 +1,6 @@
+import LedgerQueries
+import LedgerVerify
+import SQLiteSupport
 import TestSupport
 import Testing
 

@@ -1,4 +1,5 @@
 import Ledger
+import LedgerQueries
 import TestSupport
 import Testing
 

@@ -3,6 +3,7 @@ import Testing
 
 @testable import Ledger
 @testable import LedgerDatabase
+@testable import LedgerQueries
 
 /// Lists of what is known of stores say what the ledger has, however many pages they are cut into.
 struct StoreListTests {

@@ -6,6 +6,7 @@ import Testing
 import Threads
 
 @testable import LedgerDatabase
+@testable import SQLiteSupport
 
 /// The database on a full btrfs, where overwriting a file or changing a mapped page needs space.
 @Suite(.enabled(if: CopyOnWriteDisk.isAvailable, "mounting btrfs takes root and btrfs-progs"))

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import LedgerDatabase
+@testable import SQLiteSupport
 
 /// Writes that wait for each other: frames of the write-ahead log, and sums of pages.
 struct FrameBufferTests {
@@ -166,7 +167,7 @@ struct FrameBufferTests {
             let first = Int.random(in: 0..<800, using: &random)
             for place in first...first + Int.random(in: 0..<700, using: &random) {
                 expected[place] = number()
-                try sums.note(place, as: expected[place])
+                try sums.buffer(place, as: expected[place])
             }
             try #require(expected.indices.map { sums[$0] } == expected)
             guard round.isMultiple(of: 3) else { continue }

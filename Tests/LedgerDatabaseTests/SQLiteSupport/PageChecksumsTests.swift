@@ -6,6 +6,7 @@ import Testing
 import Threads
 
 @testable import LedgerDatabase
+@testable import SQLiteSupport
 
 @Suite struct `Rule 28: a page that is not what was written is never read` {
     private let directory: TemporaryDirectory

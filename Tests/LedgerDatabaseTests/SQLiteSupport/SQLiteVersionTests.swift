@@ -1,5 +1,6 @@
 import Foundation
 import LedgerDatabase
+import SQLiteSupport
 import TestSupport
 import Testing
 

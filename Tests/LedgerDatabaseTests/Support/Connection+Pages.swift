@@ -1,6 +1,7 @@
 import CSQLite
 
 @testable import LedgerDatabase
+@testable import SQLiteSupport
 
 extension Connection {
     /// Pages that SQLite was asked for since the last time.

@@ -1,4 +1,5 @@
 import LedgerDatabase
+import SQLiteSupport
 
 extension DatabaseFile {
     /// Starts verifying pages, and returns the gaps in the checksums that were reported.

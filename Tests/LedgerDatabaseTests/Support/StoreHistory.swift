@@ -272,7 +272,7 @@ extension StoreHistory {
         let gained = allotments.map { -$0 }
         let epoch = pick(8) == 0 ? 1 : epoch
         func fact(_ command: Command, _ allotments: [Quantity] = []) -> Fact {
-            Fact(command: command, allotmentEpoch: epoch, allotments: allotments)
+            Fact(command: command, rightsEpoch: epoch, rights: allotments)
         }
         let reason = Reference(unchecked: "damaged")
         switch pick(20) {
@@ -326,7 +326,7 @@ extension StoreHistory {
                 sale.map { .sale($0) } ?? .reservation(reservation)
             command = .returnGoods(ReturnGoods(origin: origin, lines: back))
         }
-        return Fact(command: command, allotmentEpoch: epoch)
+        return Fact(command: command, rightsEpoch: epoch)
     }
 
     /// One to three items, each once; now and then one that isn't in the catalogue.

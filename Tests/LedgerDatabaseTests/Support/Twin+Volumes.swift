@@ -1,3 +1,4 @@
+import LedgerQueries
 import Testing
 
 @testable import Ledger
@@ -40,7 +41,7 @@ extension DatabaseReader {
         var query = query
         var rows: [JournalRow] = []
         repeat {
-            let page = try history(query).page
+            let page = try HistoryReader(self).history(query).page
             rows += page.entries.map(\.row)
             query.pageToken = page.nextPageToken
         } while query.pageToken != nil
@@ -51,7 +52,7 @@ extension DatabaseReader {
         var found: [Document] = []
         var token: String?
         repeat {
-            let page = try list(table, pageSize: pageSize, pageToken: token).list
+            let page = try TableLister(self).list(table, pageSize: pageSize, pageToken: token).list
             if case .reservations(let rows) = page.rows { found += rows.map(Document.reservation) }
             if case .transfers(let rows) = page.rows { found += rows.map(Document.transfer) }
             token = page.nextPageToken

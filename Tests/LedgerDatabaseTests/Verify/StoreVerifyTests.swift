@@ -1,8 +1,10 @@
+import SQLiteSupport
 import TestSupport
 import Testing
 
 @testable import Ledger
 @testable import LedgerDatabase
+@testable import LedgerVerify
 
 /// Damage to what is kept for store agents is named with its place.
 struct StoreVerifyTests {

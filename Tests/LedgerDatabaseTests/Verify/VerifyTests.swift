@@ -1,8 +1,10 @@
 import Ledger
+import SQLiteSupport
 import TestSupport
 import Testing
 
 @testable import LedgerDatabase
+@testable import LedgerVerify
 
 /// A sound store is found sound, and each damage is named with its place.
 struct VerifyTests {

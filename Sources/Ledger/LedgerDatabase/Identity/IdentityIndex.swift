@@ -1,5 +1,4 @@
 import SQLiteSupport
-import Threads
 
 /// The index of identities on disk, as it is read.
 final class IdentityIndex {

@@ -1,5 +1,4 @@
 import SQLiteSupport
-import Threads
 
 /// Merges slices of waiting identities into the leaves on disk; part of the writer's transaction.
 final class IdentityMerger {

@@ -1,5 +1,4 @@
 import SQLiteSupport
-import Threads
 
 /// Writes the journal index as part of the writer's transactions.
 ///

@@ -11,7 +11,7 @@ final class SnapshotCopier {
     private(set) var copiedBytes = 0
 
     private let source: Connection
-    private let backup: Backup
+    private let backup: OnlineBackup
     private let path: String
     private let limits: DatabaseLimits
     private let pageBytes: Int
@@ -44,7 +44,7 @@ final class SnapshotCopier {
         try target.execute(
             "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -1024"
         )
-        backup = try Backup(from: source, to: target)
+        backup = try OnlineBackup(from: source, to: target)
     }
 
     /// Copies some pages more; true when the copy is whole.

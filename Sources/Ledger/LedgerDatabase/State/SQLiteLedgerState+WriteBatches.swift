@@ -1,5 +1,4 @@
 import Ledger
-import Threads
 
 /// Closing write batches, and hearing of what was committed.
 extension SQLiteLedgerState {

@@ -1,6 +1,5 @@
 package import Ledger
 package import SQLiteSupport
-import Threads
 
 /// The ledger in SQLite, as a unit of work with write-behind.
 ///

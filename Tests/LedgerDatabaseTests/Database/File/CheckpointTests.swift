@@ -5,6 +5,7 @@ import Testing
 import Threads
 
 @testable import LedgerDatabase
+@testable import SQLiteSupport
 
 /// Checkpoints against commits at the worst moment, and disks that say more than SQLite understands.
 @Suite(.serialized) struct CheckpointTests {

@@ -1,5 +1,6 @@
 import Foundation
 import Ledger
+import SQLiteSupport
 import TestSupport
 import Testing
 
@@ -48,8 +49,8 @@ struct DamagedLogTests {
             last = twin.memory.header.position
             self.digests = digests
             let names = zip(
-                [living.path, living.logPath, living.notePath],
-                [file.path, file.logPath, file.notePath]
+                [living.path, living.logPath, living.markerPath],
+                [file.path, file.logPath, file.markerPath]
             )
             for (old, new) in names { try FileManager.default.copyItem(atPath: old, toPath: new) }
             if isCut { try reader.unpin() }
@@ -65,7 +66,7 @@ struct DamagedLogTests {
                 limits: file.limits
             )
             try FileManager.default.copyItem(atPath: self.file.path, toPath: file.path)
-            try FileManager.default.copyItem(atPath: self.file.notePath, toPath: file.notePath)
+            try FileManager.default.copyItem(atPath: self.file.markerPath, toPath: file.markerPath)
             try log.write(to: URL(filePath: file.logPath))
             do throws(DatabaseError) {
                 _ = try file.dropDamagedLog()
@@ -117,7 +118,7 @@ struct DamagedLogTests {
         try twin.settle()
         let copy = DatabaseFile(path: directory.path("copy"), cluster: "test")
         try FileManager.default.copyItem(atPath: file.path, toPath: copy.path)
-        try FileManager.default.copyItem(atPath: file.notePath, toPath: copy.notePath)
+        try FileManager.default.copyItem(atPath: file.markerPath, toPath: copy.markerPath)
         // The first transaction of the new log was cut off by a loss of power.
         try Data(contentsOf: URL(filePath: file.logPath)).prefix(2_000)
             .write(to: URL(filePath: copy.logPath))

@@ -1,6 +1,7 @@
 import Foundation
 import Glibc
 import Ledger
+import SQLiteSupport
 import TestSupport
 import Testing
 import Threads

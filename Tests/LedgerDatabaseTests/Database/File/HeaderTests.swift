@@ -1,6 +1,7 @@
 import CSQLite
 import Foundation
 import Ledger
+import SQLiteSupport
 import TestSupport
 import Testing
 

@@ -1,4 +1,5 @@
 import Ledger
+import SQLiteSupport
 import TestSupport
 import Testing
 

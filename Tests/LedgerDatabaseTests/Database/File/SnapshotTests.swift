@@ -1,5 +1,6 @@
 import Foundation
 import Ledger
+import SQLiteSupport
 import TestSupport
 import Testing
 import Threads

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import LedgerVerify
 import TestSupport
 import Testing
 

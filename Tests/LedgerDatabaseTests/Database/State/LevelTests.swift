@@ -1,4 +1,6 @@
 import Ledger
+import LedgerQueries
+import SQLiteSupport
 import TestSupport
 import Testing
 

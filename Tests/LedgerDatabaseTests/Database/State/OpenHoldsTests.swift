@@ -57,7 +57,7 @@ struct OpenHoldsTests {
     @Test func `no branch outlives its holds`() {
         var tree = HoldTree()
         let keys = (0..<100 as Range<UInt64>).map { $0 * $0 * $0 * 64 }
-        let hold = HoldChunk.Hold(place: 0, owner: 0, expireTime: HoldChunk.never)
+        let hold = HoldChunk.Hold(slot: 0, owner: 0, expireTime: HoldChunk.never)
         for key in keys { tree.set(hold, for: key) }
         tree.takeChanges { _, chunk in #expect(chunk.holds.count == 1) }
         for key in keys { tree.set(nil, for: key) }

@@ -1,3 +1,4 @@
+import LedgerVerify
 import TestSupport
 import Testing
 

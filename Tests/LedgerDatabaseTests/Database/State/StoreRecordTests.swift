@@ -1,3 +1,5 @@
+import LedgerQueries
+import SQLiteSupport
 import TestSupport
 import Testing
 

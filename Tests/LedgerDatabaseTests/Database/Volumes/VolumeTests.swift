@@ -1,4 +1,7 @@
 import Foundation
+import LedgerQueries
+import LedgerVerify
+import SQLiteSupport
 import TestSupport
 import Testing
 import Threads
@@ -373,7 +376,7 @@ struct VolumeTests {
         try #require(mkfifo(pipe, 0o600) == 0)
         let failure = Monitor<DatabaseError?>(nil)
         try await Self.keeping(shop.twin.file, source: nobody) {
-            failure.current == .silentShelf
+            failure.current == .archiveTimeout
         } report: { _, found in
             failure.update { $0 = found }
         }
@@ -383,8 +386,8 @@ struct VolumeTests {
         )
         #expect(recent.page.entries.map(\.row) == shop.twin.memory.journal.suffix(3).reversed())
         if file == \.droppedMarker {
-            #expect(throws: DatabaseError.silentShelf) { try shop.reader.retentionReport() }
-            #expect(throws: DatabaseError.silentShelf) { try shop.reader.sold("day-1") }
+            #expect(throws: DatabaseError.archiveTimeout) { try shop.reader.retentionReport() }
+            #expect(throws: DatabaseError.archiveTimeout) { try shop.reader.sold("day-1") }
         }
 
         let otherEnd = open(pipe, O_RDWR)

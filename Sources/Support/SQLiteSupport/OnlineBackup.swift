@@ -1,11 +1,10 @@
 import CSQLite
 
-/// SQLite's page by page copy of one database into another.
+/// Copies one database into another page by page, with SQLite's online backup API.
 ///
-/// With the source in a read transaction from before the first step to after the last, all pages are
-/// as of that transaction, whatever another connection writes meanwhile; without one, SQLite would
-/// begin again after every write.
-package final class Backup {
+/// The source must stay in one read transaction from the first step to the last. Otherwise SQLite would restart the copy
+/// after every write by another connection.
+package final class OnlineBackup {
     private let handle: OpaquePointer
     private let source: Connection
     private let target: Connection
