@@ -88,7 +88,7 @@ extension LedgerBackedNode: LedgerQueryService {
                 }
             }.map { ledger.entry($0) }
             let told = entries.filter { entry in
-                location.map { entry.reach.includes($0) } ?? true
+                location.map { entry.audience.includes($0) } ?? true
             }
             return ChangeBatch(
                 changes: told.map(SharedChange.init),

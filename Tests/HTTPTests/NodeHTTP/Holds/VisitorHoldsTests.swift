@@ -167,7 +167,7 @@ import Testing
         for number in 0..<100 { #expect(Self.take(&holds, Self.request("r\(number)")) == nil) }
         let violation = VisitorHolds.LimitViolation.node(open: 100)
         let first = holds.candidatesToRecheck(of: violation, from: "c", at: Self.start)
-        #expect(first.count == HoldRotation.turnMax)
+        #expect(first.count == HoldRotation.batchSizeMax)
         #expect(holds.candidatesToRecheck(of: violation, from: "c", at: Self.start) == [])
         let later = Self.start + HoldRotation.pause
         let second = holds.candidatesToRecheck(of: violation, from: "c", at: later)
