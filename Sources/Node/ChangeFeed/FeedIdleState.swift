@@ -1,10 +1,10 @@
 import NIOCore
 import Synchronization
 
-/// Whether the feed's source rests, as nobody follows: a node without watchers pays nothing for them.
+/// Tracks whether the feed's source is suspended, so that a node without watchers spends nothing on the feed.
 ///
-/// The source begins a rest, a watcher that comes ends it. Whoever comes is counted before it asks,
-/// and the source counts once more after it has said that it rests, so that neither misses the other.
+/// The source suspends itself, and a new watcher resumes it. A watcher is counted before it calls ``resume()``, and
+/// ``suspend(after:)`` reads that count under the same lock, so the source never stays suspended while a watcher exists.
 final class FeedIdleState: Sendable {
     private struct State {
         var isSuspended = true

@@ -4,7 +4,7 @@ import NIOCore
 
 /// A shop's own name, logo, colours and texts, as files that are served in place of the program's.
 package struct Storefront: Sendable {
-    /// What is wrong with the settings.
+    /// The reason why the storefront file cannot be used.
     package struct InvalidFile: Error, CustomStringConvertible {
         package let description: String
     }

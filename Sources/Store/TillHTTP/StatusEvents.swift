@@ -37,7 +37,7 @@ struct StatusEvents: Sendable {
     }
 }
 
-/// A place among those who follow; given back when nobody holds it any more, whatever became of the answer.
+/// One of the limited slots for status streams, released on deallocation so that no way of ending a stream can leak it.
 final class FollowerSlot: Sendable {
     private let responder: TillResponder
 

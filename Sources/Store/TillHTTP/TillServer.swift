@@ -9,7 +9,7 @@ import Node
 package import NodeInterface
 import ServiceLifecycle
 
-/// A limit on everything that a till may do over HTTP.
+/// The limits on what tills may do over HTTP.
 package struct TillLimits: Sendable {
     package var listener: ListenerLimits
     /// Bytes of a request's body.

@@ -3,7 +3,7 @@ import LedgerDatabase
 import NIOCore
 import Node
 
-/// What the fake node's books hold, and what they were asked.
+/// The data that the fake node's queries return, and a record of the queries that it has received.
 struct FakeQueries: Sendable {
     var reservation: Reservation?
     var transfer: Transfer?

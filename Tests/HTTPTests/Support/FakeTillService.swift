@@ -10,7 +10,7 @@ import ServiceLifecycle
 import Synchronization
 import TillHTTP
 
-/// A real agent's core behind a desk, with no cluster: it is cut off from the beginning.
+/// Runs a real agent's core without a cluster, so the agent is disconnected from the start.
 final class FakeTillService: TillService {
     typealias Core = AgentCore<InMemoryAgentRows, EntryFactCodec>
 

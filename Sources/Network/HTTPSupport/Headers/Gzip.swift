@@ -74,7 +74,7 @@ extension Substring {
     }
 }
 
-/// The compressed form of a body that is sent many times, made when the first asks for it.
+/// Holds the compressed form of a body that is sent many times, computed on first use.
 package final class CompressionCache: Sendable {
     private let compressed = Mutex<ByteBuffer?>(nil)
 

@@ -1,4 +1,4 @@
-/// A JSON body as it came, before anybody knows what is asked.
+/// A parsed request body, whose objects are dictionaries so that ``JSONReader`` finds duplicate members in constant time.
 package enum BodyValue: Equatable {
     case object([String: BodyValue])
     case list([BodyValue])

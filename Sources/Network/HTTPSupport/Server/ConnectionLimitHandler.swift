@@ -2,7 +2,7 @@ package import NIOCore
 package import NIOHTTP1
 package import NetSupport
 
-/// Keeps a connection of a small server within the places and the memory that all of them share.
+/// Keeps a connection of the till or staff server within that server's limits on connections and buffered bytes.
 package final class ConnectionLimitHandler: ChannelDuplexHandler {
     package typealias InboundIn = HTTPServerRequestPart
     package typealias OutboundIn = HTTPServerResponsePart

@@ -1,7 +1,7 @@
 import NIOCore
 import NIOHTTP1
 
-/// Keeps three rules of HTTP/1 for a small server: `100 Continue`, a single `Host`, and announcing a connection's end.
+/// Applies three rules of HTTP/1 for the till and staff servers: `100 Continue`, a single `Host`, and `Connection: close`.
 package final class HTTP1ProtocolHandler: ChannelDuplexHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias InboundOut = HTTPServerRequestPart

@@ -5,7 +5,7 @@ import NIOCore
 import Node
 
 extension EncodedEvent {
-    /// Encodes a face that the content has.
+    /// Encodes a scope that the content has.
     init(_ content: FeedRecord.Content, _ scope: FeedRecord.Scope, _ position: Position) {
         kind =
             switch content {

@@ -6,8 +6,8 @@ import Synchronization
 
 /// One change of one thing at one position of the log: what watchers are told of it.
 ///
-/// A change of stock has two faces: the availability over all locations, and at the location where it
-/// happened. A face is encoded when the first watcher wants it, and once: all share the bytes.
+/// A change of stock has two scopes: the availability over all locations, and at the location where it
+/// happened. A scope is encoded when the first watcher wants it, and once: all share the bytes.
 final class FeedRecord: Sendable {
     enum Content: Equatable, Sendable {
         case stock(StockChange)
@@ -17,7 +17,7 @@ final class FeedRecord: Sendable {
         case location(Location)
     }
 
-    /// How a watcher sees it.
+    /// Whether a watcher sees a record over all locations or at one location.
     enum Scope: Equatable, Sendable {
         /// Of the whole thing.
         case overall
@@ -39,7 +39,7 @@ final class FeedRecord: Sendable {
         self.position = position
     }
 
-    /// What it is about, by face; nil when it has no such face.
+    /// What it is about, by scope; nil when it has no such scope.
     func key(_ scope: Scope) -> FeedKey? {
         switch (content, scope) {
         case (.stock(let stock), .overall):
@@ -79,7 +79,7 @@ final class FeedRecord: Sendable {
         }
     }
 
-    /// The bytes of a face that it has.
+    /// The bytes of a scope that it has.
     func encoded(_ scope: Scope) -> EncodedEvent {
         encoded.withLock { encoded in
             switch scope {
@@ -98,7 +98,7 @@ final class FeedRecord: Sendable {
     }
 }
 
-/// An item's availability after a change of it.
+/// An item's availability after a change, over all locations and at the location that changed.
 struct StockChange: Equatable, Sendable {
     struct AtLocation: Equatable, Sendable {
         var location: LocationID

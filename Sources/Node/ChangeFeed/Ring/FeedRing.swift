@@ -13,7 +13,7 @@ import Synchronization
 /// Invariants: whatever changed behind `floor` up to `position` is here, or a gap says that it isn't;
 /// positions never fall.
 final class FeedRing: Sendable {
-    /// How far the feed is.
+    /// The range of the log that the ring covers, and how stale its end may be.
     struct Progress: Sendable {
         /// Everything up to here has been told.
         var position: Position
@@ -25,7 +25,7 @@ final class FeedRing: Sendable {
         var freshness: Freshness?
     }
 
-    /// A record, and whether a later one makes a face of it needless.
+    /// A record as a hub reads it, with whether it is the latest one for its key in each scope.
     struct Update: Sendable {
         var record: FeedRecord
         var number: UInt64
@@ -164,7 +164,7 @@ final class FeedRing: Sendable {
 
     // MARK: - The hubs' side
 
-    /// What came from a number on.
+    /// The records and gaps that a hub has not read yet.
     struct Updates: Sendable {
         /// The number of the oldest record that the ring still has.
         var first: UInt64

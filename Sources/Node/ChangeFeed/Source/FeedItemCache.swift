@@ -2,10 +2,10 @@ import Ledger
 import Node
 import NodeInterface
 
-/// The items whose levels the feed knows, each exactly as it was at a position of the log.
+/// Caches items with their stock levels, each exactly as it was at some position of the log.
 ///
-/// Bounded by two generations: when the young one is full it becomes the old one, and what nobody
-/// needed meanwhile is forgotten.
+/// The cache has two generations. When the young one is full it replaces the old one, which evicts every item that
+/// has not been used since the previous replacement.
 struct FeedItemCache {
     struct Entry {
         /// Nil: there is no such item.

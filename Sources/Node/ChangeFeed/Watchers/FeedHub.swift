@@ -22,7 +22,7 @@ package final class FeedHub {
     private let group: SchedulingGroup
 
     var index = WatcherIndex()
-    /// All watchers, in tenths: each tenth is looked at once a bookmark's interval.
+    /// All watchers, in ten buckets, each of which is checked once in a bookmark interval.
     var buckets = [[Watcher]](repeating: [], count: FeedHub.bucketCount)
     var nextBucket = 0
     var checkedBucket = 0

@@ -78,8 +78,8 @@ struct FeedSnapshot: Sendable {
 
 /// Adds locations to a snapshot, one after the other.
 ///
-/// They may be a little newer than the items; changes behind the items' position come again.
-/// The stack doesn't grow with them: a node queues the lookup that the answer to another one asks for.
+/// The locations may be slightly newer than the items, which is harmless because later changes are sent again.
+/// The stack does not grow with their number, because the node queues a lookup that is made from a completion.
 private final class LocationLoader: Sendable {
     private let snapshot: Mutex<FeedSnapshot>
     private let node: any LedgerNode

@@ -2,7 +2,7 @@ import HTTPSupport
 package import LedgerAPI
 package import NIOCore
 
-/// A refusal, as `application/problem+json` (RFC 9457) tells it.
+/// An error reply in the format `application/problem+json` (RFC 9457).
 package struct HTTPProblem: Error, Equatable, Sendable {
     /// A member beside the standard ones.
     package enum Detail: Equatable, Sendable {

@@ -1,4 +1,4 @@
-/// What a connection may ask for, by whether it found a place when it came.
+/// Which requests a connection may make, depending on whether it got a slot when it was accepted.
 enum AdmissionClass: Equatable {
     /// Anything.
     case served

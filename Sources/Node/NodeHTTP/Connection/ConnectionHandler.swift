@@ -60,7 +60,7 @@ final class ConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler {
         case lingering
     }
 
-    /// How far a request is that the responder answers.
+    /// The progress of a request that was delegated to the responder.
     struct Delegation {
         var requestEnded = false
         var responseEnded = false

@@ -4,7 +4,7 @@ import NIOCore
 import NIOHTTP1
 import Node
 
-/// One request and its answer, as the connection handler follows them.
+/// What ``ConnectionHandler`` remembers about a request until it has sent the reply.
 struct RequestContext {
     let number: UInt64
     let head: HTTPRequestHead

@@ -2,10 +2,10 @@ import HTTPCommon
 import LedgerAPI
 package import NIOCore
 
-/// Files that staff bring in with a browser, and what becomes of them.
+/// Receives, checks and imports the files that staff upload with a browser.
 ///
-/// What is told of an import is JSON, made by whoever does it. The caller is nil where everybody may do everything;
-/// otherwise they know of their own imports alone, unless they are an admin.
+/// The state of an import is returned as JSON text. The caller is nil if access control is off. Otherwise a caller
+/// sees only their own imports, unless they are an admin.
 package protocol ImportService: Sendable {
     /// Takes a new file, which comes piece by piece.
     func take(

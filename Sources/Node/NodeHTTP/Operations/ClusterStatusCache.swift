@@ -4,10 +4,9 @@ import NodeInterface
 import Raft
 import Synchronization
 
-/// Asks the members how they are, once for everybody who looks at that moment.
+/// Caches the status of the other members for the operations page.
 ///
-/// Many may have the operations page open; a member is asked by a node at most once an interval, and only
-/// while somebody looks.
+/// Concurrent callers share one round of requests. Each member is queried at most once in each interval, and only on demand.
 final class ClusterStatusCache: Sendable {
     /// What the others said of themselves when they were last asked.
     struct Report: Sendable {

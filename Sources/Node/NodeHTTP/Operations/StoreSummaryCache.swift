@@ -6,10 +6,10 @@ import Node
 import NodeInterface
 import Synchronization
 
-/// Asks the node's books what is known of stores, once for everybody who looks at that moment.
+/// Caches the database's summary of the stores for `/metrics`.
 ///
-/// Several may scrape a node; its database is asked at most once an interval. Nobody waits for it longer than
-/// the patience: then the answer before is told, if there was one.
+/// Concurrent callers share one query, and the database is queried at most once in each interval. A caller that has
+/// waited for the timeout gets the previous summary, if there is one.
 final class StoreSummaryCache: Sendable {
     private struct State {
         var summary: StoreSummary?

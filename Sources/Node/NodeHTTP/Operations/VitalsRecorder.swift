@@ -3,7 +3,7 @@ import Node
 import NodeInterface
 import Synchronization
 
-/// Reads a node's vitals also while nobody looks: who is called to a fault comes after it has begun.
+/// Samples a node's vitals every second, so that an operator who arrives after a fault can see how it began.
 final class VitalsRecorder: Sendable {
     private let state = Mutex(Vitals(startedAt: .now()))
     private let read: @Sendable () -> Vitals.Reading

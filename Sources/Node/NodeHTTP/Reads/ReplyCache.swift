@@ -3,9 +3,9 @@ import Ledger
 import NIOCore
 import Synchronization
 
-/// Answers about items as bytes, by the target that asked for them: all visitors of a shop ask for the same pages.
+/// Caches encoded replies about items by request target, because all visitors of a shop request the same pages.
 ///
-/// Nothing here is ever told to be out of date. Whoever takes a page asks the node whether its items have changed.
+/// Entries are never invalidated. Instead, ``ReadService`` checks on each hit whether the entry's items have changed.
 final class ReplyCache: Sendable {
     struct Page: Sendable {
         let target: String

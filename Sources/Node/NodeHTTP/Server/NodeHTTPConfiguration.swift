@@ -8,7 +8,7 @@ import NetSupport
 import Node
 package import WebAssets
 
-/// Where the HTTP server listens, and the limits on what clients may ask.
+/// Where the node's HTTP server listens, and the limits on its clients.
 package struct NodeHTTPConfiguration: Sendable {
     package var host: String
     /// 0 lets the system choose; see `onServerRunning` of ``NodeHTTPServer``.

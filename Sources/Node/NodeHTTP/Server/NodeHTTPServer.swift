@@ -11,7 +11,7 @@ package import NodeInterface
 import ServiceLifecycle
 import WebAssets
 
-/// Serves reads, health and metrics of one node over HTTP/1.1 until it is told to stop.
+/// Serves reads, health and metrics of one node over HTTP/1.1 until it is shut down.
 ///
 /// A ``ConnectionHandler`` answers reads on each connection's own event loop. It passes all other requests
 /// on to ``OperationsResponder``.

@@ -10,7 +10,7 @@ import Testing
 
 /// The page on which staff bring in files, of a node with roles and of one without.
 @Suite struct ImportPageTests {
-    /// Says who has asked, and takes every file.
+    /// Accepts every file, and replies with the name of the caller.
     private struct FakeImportService: ImportService {
         struct Upload: ImportUpload {
             let told: String
