@@ -6,6 +6,7 @@ import PackageDescription
 /// Code that knows nothing of stock or consensus.
 let support: [Target] = [
     module("Bytes", in: "Sources/Support"),
+    module("JSON", in: "Sources/Support"),
     module("Threads", in: "Sources/Support", imports: ["CLinux"]),
     module(
         "SQLiteSupport",
@@ -24,14 +25,14 @@ let network: [Target] = [
         imports: [.asn1, .crypto, .nioCore, .nioEmbedded, .nioSSL, .nioTLS, .x509]
     ),
     module(
-        "HTTPSupport",
-        in: "Sources/Network",
-        imports: ["CZlib", "NetSupport", .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle]
-    ),
-    module(
         "GRPCWire",
         in: "Sources/Network",
         imports: ["GRPCCodes", "NetSupport", .nioCore, .nioHPACK, .nioHTTP2, .nioPosix]
+    ),
+    module(
+        "HTTPSupport",
+        in: "Sources/Network",
+        imports: ["CZlib", "JSON", "NetSupport", .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle]
     ),
 ]
 
@@ -124,16 +125,8 @@ let node: [Target] = [
         "HTTPCommon",
         in: "Sources/Node",
         imports: [
-            "Access", "Carts", "HTTPSupport", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "Access", "Carts", "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerDatabase",
             "LedgerQueries", "NetSupport", "Node", "NodeInterface", "Raft", .nioCore, .nioHTTP1,
-        ]
-    ),
-    module(
-        "ChangeFeed",
-        in: "Sources/Node",
-        imports: [
-            "HTTPCommon", "HTTPSupport", "JournalFeed", "Ledger", "LedgerAPI", "LedgerDatabase",
-            "LedgerQueries", "NetSupport", "Node", "NodeInterface", .logging, .nioCore,
         ]
     ),
     module(
@@ -146,18 +139,27 @@ let node: [Target] = [
         ]
     ),
     module(
+        "ChangeFeed",
+        in: "Sources/Node",
+        imports: [
+            "HTTPCommon", "HTTPSupport", "JournalFeed", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "LedgerQueries", "NetSupport", "Node", "NodeInterface", .logging, .nioCore,
+        ]
+    ),
+    module(
         "WebAssets",
         in: "Sources/Node",
-        imports: ["HTTPCommon", "HTTPSupport", .nioCore, .nioHTTP1],
+        imports: ["HTTPCommon", "HTTPSupport", "JSON", .nioCore, .nioHTTP1],
         exclude: ["Web", "generate"]
     ),
     module(
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
-            "Access", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI",
-            "LedgerDatabase", "LedgerQueries", "NetSupport", "Node", "NodeInterface", "Raft",
-            "Replica", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
+            "Access", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
+            "LedgerAPI", "LedgerDatabase", "LedgerQueries", "NetSupport", "Node", "NodeInterface",
+            "Raft", "Replica", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
+            .serviceLifecycle,
         ]
     ),
 ]
@@ -188,7 +190,7 @@ let program: [Target] = [
     module(
         "ProcessSupport",
         in: "Sources/Program",
-        imports: ["CProgram", .logging, .nioCore, .system]
+        imports: ["CProgram", "JSON", .logging, .nioCore, .system]
     ),
     module(
         "Tabular",
@@ -198,7 +200,7 @@ let program: [Target] = [
     module(
         "CLIOutput",
         in: "Sources/Program",
-        imports: ["Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport", .argumentParser]
+        imports: ["JSON", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport", .argumentParser]
     ),
     module(
         "CLIArguments",
@@ -211,15 +213,15 @@ let program: [Target] = [
         "ImportExport",
         in: "Sources/Program",
         imports: [
-            "CLIArguments", "CLIOutput", "Ledger", "LedgerAPI", "LedgerClient", "ProcessSupport",
-            "Tabular", .nioPosix, .system,
+            "CLIArguments", "CLIOutput", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
+            "ProcessSupport", "Tabular", .nioPosix, .system,
         ]
     ),
     module(
         "Backup",
         in: "Sources/Program",
         imports: [
-            "CChecksum", "CLIOutput", "CZlib", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "CChecksum", "CLIOutput", "CZlib", "JSON", "Ledger", "LedgerAPI", "LedgerDatabase",
             "LedgerVerify", "Node", "NodeInterface", "ProcessSupport", "Raft", "RaftLog",
             "RaftTransport", "SQLiteSupport", "Threads", .logging, .serviceLifecycle, .system,
         ]
@@ -229,18 +231,18 @@ let program: [Target] = [
         in: "Sources/Program",
         imports: [
             "Access", "AgentCore", "Backup", "CLIArguments", "CProgram", "Carts", "ChangeFeed",
-            "GRPCWire", "HTTPCommon", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
-            "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport", "Raft", "RaftLog",
-            "RaftTransport", "SQLiteSupport", "SecureWire", "StoreAgent", "Threads", "TillHTTP",
-            "WebAssets", .argumentParser, .logging, .nioCore, .nioHTTP1, .nioPosix,
-            .serviceLifecycle, .system, .unixSignals,
+            "GRPCWire", "HTTPCommon", "JSON", "Ledger", "LedgerAPI", "LedgerClient",
+            "LedgerDatabase", "Node", "NodeHTTP", "NodeInterface", "NodeRPC", "ProcessSupport",
+            "Raft", "RaftLog", "RaftTransport", "SQLiteSupport", "SecureWire", "StoreAgent",
+            "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging, .nioCore, .nioHTTP1,
+            .nioPosix, .serviceLifecycle, .system, .unixSignals,
         ]
     ),
     module(
         "CLI",
         in: "Sources/Program",
         imports: [
-            "Backup", "CLIArguments", "CLIOutput", "CProgram", "ImportExport", "Ledger",
+            "Backup", "CLIArguments", "CLIOutput", "CProgram", "ImportExport", "JSON", "Ledger",
             "LedgerAPI", "LedgerClient", "LedgerDatabase", "LedgerVerify", "Node", "ProcessSupport",
             "Raft", "RaftTransport", "SQLiteSupport", "SecureWire", "Server", "StoreAgent",
             "Tabular", "Threads", .argumentParser, .logging, .nioPosix, .system,
@@ -271,7 +273,7 @@ let laboratory: [Target] = [
         in: "Sources/Laboratory",
         imports: [
             "AgentCore", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
-            "ImportExport", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
+            "ImportExport", "JSON", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
             "ProcessSupport", "SecureWire", "Server", "Simulation", "StoreAgent", "Tabular",
             .argumentParser, .histogram, .nioCore, .nioHTTP1, .nioPosix, .system, .unixSignals,
         ]
@@ -313,9 +315,11 @@ let testing: [Target] = [
     tests(
         "HTTPTests",
         imports: [
-            "AgentCore", "CZlib", "ChangeFeed", "Doubles", "HTTPCommon", "HTTPSupport", "Ledger",
-            "LedgerAPI", "LedgerDatabase", "NetSupport", "Node", "NodeHTTP", "Raft", "TestSupport",
-            "TillHTTP", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
+            "Access", "AgentCore", "CZlib", "Carts", "ChangeFeed", "Doubles", "HTTPCommon",
+            "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries",
+            "LedgerVerify", "NetSupport", "Node", "NodeHTTP", "NodeInterface", "Raft", "Replica",
+            "TestSupport", "TillHTTP", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
+            .serviceLifecycle,
         ]
     ),
     tests("HistoriesTests", imports: ["Histories", "Ledger", "TestSupport"]),

@@ -1,5 +1,6 @@
 import HTTPCommon
 import HTTPSupport
+import JSON
 import NIOCore
 
 /// A shop's own name, logo, colours and texts, as files that are served in place of the program's.
@@ -96,9 +97,12 @@ package struct Storefront: Sendable {
             if let value { members.append(.init(name: name, value: value)) }
         }
         add("name", .text(name))
-        add("imageHosts", .list(imageHosts.map(JSONValue.text)))
-        add("category", try settings.text(ifAny: "category").map(JSONValue.text))
-        add("filters", try settings.texts(ifAny: "filters").map { .list($0.map(JSONValue.text)) })
+        add("imageHosts", .array(imageHosts.map(JSONValue.string)))
+        add("category", try settings.text(ifAny: "category").map(JSONValue.string))
+        add(
+            "filters",
+            try settings.texts(ifAny: "filters").map { .array($0.map(JSONValue.string)) }
+        )
         switch settings.value("delivery") {
         case nil: break
         case .bool(let delivers): add("delivery", .bool(delivers))
@@ -108,7 +112,7 @@ package struct Storefront: Sendable {
         guard payment?.hasPrefix("https://") ?? true else {
             throw settings.problem("paymentUrl", "must begin with https://")
         }
-        add("paymentUrl", payment.map(JSONValue.text))
+        add("paymentUrl", payment.map(JSONValue.string))
         let keys = Self.text(of: "words.js").matches(of: #/\n {4}(\w+): /#).map { String($0.1) }
         add("texts", try Self.table(settings, "texts", of: ["en", "pt-BR"], Set(keys)))
         var body = ByteBuffer(string: "export const brand = ")

@@ -1,8 +1,9 @@
+package import JSON
 import Ledger
 import LedgerAPI
 import Node
 import NodeInterface
-package import ProcessSupport
+import ProcessSupport
 package import Raft
 
 /// What a backup file says of itself, in the comment of its gzip header: `head -c 400 FILE` shows it.

@@ -1,5 +1,5 @@
+package import JSON
 package import LedgerDatabase
-package import ProcessSupport
 import SQLiteSupport
 
 /// The volumes that a backup's database refers to, and where their files are.

@@ -1,6 +1,6 @@
 package import CLIOutput
+package import JSON
 package import Node
-package import ProcessSupport
 import Raft
 import RaftTransport
 

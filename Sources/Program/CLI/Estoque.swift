@@ -1,6 +1,7 @@
 package import ArgumentParser
 import CProgram
 import Foundation
+import JSON
 import LedgerDatabase
 import ProcessSupport
 import SQLiteSupport

@@ -1,7 +1,7 @@
+package import JSON
 import Ledger
 import LedgerAPI
 import LedgerClient
-package import ProcessSupport
 
 /// Sales, transfers and rows of the journal as JSON, with the keys that HTTP uses.
 extension Sale {

@@ -1,8 +1,8 @@
 import Foundation
+package import JSON
 import Ledger
 import LedgerAPI
 import LedgerClient
-package import ProcessSupport
 
 /// The ledger's things as JSON, with the keys that HTTP uses.
 extension LevelView {
@@ -42,13 +42,13 @@ extension Reservation {
                 "name": .string(recipient.name), "contact": .string(recipient.contact),
                 "address": .string(recipient.address),
             ]
-            members.append(.init(key: "recipient", value: value))
+            members.append(.init(name: "recipient", value: value))
         }
         if let payment {
             let value: JSONValue = [
                 "reference": .string(payment.reference.text), "time": .string(payment.time.text),
             ]
-            members.append(.init(key: "payment", value: value))
+            members.append(.init(name: "payment", value: value))
         }
         return .object(members)
     }

@@ -1,5 +1,5 @@
+package import JSON
 package import Ledger
-package import ProcessSupport
 
 extension Entity {
     package var json: JSONValue {
@@ -19,7 +19,7 @@ extension Offer {
 /// Items, locations and offers as JSON, for people, and in files, by their lists of fields.
 extension FieldOwner {
     fileprivate var members: JSONValue {
-        .object(presentFields.map { JSONValue.Member(key: $0.jsonName, value: json($0)) })
+        .object(presentFields.map { JSONValue.Member(name: $0.jsonName, value: json($0)) })
     }
 
     private func json(_ field: Field<Self>) -> JSONValue {
@@ -28,7 +28,7 @@ extension FieldOwner {
         case .codes(let path): .array(self[path].map(JSONValue.string))
         case .attributes(let path):
             .object(
-                self[path].map { JSONValue.Member(key: $0.name, value: .string($0.value)) }
+                self[path].map { JSONValue.Member(name: $0.name, value: .string($0.value)) }
             )
         case .price(let path): price(self[path]).json
         case .ownPrice(let path): price(self[path]).json

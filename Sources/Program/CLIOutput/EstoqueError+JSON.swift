@@ -1,7 +1,7 @@
+import JSON
 import Ledger
 import LedgerAPI
 import LedgerClient
-import ProcessSupport
 
 extension EstoqueError {
     /// Everything that the API says of it, with the words that changes of the cluster have for their outcome.
@@ -35,7 +35,7 @@ extension EstoqueError {
 extension Problem {
     fileprivate var metadataJSON: JSONValue {
         let facts = metadata.sorted { $0.key < $1.key }
-            .map { JSONValue.Member(key: $0.key, value: .string($0.value)) }
+            .map { JSONValue.Member(name: $0.key, value: .string($0.value)) }
         let delay: JSONValue = retryDelay.map { ["retryAfterMs": .number($0.rawValue)] } ?? [:]
         return (facts.isEmpty ? [:] : ["metadata": .object(facts)]) + delay
     }

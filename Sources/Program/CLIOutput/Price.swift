@@ -1,5 +1,5 @@
+import JSON
 import Ledger
-import ProcessSupport
 
 /// An amount of money: minor units of a currency, as ISO 4217 divides it.
 package struct Price: Equatable, Sendable {

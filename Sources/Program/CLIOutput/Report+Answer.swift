@@ -1,6 +1,6 @@
+import JSON
 package import Ledger
 import LedgerAPI
-import ProcessSupport
 
 extension Report {
     /// What an answer says, which is no refusal.

@@ -1,4 +1,5 @@
 import Foundation
+package import JSON
 package import ProcessSupport
 
 /// What a command prints when it is done: tables for people, or one JSON object.

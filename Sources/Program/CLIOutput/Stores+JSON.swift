@@ -1,8 +1,8 @@
 import Foundation
+package import JSON
 import Ledger
 import LedgerAPI
 import LedgerClient
-package import ProcessSupport
 
 /// Stores, their rights, facts and conflicts as JSON.
 extension StoreAgent {

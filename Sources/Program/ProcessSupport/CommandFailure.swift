@@ -1,3 +1,5 @@
+package import JSON
+
 /// A command that was understood and could not be done.
 package struct CommandFailure: Error, CustomStringConvertible {
     package var description: String

@@ -3,6 +3,7 @@ import Ledger
 import NIOCore
 import Node
 import NodeHTTP
+import NodeInterface
 import Testing
 
 /// A shop with three items in two places.

@@ -4,6 +4,7 @@ import NIOCore
 import NIOPosix
 import NetSupport
 import Node
+import NodeInterface
 import TestSupport
 import Testing
 

@@ -1,8 +1,10 @@
 import LedgerDatabase
+import LedgerQueries
 import NIOHTTP1
 import TestSupport
 import Testing
 
+@testable import Access
 @testable import HTTPCommon
 @testable import Node
 @testable import NodeHTTP

@@ -1,3 +1,4 @@
+import HTTPCommon
 import NIOCore
 import NodeHTTP
 import TestSupport

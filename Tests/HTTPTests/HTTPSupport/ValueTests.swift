@@ -3,6 +3,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 import Raft
 import Testing
 

@@ -1,6 +1,8 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import Node
+import NodeInterface
 
 @testable import NodeHTTP
 

@@ -1,7 +1,9 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 
 extension FakeNode {
     /// What a row of the journal changes.

@@ -1,7 +1,9 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 
 extension FakeNode {
     /// A fact of which everything is said.

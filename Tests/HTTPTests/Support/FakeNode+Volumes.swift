@@ -1,6 +1,7 @@
 import LedgerDatabase
 import NIOCore
 import Node
+import NodeInterface
 
 extension FakeNode {
     /// This node has no volumes.

@@ -2,6 +2,8 @@ import Ledger
 import NIOCore
 import NIOPosix
 import Node
+import NodeInterface
+import Replica
 import Synchronization
 
 import struct Raft.NodeID

@@ -1,3 +1,4 @@
+import Access
 import AgentCore
 import Doubles
 import Ledger

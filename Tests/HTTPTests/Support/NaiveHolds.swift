@@ -1,6 +1,7 @@
 import Ledger
 import NIOCore
 
+@testable import Carts
 @testable import Node
 
 /// The account of visitors' holds as a plain list, all of which is gone through for each question.

@@ -1,3 +1,4 @@
+import Access
 import Logging
 import NIOCore
 import NIOPosix

@@ -1,3 +1,4 @@
+import Access
 import AgentCore
 import Ledger
 import LedgerAPI

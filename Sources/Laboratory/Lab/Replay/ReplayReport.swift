@@ -1,5 +1,5 @@
 import CLIOutput
-import ProcessSupport
+import JSON
 
 /// What a replay found; the names are those of its JSON.
 struct ReplayReport: Sendable {
@@ -27,7 +27,7 @@ struct ReplayReport: Sendable {
             "linesRefused": .integer(Int64(refused.values.reduce(0, +))),
             "refusedByReason": .object(
                 refused.sorted { $0.key < $1.key }
-                    .map { .init(key: $0.key, value: .integer(Int64($0.value))) }
+                    .map { .init(name: $0.key, value: .integer(Int64($0.value))) }
             ),
             "commands": .integer(Int64(tally.commands)),
             "failures": .integer(Int64(tally.failures)),

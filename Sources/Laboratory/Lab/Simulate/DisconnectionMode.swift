@@ -1,5 +1,5 @@
 import CLIOutput
-import ProcessSupport
+import JSON
 import Simulation
 
 /// Plays every strategy at every length of disconnection, and tells what came of it.
@@ -42,9 +42,9 @@ struct DisconnectionMode {
             }
         }
         let json = JSONValue.object([
-            JSONValue.Member(key: "weeks", value: .integer(Int64(study.weekCount))),
-            JSONValue.Member(key: "demands", value: .integer(Int64(demands.count))),
-            JSONValue.Member(key: "results", value: .array(results)),
+            JSONValue.Member(name: "weeks", value: .integer(Int64(study.weekCount))),
+            JSONValue.Member(name: "demands", value: .integer(Int64(demands.count))),
+            JSONValue.Member(name: "results", value: .array(results)),
         ])
         Report(
             json: json,
@@ -71,9 +71,9 @@ struct DisconnectionMode {
             ("unitsOversold", outcome.oversold), ("orders", Int64(outcome.orders)),
             ("ordersCancelled", Int64(outcome.cancelledOrders)),
         ]
-        let name = JSONValue.Member(key: "strategy", value: .string(strategy.rawValue))
+        let name = JSONValue.Member(name: "strategy", value: .string(strategy.rawValue))
         return .object(
-            [name] + figures.map { JSONValue.Member(key: $0.0, value: .integer($0.1)) }
+            [name] + figures.map { JSONValue.Member(name: $0.0, value: .integer($0.1)) }
         )
     }
 }

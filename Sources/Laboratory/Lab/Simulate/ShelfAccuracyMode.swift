@@ -1,5 +1,5 @@
 import CLIOutput
-import ProcessSupport
+import JSON
 import Simulation
 
 /// Plays every shelf policy with and without outages, and prints how often online stock was wrong.
@@ -49,7 +49,7 @@ struct ShelfAccuracyMode {
             "\(ShelfAccuracyStudy.storeCount) stores, \(study.dayCount) trading days, "
             + "\(median) units on the median shelf. Use --output json for the counts."
         Report(
-            json: .object(setting + [JSONValue.Member(key: "results", value: .array(results))]),
+            json: .object(setting + [JSONValue.Member(name: "results", value: .array(results))]),
             tables: [table],
             notes: [note]
         ).print(as: format)
@@ -68,8 +68,8 @@ struct ShelfAccuracyMode {
         _ result: ShelfAccuracy
     ) -> JSONValue {
         let names = [
-            JSONValue.Member(key: "policy", value: .string(policy.rawValue)),
-            JSONValue.Member(key: "outages", value: .bool(withOutages)),
+            JSONValue.Member(name: "policy", value: .string(policy.rawValue)),
+            JSONValue.Member(name: "outages", value: .bool(withOutages)),
         ]
         let counts = members([
             ("lookups", result.lookups), ("shownNotThere", result.shownNotThere),
@@ -85,6 +85,6 @@ struct ShelfAccuracyMode {
     }
 
     private static func members(_ counts: [(String, Int)]) -> [JSONValue.Member] {
-        counts.map { JSONValue.Member(key: $0.0, value: .integer(Int64($0.1))) }
+        counts.map { JSONValue.Member(name: $0.0, value: .integer(Int64($0.1))) }
     }
 }

@@ -1,3 +1,4 @@
+package import JSON
 public import NIOCore
 
 /// Writers of JSON values, inlinable because the bodies on the hot read path are written in other modules.
@@ -97,5 +98,25 @@ extension ByteBuffer {
             write(&self, element)
         }
         writeStaticString("]")
+    }
+
+    /// Writes the document, without spaces.
+    package mutating func writeJSON(_ value: JSONValue) {
+        switch value {
+        case .string(let text): writeJSONString(text)
+        case .integer(let number): writeDecimal(number)
+        case .bool(let bool): writeJSONBool(bool)
+        case .null: writeStaticString("null")
+        case .array(let elements): writeList("", elements) { $0.writeJSON($1) }
+        case .object(let members):
+            writeStaticString("{")
+            for (index, member) in members.enumerated() {
+                if index > 0 { writeStaticString(",") }
+                writeJSONString(member.name)
+                writeStaticString(":")
+                writeJSON(member.value)
+            }
+            writeStaticString("}")
+        }
     }
 }

@@ -1,4 +1,5 @@
 import HTTPSupport
+import JSON
 package import Ledger
 import LedgerAPI
 import LedgerDatabase
@@ -86,7 +87,7 @@ extension ByteBuffer {
         writeList("{\"items\":", page.items) { $0.writeEntry($1) }
         if let facets = page.facets {
             let members = Dictionary(grouping: facets, by: \.name).map { name, found in
-                JSONValue.Member(name: name, value: .list(found.map { .text($0.value) }))
+                JSONValue.Member(name: name, value: .array(found.map { .text($0.value) }))
             }
             writeStaticString(",\"facets\":")
             writeJSON(.object(members.sorted { $0.name < $1.name }))

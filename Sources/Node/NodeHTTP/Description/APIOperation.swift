@@ -1,4 +1,5 @@
 import HTTPSupport
+import JSON
 import LedgerAPI
 
 /// One resource as its users know it: what `/openapi.json` and `/docs` tell of a ``Route``.
@@ -71,7 +72,7 @@ struct APIOperation: Sendable {
         guard parts.count > 1 else { return nil }
         let values = QueryParameters(Array(parts[1].utf8)[...])
             .filter { $0.name == name }.compactMap(\.value)
-        if name == "sku", route == .availability { return .list(values.map { .text($0) }) }
-        return values.first.map { text in Int(text).map { .number($0) } ?? .text(text) }
+        if name == "sku", route == .availability { return .array(values.map { .text($0) }) }
+        return values.first.map { text in Int64(text).map { .integer($0) } ?? .text(text) }
     }
 }

@@ -1,4 +1,5 @@
 import HTTPSupport
+import JSON
 import LedgerAPI
 
 /// The description of the API as a page, whole without scripts; `docs.js` translates it, searches it and runs its examples.

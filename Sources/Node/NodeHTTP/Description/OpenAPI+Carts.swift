@@ -1,4 +1,5 @@
 import HTTPSupport
+import JSON
 
 /// The schemas of carts and of the cluster.
 extension OpenAPI {

@@ -1,4 +1,5 @@
 import HTTPSupport
+import JSON
 import LedgerDatabase
 import LedgerQueries
 
@@ -21,7 +22,8 @@ extension OpenAPI {
         let schema = schema(of: name)
         if isRepeated(name, route) {
             let atMost: JSONValue =
-                name == "attribute" ? .number(ItemSearch.attributesMax) : route.isFeed ? 1_000 : 100
+                name == "attribute"
+                ? .integer(Int64(ItemSearch.attributesMax)) : route.isFeed ? 1_000 : 100
             members.append(.init(name: "style", value: "form"))
             members.append(.init(name: "explode", value: true))
             members.append(

@@ -1,4 +1,5 @@
 import HTTPSupport
+import JSON
 import LedgerAPI
 
 extension OpenAPI {
@@ -31,7 +32,7 @@ extension OpenAPI {
         return [
             "type": "object",
             "properties": properties,
-            "required": .list(required.map { .text($0) }),
+            "required": .array(required.map { .text($0) }),
             "additionalProperties": false,
         ]
     }
@@ -44,7 +45,7 @@ extension OpenAPI {
     }
 
     static func oneOf(_ words: [String]) -> JSONValue {
-        ["type": "string", "enum": .list(words.map { .text($0) })]
+        ["type": "string", "enum": .array(words.map { .text($0) })]
     }
 
     static let optionalText: JSONValue = ["type": ["string", "null"]]
@@ -102,7 +103,7 @@ extension OpenAPI {
         [
             "type": [
                 "type": "string", "format": "uri",
-                "enum": .list(Reason.all.map { .text($0.type) }),
+                "enum": .array(Reason.all.map { .text($0.type) }),
             ],
             "title": ["type": "string"],
             "status": ["type": "integer"],

@@ -1,4 +1,5 @@
 import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
 import NIOCore
@@ -15,7 +16,7 @@ enum OpenAPI {
             "license": ["name": "Apache 2.0", "identifier": "Apache-2.0"],
         ],
         "servers": [["url": "/", "description": "This node; any node of the cluster will do."]],
-        "tags": .list(
+        "tags": .array(
             APIOperation.Group.allCases.map {
                 ["name": .text($0.rawValue), "description": .text($0.description)]
             }
@@ -51,7 +52,7 @@ enum OpenAPI {
             + (operation.route.isShopWrite
                 ? [parameter("Idempotency-Key", in: "header", of: operation)] : [])
         if !parameters.isEmpty {
-            members.append(.init(name: "parameters", value: .list(parameters)))
+            members.append(.init(name: "parameters", value: .array(parameters)))
         }
         if let body = operation.body {
             members.append(

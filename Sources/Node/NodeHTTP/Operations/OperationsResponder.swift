@@ -1,6 +1,7 @@
 import ChangeFeed
 import HTTPCommon
 import HTTPSupport
+import JSON
 import LedgerAPI
 import NIOCore
 import NIOHTTP1

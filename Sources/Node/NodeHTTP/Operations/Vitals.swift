@@ -1,5 +1,6 @@
 import HTTPCommon
 import HTTPSupport
+import JSON
 import Ledger
 import NIOCore
 import Node
@@ -66,14 +67,14 @@ struct Vitals: Sendable {
 
     /// The newest points, the oldest of them first.
     func json(last count: Int = pointsMax) -> JSONValue {
-        .list(
+        .array(
             points.suffix(count).map { point in
                 let time: JSONValue = [
-                    "uptimeMs": .number(Int((point.at - startedAt).millisecondsRoundedUp))
+                    "uptimeMs": .number((point.at - startedAt).millisecondsRoundedUp)
                 ]
                 return time.adding(
                     zip(Self.measures, point.values).map {
-                        .init(name: $0.name, value: $1.map(JSONValue.number) ?? .null)
+                        .init(name: $0.name, value: $1.map { .integer(Int64($0)) } ?? .null)
                     }
                 )
             }

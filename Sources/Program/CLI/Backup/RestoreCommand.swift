@@ -3,6 +3,7 @@ import Backup
 import CLIArguments
 import CLIOutput
 import Foundation
+import JSON
 import Ledger
 import LedgerDatabase
 import Node

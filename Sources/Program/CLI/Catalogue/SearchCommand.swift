@@ -1,8 +1,8 @@
 import ArgumentParser
 import CLIOutput
+import JSON
 import Ledger
 import LedgerClient
-import ProcessSupport
 
 /// The verb `search`.
 struct SearchCommand: AsyncParsableCommand {

@@ -3,6 +3,7 @@ import Backup
 import CLIArguments
 import CLIOutput
 import ImportExport
+import JSON
 import Ledger
 import LedgerClient
 import ProcessSupport

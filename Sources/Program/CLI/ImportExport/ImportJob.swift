@@ -1,6 +1,7 @@
 import CLIArguments
 import CLIOutput
 import ImportExport
+import JSON
 import Ledger
 import LedgerClient
 import NIOPosix

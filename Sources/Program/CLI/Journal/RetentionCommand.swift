@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import JSON
 import Ledger
 import LedgerClient
 import ProcessSupport
@@ -90,7 +91,7 @@ struct RetentionShow: AsyncParsableCommand {
             "directory": .string(status.directory),
         ]
         Report(
-            json: json + .object(figures.map { .init(key: $0.key, value: .number($0.number)) }),
+            json: json + .object(figures.map { .init(name: $0.key, value: .number($0.number)) }),
             tables: [table],
             notes: ["Volumes are in \(Printable.text(status.directory))."]
         ).print(as: connection.output)

@@ -2,6 +2,7 @@ import ArgumentParser
 import CLIArguments
 import CLIOutput
 import Foundation
+import JSON
 import Ledger
 import LedgerAPI
 import LedgerClient

@@ -2,6 +2,7 @@ import ArgumentParser
 import Backup
 import CLIOutput
 import Foundation
+import JSON
 import Ledger
 import LedgerDatabase
 import Logging

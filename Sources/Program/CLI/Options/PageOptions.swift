@@ -1,9 +1,9 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import JSON
 import Ledger
 import LedgerClient
-import ProcessSupport
 
 /// Which page of something long.
 struct PageOptions: ParsableArguments {

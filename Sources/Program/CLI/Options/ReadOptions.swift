@@ -1,9 +1,9 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import JSON
 import Ledger
 import LedgerClient
-import ProcessSupport
 
 /// What a read promises about its age.
 struct ReadOptions: ParsableArguments {

@@ -1,9 +1,9 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import JSON
 import Ledger
 import LedgerClient
-import ProcessSupport
 
 /// What every change has: a cluster, who asks, and the identity of the request.
 struct WriteOptions: ParsableArguments {
@@ -65,7 +65,7 @@ struct WriteOptions: ParsableArguments {
         var report = Report(answer, to: request)
         if let secret {
             report.json =
-                report.json + .object([.init(key: secret.name, value: .string(secret.text))])
+                report.json + .object([.init(name: secret.name, value: .string(secret.text))])
             report.notes.append("\(secret.name): \(secret.text)")
         }
         report.print(as: connection.output)

@@ -1,9 +1,9 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import JSON
 import Ledger
 import LedgerClient
-import ProcessSupport
 
 /// The noun `reservation`.
 struct ReservationCommand: AsyncParsableCommand {

@@ -2,6 +2,7 @@ import ArgumentParser
 import CLIArguments
 import CLIOutput
 import ImportExport
+import JSON
 import Ledger
 import LedgerClient
 import ProcessSupport

@@ -1,10 +1,10 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import JSON
 import Ledger
 import LedgerAPI
 import LedgerClient
-import ProcessSupport
 
 /// The noun `store`.
 struct StoreCommand: AsyncParsableCommand {

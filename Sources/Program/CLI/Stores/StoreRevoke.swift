@@ -1,6 +1,7 @@
 import ArgumentParser
 import CLIArguments
 import CLIOutput
+import JSON
 import Ledger
 import LedgerClient
 import ProcessSupport

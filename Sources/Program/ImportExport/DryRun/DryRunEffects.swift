@@ -1,7 +1,7 @@
 package import CLIOutput
+package import JSON
 import Ledger
 import LedgerAPI
-package import ProcessSupport
 
 /// What an import would change.
 package struct DryRunEffects {

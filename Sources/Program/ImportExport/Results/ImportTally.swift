@@ -1,4 +1,4 @@
-package import ProcessSupport
+package import JSON
 
 /// What became of an import's lines, counted.
 package struct ImportTally: Equatable, Sendable {
@@ -55,7 +55,7 @@ extension ImportTally {
             "passedOver": .integer(Int64(skipped)),
             "refused": .integer(Int64(refused)),
             "refusedByReason": .object(
-                reasons.map { .init(key: $0.reason, value: .integer(Int64($0.count))) }
+                reasons.map { .init(name: $0.reason, value: .integer(Int64($0.count))) }
             ),
             "unanswered": .integer(Int64(unanswered)),
         ]

@@ -1,5 +1,6 @@
 import CLIArguments
 import Foundation
+import JSON
 import LedgerAPI
 import NIOCore
 import NodeHTTP
@@ -305,7 +306,7 @@ actor ImportJobService: ImportService {
         let newest = orders.values.filter { $0.isSeen(by: caller) }
             .sorted { ($0.takenAt, $0.id) > ($1.takenAt, $1.id) }
         return JSONValue.object([
-            .init(key: "imports", value: .array(newest.map { .object($0.members) }))
+            .init(name: "imports", value: .array(newest.map { .object($0.members) }))
         ]).rendered + "\n"
     }
 
@@ -313,12 +314,12 @@ actor ImportJobService: ImportService {
         var members = try order(id, for: caller).members
         let progress = (text("progress", id) ?? "").split(separator: " ").compactMap { Int64($0) }
         if progress.count == 3 {
-            members.append(.init(key: "bytes", value: .integer(progress[0])))
-            members.append(.init(key: "bytesTotal", value: .integer(progress[1])))
-            members.append(.init(key: "lines", value: .integer(progress[2])))
+            members.append(.init(name: "bytes", value: .integer(progress[0])))
+            members.append(.init(name: "bytesTotal", value: .integer(progress[1])))
+            members.append(.init(name: "lines", value: .integer(progress[2])))
         }
         if running[id] == nil, let errors = text("errors", id), !errors.isEmpty {
-            members.append(.init(key: "message", value: .string(Self.message(errors))))
+            members.append(.init(name: "message", value: .string(Self.message(errors))))
         }
         var rendered = JSONValue.object(members).rendered
         // The report is an object already, on one line; a failure in its place is in the message.
@@ -364,20 +365,20 @@ extension StaffImportJob {
     /// What is told of it in any case.
     fileprivate var members: [JSONValue.Member] {
         var members: [JSONValue.Member] = [
-            .init(key: "id", value: .string(id)),
-            .init(key: "name", value: .string(name)),
-            .init(key: "kind", value: .string(kind)),
-            .init(key: "phase", value: .string(phase.rawValue)),
-            .init(key: "takenAt", value: .integer(takenAt)),
+            .init(name: "id", value: .string(id)),
+            .init(name: "name", value: .string(name)),
+            .init(name: "kind", value: .string(kind)),
+            .init(name: "phase", value: .string(phase.rawValue)),
+            .init(name: "takenAt", value: .integer(takenAt)),
             .init(
-                key: "wishes",
+                name: "wishes",
                 value: .object(
                     options.sorted { $0.key < $1.key }
-                        .map { .init(key: $0.key, value: .string($0.value)) }
+                        .map { .init(name: $0.key, value: .string($0.value)) }
                 )
             ),
         ]
-        if let owner { members.append(.init(key: "owner", value: .string(owner))) }
+        if let owner { members.append(.init(name: "owner", value: .string(owner))) }
         return members
     }
 }

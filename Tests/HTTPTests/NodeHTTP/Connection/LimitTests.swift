@@ -1,7 +1,9 @@
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
 import Node
 import NodeHTTP
+import NodeInterface
 import TestSupport
 import Testing
 

@@ -1,10 +1,13 @@
 import HTTPCommon
 import HTTPSupport
+import JSON
 import Ledger
 import LedgerAPI
 import LedgerDatabase
+import LedgerQueries
 import NIOCore
 import Node
+import NodeInterface
 import Testing
 
 @testable import NodeHTTP

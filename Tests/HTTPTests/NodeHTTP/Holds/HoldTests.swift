@@ -2,6 +2,7 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import Node
+import NodeInterface
 import Testing
 
 @testable import NodeHTTP

@@ -3,6 +3,7 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import Carts
 @testable import Node
 
 /// The account of what visitors hold, by itself.

@@ -1,6 +1,9 @@
+import Access
+import Carts
 import Ledger
 import Logging
 import NIOCore
+import NodeInterface
 import Synchronization
 import TestSupport
 import Testing

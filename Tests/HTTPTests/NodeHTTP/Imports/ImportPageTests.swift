@@ -1,8 +1,10 @@
+import Access
 import Ledger
 import LedgerAPI
 import Logging
 import NIOCore
 import NIOPosix
+import NodeInterface
 import Testing
 
 @testable import Node

@@ -2,6 +2,7 @@ import Foundation
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Raft
 import TestSupport
 import Testing

@@ -1,7 +1,9 @@
 import HTTPSupport
+import JSON
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Raft
 import Testing
 

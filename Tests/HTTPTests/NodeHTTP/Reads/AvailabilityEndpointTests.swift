@@ -2,6 +2,7 @@ import Foundation
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Testing
 
 @Suite struct `the availability endpoint` {

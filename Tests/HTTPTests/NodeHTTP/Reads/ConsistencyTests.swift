@@ -2,6 +2,7 @@ import Ledger
 import NIOCore
 import Node
 import NodeHTTP
+import NodeInterface
 import TestSupport
 import Testing
 

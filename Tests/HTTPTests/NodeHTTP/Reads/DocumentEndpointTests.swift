@@ -1,6 +1,7 @@
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Testing
 
 @testable import NodeHTTP

@@ -1,7 +1,9 @@
 import HTTPCommon
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import Node
+import NodeInterface
 import Testing
 
 @testable import NodeHTTP

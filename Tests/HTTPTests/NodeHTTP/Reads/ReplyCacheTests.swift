@@ -3,6 +3,7 @@ import HTTPSupport
 import Ledger
 import NIOCore
 import Node
+import NodeInterface
 import Testing
 
 @testable import NodeHTTP

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import LedgerQueries
 import Node
 import Testing
 

@@ -1,5 +1,6 @@
 import Ledger
 import Node
+import NodeInterface
 import Testing
 
 @testable import NodeHTTP

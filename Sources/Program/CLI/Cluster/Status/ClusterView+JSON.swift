@@ -1,4 +1,4 @@
-import ProcessSupport
+import JSON
 
 /// All that is known, for programs.
 extension ClusterView {

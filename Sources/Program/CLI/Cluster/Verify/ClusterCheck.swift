@@ -1,5 +1,6 @@
 import CLIArguments
 import CLIOutput
+import JSON
 import LedgerAPI
 import LedgerClient
 import ProcessSupport

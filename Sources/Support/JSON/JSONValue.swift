@@ -7,12 +7,12 @@ package indirect enum JSONValue: Equatable, Sendable {
     case array([JSONValue])
     case object([Member])
 
-    /// A key of an object with its value.
+    /// A member of an object.
     package struct Member: Equatable, Sendable {
-        var key: String
+        package var name: String
         package var value: JSONValue
 
-        package init(key: String, value: JSONValue) { (self.key, self.value) = (key, value) }
+        package init(name: String, value: JSONValue) { (self.name, self.value) = (name, value) }
     }
 
     package static func number(_ value: UInt64) -> JSONValue {
@@ -28,6 +28,27 @@ package indirect enum JSONValue: Equatable, Sendable {
     package static func notes(_ notes: [String]) -> JSONValue {
         notes.isEmpty ? [:] : ["notes": .array(notes.map(string))]
     }
+
+    /// Returns the value of a member, or nil if there is none or this is not an object.
+    package subscript(name: String) -> JSONValue? { members.first { $0.name == name }?.value }
+
+    /// The text of a string, or nil for any other value.
+    package var text: String? {
+        if case .string(let text) = self { text } else { nil }
+    }
+
+    /// The members of an object, or an empty array for any other value.
+    package var members: [Member] {
+        if case .object(let members) = self { members } else { [] }
+    }
+
+    /// The elements of an array, or an empty array for any other value.
+    package var elements: [JSONValue] {
+        if case .array(let elements) = self { elements } else { [] }
+    }
+
+    /// Returns this object with further members after its own.
+    package func adding(_ others: [Member]) -> JSONValue { .object(members + others) }
 
     /// One line of JSON (RFC 8259).
     package var rendered: String {
@@ -53,7 +74,7 @@ package indirect enum JSONValue: Equatable, Sendable {
             text += "{"
             for (index, member) in members.enumerated() {
                 if index > 0 { text += "," }
-                Self.write(member.key, to: &text)
+                Self.write(member.name, to: &text)
                 text += ":"
                 member.value.write(to: &text)
             }
@@ -80,10 +101,18 @@ package indirect enum JSONValue: Equatable, Sendable {
     }
 }
 
-extension JSONValue: ExpressibleByDictionaryLiteral, ExpressibleByArrayLiteral {
+extension JSONValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral,
+    ExpressibleByBooleanLiteral, ExpressibleByArrayLiteral, ExpressibleByDictionaryLiteral
+{
+    package init(stringLiteral text: String) { self = .string(text) }
+
+    package init(integerLiteral number: Int64) { self = .integer(number) }
+
+    package init(booleanLiteral bool: Bool) { self = .bool(bool) }
+
     /// An object with its keys in this order.
     package init(dictionaryLiteral elements: (String, JSONValue)...) {
-        self = .object(elements.map { Member(key: $0, value: $1) })
+        self = .object(elements.map { Member(name: $0, value: $1) })
     }
 
     package init(arrayLiteral elements: JSONValue...) { self = .array(elements) }
