@@ -90,7 +90,7 @@ struct CutOffTests {
             let directory = client.failover.nodes
             let link = try await directory.link(to: 0, by: .now() + .seconds(60), mayMoveOn: false)
             _ = link.callers.enter()
-            let isCutOff = await directory.lookout(at: 0)?.isCutOff(link)
+            let isCutOff = await directory.detector(at: 0)?.isCutOff(link)
             #expect(isCutOff == false)
             #expect(nodes[0].reads.count >= 2)
         }

@@ -103,7 +103,7 @@ struct FailureDetector: Sendable {
 final class Callers: Sendable {
     private let state = Mutex((count: 0, hasDetector: false))
 
-    /// Counts one more; tells whether that one has to post the lookout.
+    /// Counts one more call, and returns whether that call must start the detector.
     func enter() -> Bool {
         state.withLock { state in
             defer { state = (state.count + 1, true) }
@@ -115,7 +115,7 @@ final class Callers: Sendable {
 
     var areWaiting: Bool { state.withLock { $0.count > 0 } }
 
-    /// A lookout that is told no has ended.
+    /// Returns false once the detector is no longer needed, after which it counts as ended.
     func needDetector() -> Bool {
         state.withLock { state in
             state.hasDetector = state.count > 0
