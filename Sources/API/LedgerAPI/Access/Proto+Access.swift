@@ -4,7 +4,7 @@ import SwiftProtobuf
 
 /// Grants, between messages and the ledger.
 extension ProtoSetAccessRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> SetAccess {
         let digest = tokenDigest.isEmpty ? nil : TokenDigest(bytes: tokenDigest)
         if digest == nil, !tokenDigest.isEmpty {
             reader.refuse("token_digest", "must have 32 bytes")
@@ -12,15 +12,13 @@ extension ProtoSetAccessRequest: CommandMessage {
         if case .UNRECOGNIZED(let number) = role {
             reader.refuse("role", "\(number) is no role")
         }
-        return .setAccess(
-            SetAccess(
-                name: reader.identifier(name, "name"),
-                role: AccessRole(role),
-                locations: locationIds.enumerated().map { index, id in
-                    reader.identifier(id, "location_ids[\(index)]")
-                },
-                token: digest
-            )
+        return SetAccess(
+            name: reader.identifier(name, "name"),
+            role: AccessRole(role),
+            locations: locationIds.enumerated().map { index, id in
+                reader.identifier(id, "location_ids[\(index)]")
+            },
+            token: digest
         )
     }
 

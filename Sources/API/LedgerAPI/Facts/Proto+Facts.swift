@@ -3,22 +3,20 @@ import Ledger
 
 /// Facts on their way in: the node that takes them in makes their links, and reads what it can.
 extension ProtoSubmitFactsRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> SubmitFacts {
         let location: LocationID = reader.identifier(locationID, "location_id")
         let first = FactHash(bytes: previousHash)
         if first == nil { reader.refuse("previous_hash", "must be 32 bytes") }
         let facts = submittedFacts(at: location, after: first ?? .start, &reader)
-        return .submitFacts(
-            SubmitFacts(
-                location: location,
-                epoch: epoch,
-                firstSequence: firstSequence,
-                previousHash: first ?? .start,
-                facts: facts,
-                completeThrough: hasCompleteThroughUs
-                    ? LogTime(microseconds: completeThroughUs) : nil,
-                isSalvage: isSalvage
-            )
+        return SubmitFacts(
+            location: location,
+            epoch: epoch,
+            firstSequence: firstSequence,
+            previousHash: first ?? .start,
+            facts: facts,
+            completeThrough: hasCompleteThroughUs
+                ? LogTime(microseconds: completeThroughUs) : nil,
+            isSalvage: isSalvage
         )
     }
 

@@ -2,7 +2,7 @@ package import Ledger
 
 /// Several commands as one, between messages and the ledger.
 extension ProtoAtomicBatchRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> Batch {
         var commands: [Command] = []
         for (index, proto) in self.commands.prefix(LedgerLimits.batchCommandsMax + 1).enumerated() {
             reader.within("commands[\(index)].") { reader in
@@ -22,7 +22,7 @@ extension ProtoAtomicBatchRequest: CommandMessage {
                 commands.append(message.command(&reader))
             }
         }
-        return .batch(Batch(commands: commands))
+        return Batch(commands: commands)
     }
 
     init(_ command: Batch) {

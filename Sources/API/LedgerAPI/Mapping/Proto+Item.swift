@@ -65,13 +65,13 @@ extension Item {
 }
 
 extension ProtoUpsertItemRequest: ItemMessage, CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> UpsertItem {
         let fields: UpsertItem.Fields = reader.mask(hasUpdateMask ? updateMask : nil)
         var edit = UpsertItem(values: item(&reader, needing: fields.isEmpty ? .all : fields))
         edit.fields = fields
         edit.addsCodes = addCodes
         edit.expectedVersion = hasExpectedVersion ? expectedVersion : nil
-        return edit.command
+        return edit
     }
 
     init(_ command: UpsertItem) {

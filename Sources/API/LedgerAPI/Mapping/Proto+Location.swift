@@ -61,14 +61,14 @@ extension Location {
 }
 
 extension ProtoUpsertLocationRequest: LocationMessage, CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> UpsertLocation {
         let fields: UpsertLocation.Fields = reader.mask(hasUpdateMask ? updateMask : nil)
         var edit = UpsertLocation(
             values: location(&reader, needing: fields.isEmpty ? .all : fields)
         )
         edit.fields = fields
         edit.expectedVersion = hasExpectedVersion ? expectedVersion : nil
-        return edit.command
+        return edit
     }
 
     init(_ command: UpsertLocation) {

@@ -2,17 +2,15 @@ import Ledger
 import SwiftProtobuf
 
 extension ProtoSetOfferRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .setOffer(
-            SetOffer(
-                sku: reader.identifier(sku, "sku"),
-                location: reader.identifier(locationID, "location_id"),
-                price: hasPrice ? Money(amount: price.amount, currency: price.currency) : nil,
-                attributes: [Attribute](map: attributes),
-                fields: reader.mask(hasUpdateMask ? updateMask : nil),
-                expectedVersion: hasExpectedVersion ? expectedVersion : nil,
-                basePrice: hasBasePrice ? SetOffer.BasePrice(basePrice) : nil
-            )
+    func payload(_ reader: inout FieldReader) -> SetOffer {
+        SetOffer(
+            sku: reader.identifier(sku, "sku"),
+            location: reader.identifier(locationID, "location_id"),
+            price: hasPrice ? Money(amount: price.amount, currency: price.currency) : nil,
+            attributes: [Attribute](map: attributes),
+            fields: reader.mask(hasUpdateMask ? updateMask : nil),
+            expectedVersion: hasExpectedVersion ? expectedVersion : nil,
+            basePrice: hasBasePrice ? SetOffer.BasePrice(basePrice) : nil
         )
     }
 

@@ -2,23 +2,21 @@ import Ledger
 
 /// Commands about reservations, between messages and the ledger.
 extension ProtoReserveRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> Reserve {
         let lines = reader.mixedLines(self.lines)
-        return .reserve(
-            Reserve(
-                reservation: reader.identifier(reservationID, "reservation_id"),
-                owner: Owner(
-                    kind: reader.choice(owner.kind.rawValue, "owner.kind", else: .customer),
-                    reference: reader.identifier(owner.reference, "owner.reference")
-                ),
-                lines: lines.placed,
-                ttl: Milliseconds(ttlMs),
-                replaces: reader.optionalIdentifier(replacesID, "replaces_id"),
-                unplaced: lines.unplaced,
-                placement: placement == .unspecified
-                    ? .whole : reader.choice(placement.rawValue, "placement", else: .whole),
-                online: online
-            )
+        return Reserve(
+            reservation: reader.identifier(reservationID, "reservation_id"),
+            owner: Owner(
+                kind: reader.choice(owner.kind.rawValue, "owner.kind", else: .customer),
+                reference: reader.identifier(owner.reference, "owner.reference")
+            ),
+            lines: lines.placed,
+            ttl: Milliseconds(ttlMs),
+            replaces: reader.optionalIdentifier(replacesID, "replaces_id"),
+            unplaced: lines.unplaced,
+            placement: placement == .unspecified
+                ? .whole : reader.choice(placement.rawValue, "placement", else: .whole),
+            online: online
         )
     }
 
@@ -46,12 +44,10 @@ extension ProtoReserveRequest: CommandMessage {
 }
 
 extension ProtoExtendRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .extend(
-            Extend(
-                reservation: reader.identifier(reservationID, "reservation_id"),
-                ttl: Milliseconds(ttlMs)
-            )
+    func payload(_ reader: inout FieldReader) -> Extend {
+        Extend(
+            reservation: reader.identifier(reservationID, "reservation_id"),
+            ttl: Milliseconds(ttlMs)
         )
     }
 
@@ -63,13 +59,11 @@ extension ProtoExtendRequest: CommandMessage {
 }
 
 extension ProtoConfirmRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .confirm(
-            Confirm(
-                reservation: reader.identifier(reservationID, "reservation_id"),
-                order: reader.optionalIdentifier(orderReference, "order_reference"),
-                recipient: hasRecipient ? recipient.value : nil
-            )
+    func payload(_ reader: inout FieldReader) -> Confirm {
+        Confirm(
+            reservation: reader.identifier(reservationID, "reservation_id"),
+            order: reader.optionalIdentifier(orderReference, "order_reference"),
+            recipient: hasRecipient ? recipient.value : nil
         )
     }
 
@@ -82,12 +76,10 @@ extension ProtoConfirmRequest: CommandMessage {
 }
 
 extension ProtoFulfillRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .fulfill(
-            Fulfill(
-                reservation: reader.identifier(reservationID, "reservation_id"),
-                lines: reader.lines(lines)
-            )
+    func payload(_ reader: inout FieldReader) -> Fulfill {
+        Fulfill(
+            reservation: reader.identifier(reservationID, "reservation_id"),
+            lines: reader.lines(lines)
         )
     }
 
@@ -99,13 +91,11 @@ extension ProtoFulfillRequest: CommandMessage {
 }
 
 extension ProtoReleaseRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .release(
-            Release(
-                reservation: reader.identifier(reservationID, "reservation_id"),
-                lines: reader.lines(lines),
-                reason: reader.optionalIdentifier(reason, "reason")
-            )
+    func payload(_ reader: inout FieldReader) -> Release {
+        Release(
+            reservation: reader.identifier(reservationID, "reservation_id"),
+            lines: reader.lines(lines),
+            reason: reader.optionalIdentifier(reason, "reason")
         )
     }
 
@@ -118,12 +108,10 @@ extension ProtoReleaseRequest: CommandMessage {
 }
 
 extension ProtoMarkPaidRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .markPaid(
-            MarkPaid(
-                reservation: reader.identifier(reservationID, "reservation_id"),
-                payment: reader.identifier(paymentReference, "payment_reference")
-            )
+    func payload(_ reader: inout FieldReader) -> MarkPaid {
+        MarkPaid(
+            reservation: reader.identifier(reservationID, "reservation_id"),
+            payment: reader.identifier(paymentReference, "payment_reference")
         )
     }
 

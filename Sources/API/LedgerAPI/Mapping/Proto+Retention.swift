@@ -2,7 +2,7 @@ import Ledger
 import SwiftProtobuf
 
 extension ProtoSetRetentionRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command { .setRetention(SetRetention(days: days)) }
+    func payload(_ reader: inout FieldReader) -> SetRetention { SetRetention(days: days) }
 
     init(_ command: SetRetention) {
         self.init()

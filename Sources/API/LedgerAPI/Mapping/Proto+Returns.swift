@@ -2,7 +2,7 @@ import Ledger
 
 /// Goods that came back and goods that were counted, between messages and the ledger.
 extension ProtoReturnRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> ReturnGoods {
         let origin: ReturnGoods.Origin =
             switch self.origin {
             case .saleID(let id): .sale(reader.identifier(id, "sale_id"))
@@ -27,18 +27,16 @@ extension ProtoReturnRequest: CommandMessage {
                 )
             )
         }
-        return .returnGoods(
-            ReturnGoods(
-                origin: origin,
-                lines: lines,
-                disposition: reader.choice(
-                    disposition.rawValue,
-                    "disposition",
-                    else: .restock
-                ),
-                reason: reader.optionalIdentifier(reason, "reason"),
-                document: reader.optionalIdentifier(document, "document")
-            )
+        return ReturnGoods(
+            origin: origin,
+            lines: lines,
+            disposition: reader.choice(
+                disposition.rawValue,
+                "disposition",
+                else: .restock
+            ),
+            reason: reader.optionalIdentifier(reason, "reason"),
+            document: reader.optionalIdentifier(document, "document")
         )
     }
 
@@ -67,7 +65,7 @@ extension ProtoReturnRequest: CommandMessage {
 }
 
 extension ProtoCountRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> Count {
         var lines: [CountLine] = []
         lines.reserveCapacity(self.lines.count)
         for (index, line) in self.lines.enumerated() {
@@ -84,12 +82,10 @@ extension ProtoCountRequest: CommandMessage {
                 )
             )
         }
-        return .count(
-            Count(
-                lines: lines,
-                document: reader.optionalIdentifier(document, "document"),
-                really: really
-            )
+        return Count(
+            lines: lines,
+            document: reader.optionalIdentifier(document, "document"),
+            really: really
         )
     }
 

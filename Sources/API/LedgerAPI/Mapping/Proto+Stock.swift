@@ -2,13 +2,11 @@ import Ledger
 
 /// Commands that move stock, between messages and the ledger.
 extension ProtoReceiveRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .receive(
-            Receive(
-                lines: reader.lines(lines),
-                document: reader.optionalIdentifier(document, "document"),
-                really: really
-            )
+    func payload(_ reader: inout FieldReader) -> Receive {
+        Receive(
+            lines: reader.lines(lines),
+            document: reader.optionalIdentifier(document, "document"),
+            really: really
         )
     }
 
@@ -21,14 +19,12 @@ extension ProtoReceiveRequest: CommandMessage {
 }
 
 extension ProtoAdjustRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .adjust(
-            Adjust(
-                lines: reader.lines(lines),
-                reason: reader.optionalIdentifier(reason, "reason"),
-                document: reader.optionalIdentifier(document, "document"),
-                really: really
-            )
+    func payload(_ reader: inout FieldReader) -> Adjust {
+        Adjust(
+            lines: reader.lines(lines),
+            reason: reader.optionalIdentifier(reason, "reason"),
+            document: reader.optionalIdentifier(document, "document"),
+            really: really
         )
     }
 
@@ -42,13 +38,11 @@ extension ProtoAdjustRequest: CommandMessage {
 }
 
 extension ProtoSellRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .sell(
-            Sell(
-                lines: reader.lines(lines),
-                document: reader.optionalIdentifier(document, "document"),
-                sale: reader.optionalIdentifier(saleID, "sale_id")
-            )
+    func payload(_ reader: inout FieldReader) -> Sell {
+        Sell(
+            lines: reader.lines(lines),
+            document: reader.optionalIdentifier(document, "document"),
+            sale: reader.optionalIdentifier(saleID, "sale_id")
         )
     }
 
@@ -61,13 +55,11 @@ extension ProtoSellRequest: CommandMessage {
 }
 
 extension ProtoMarkUnavailableRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .markUnavailable(
-            MarkUnavailable(
-                lines: reader.lines(lines),
-                reason: reader.optionalIdentifier(reason, "reason"),
-                document: reader.optionalIdentifier(document, "document")
-            )
+    func payload(_ reader: inout FieldReader) -> MarkUnavailable {
+        MarkUnavailable(
+            lines: reader.lines(lines),
+            reason: reader.optionalIdentifier(reason, "reason"),
+            document: reader.optionalIdentifier(document, "document")
         )
     }
 
@@ -80,13 +72,11 @@ extension ProtoMarkUnavailableRequest: CommandMessage {
 }
 
 extension ProtoWriteOffRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .writeOff(
-            WriteOff(
-                lines: reader.lines(lines),
-                reason: reader.optionalIdentifier(reason, "reason"),
-                document: reader.optionalIdentifier(document, "document")
-            )
+    func payload(_ reader: inout FieldReader) -> WriteOff {
+        WriteOff(
+            lines: reader.lines(lines),
+            reason: reader.optionalIdentifier(reason, "reason"),
+            document: reader.optionalIdentifier(document, "document")
         )
     }
 
@@ -99,15 +89,13 @@ extension ProtoWriteOffRequest: CommandMessage {
 }
 
 extension ProtoSetStockPolicyRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .setStockPolicy(
-            SetStockPolicy(
-                sku: reader.identifier(sku, "sku"),
-                location: reader.identifier(locationID, "location_id"),
-                safetyStock: hasSafetyStock ? safetyStock : nil,
-                backorderLimit: hasBackorderLimit ? backorderLimit : nil,
-                expectedVersion: hasExpectedVersion ? expectedVersion : nil
-            )
+    func payload(_ reader: inout FieldReader) -> SetStockPolicy {
+        SetStockPolicy(
+            sku: reader.identifier(sku, "sku"),
+            location: reader.identifier(locationID, "location_id"),
+            safetyStock: hasSafetyStock ? safetyStock : nil,
+            backorderLimit: hasBackorderLimit ? backorderLimit : nil,
+            expectedVersion: hasExpectedVersion ? expectedVersion : nil
         )
     }
 

@@ -2,15 +2,13 @@ import Ledger
 
 /// Commands about transfers, between messages and the ledger.
 extension ProtoCreateTransferRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .createTransfer(
-            CreateTransfer(
-                transfer: reader.identifier(transferID, "transfer_id"),
-                from: reader.identifier(fromLocationID, "from_location_id"),
-                to: reader.identifier(toLocationID, "to_location_id"),
-                lines: reader.items(lines),
-                document: reader.optionalIdentifier(document, "document")
-            )
+    func payload(_ reader: inout FieldReader) -> CreateTransfer {
+        CreateTransfer(
+            transfer: reader.identifier(transferID, "transfer_id"),
+            from: reader.identifier(fromLocationID, "from_location_id"),
+            to: reader.identifier(toLocationID, "to_location_id"),
+            lines: reader.items(lines),
+            document: reader.optionalIdentifier(document, "document")
         )
     }
 
@@ -25,13 +23,11 @@ extension ProtoCreateTransferRequest: CommandMessage {
 }
 
 extension ProtoShipTransferRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .shipTransfer(
-            ShipTransfer(
-                transfer: reader.identifier(transferID, "transfer_id"),
-                lines: reader.items(lines),
-                document: reader.optionalIdentifier(document, "document")
-            )
+    func payload(_ reader: inout FieldReader) -> ShipTransfer {
+        ShipTransfer(
+            transfer: reader.identifier(transferID, "transfer_id"),
+            lines: reader.items(lines),
+            document: reader.optionalIdentifier(document, "document")
         )
     }
 
@@ -44,7 +40,7 @@ extension ProtoShipTransferRequest: CommandMessage {
 }
 
 extension ProtoReceiveTransferRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> ReceiveTransfer {
         var lines: [ArrivalLine] = []
         lines.reserveCapacity(self.lines.count)
         for (index, line) in self.lines.enumerated() {
@@ -57,12 +53,10 @@ extension ProtoReceiveTransferRequest: CommandMessage {
                 )
             )
         }
-        return .receiveTransfer(
-            ReceiveTransfer(
-                transfer: reader.identifier(transferID, "transfer_id"),
-                lines: lines,
-                document: reader.optionalIdentifier(document, "document")
-            )
+        return ReceiveTransfer(
+            transfer: reader.identifier(transferID, "transfer_id"),
+            lines: lines,
+            document: reader.optionalIdentifier(document, "document")
         )
     }
 
@@ -82,12 +76,10 @@ extension ProtoReceiveTransferRequest: CommandMessage {
 }
 
 extension ProtoCancelTransferRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .cancelTransfer(
-            CancelTransfer(
-                transfer: reader.identifier(transferID, "transfer_id"),
-                reason: reader.optionalIdentifier(reason, "reason")
-            )
+    func payload(_ reader: inout FieldReader) -> CancelTransfer {
+        CancelTransfer(
+            transfer: reader.identifier(transferID, "transfer_id"),
+            reason: reader.optionalIdentifier(reason, "reason")
         )
     }
 

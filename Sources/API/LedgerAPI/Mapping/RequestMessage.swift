@@ -11,11 +11,15 @@ package protocol RequestMessage: Message {
 
 /// The mapping between a command and its message, in both directions.
 protocol CommandMessage: RequestMessage {
-    associatedtype Payload
+    associatedtype Payload: CommandPayload
 
     init(_ command: Payload)
     /// Returns the command, and reports malformed fields to the reader.
-    func command(_ reader: inout FieldReader) -> Command
+    func payload(_ reader: inout FieldReader) -> Payload
+}
+
+extension CommandMessage {
+    func command(_ reader: inout FieldReader) -> Command { payload(&reader).command }
 }
 
 /// A request as it came, with what a request of the ledger doesn't say.

@@ -3,14 +3,12 @@ import SwiftProtobuf
 
 /// Commands about agents of stores, between messages and the ledger.
 extension ProtoRegisterStoreRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .registerStore(
-            RegisterStore(
-                location: reader.identifier(locationID, "location_id"),
-                instance: reader.identifier(instance, "instance"),
-                takeover: takeover,
-                settings: hasSettings ? StoreSettings(settings) : nil
-            )
+    func payload(_ reader: inout FieldReader) -> RegisterStore {
+        RegisterStore(
+            location: reader.identifier(locationID, "location_id"),
+            instance: reader.identifier(instance, "instance"),
+            takeover: takeover,
+            settings: hasSettings ? StoreSettings(settings) : nil
         )
     }
 
@@ -24,13 +22,11 @@ extension ProtoRegisterStoreRequest: CommandMessage {
 }
 
 extension ProtoGrantAllotmentRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .grantAllotment(
-            GrantAllotment(
-                location: reader.identifier(locationID, "location_id"),
-                epoch: epoch,
-                lines: reader.items(lines)
-            )
+    func payload(_ reader: inout FieldReader) -> GrantAllotment {
+        GrantAllotment(
+            location: reader.identifier(locationID, "location_id"),
+            epoch: epoch,
+            lines: reader.items(lines)
         )
     }
 
@@ -43,12 +39,10 @@ extension ProtoGrantAllotmentRequest: CommandMessage {
 }
 
 extension ProtoRecallAllotmentRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
-        .recallAllotment(
-            RecallAllotment(
-                location: reader.identifier(locationID, "location_id"),
-                lines: reader.items(lines)
-            )
+    func payload(_ reader: inout FieldReader) -> RecallAllotment {
+        RecallAllotment(
+            location: reader.identifier(locationID, "location_id"),
+            lines: reader.items(lines)
         )
     }
 
@@ -60,18 +54,16 @@ extension ProtoRecallAllotmentRequest: CommandMessage {
 }
 
 extension ProtoRevokeAllotmentRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> RevokeAllotment {
         var skus: [SKU] = []
         for (index, text) in self.skus.prefix(LedgerLimits.linesMax + 1).enumerated() {
             skus.append(reader.identifier(text, "skus[\(index)]"))
         }
-        return .revokeAllotment(
-            RevokeAllotment(
-                location: reader.identifier(locationID, "location_id"),
-                epoch: epoch,
-                skus: skus,
-                reason: reader.optionalIdentifier(reason, "reason")
-            )
+        return RevokeAllotment(
+            location: reader.identifier(locationID, "location_id"),
+            epoch: epoch,
+            skus: skus,
+            reason: reader.optionalIdentifier(reason, "reason")
         )
     }
 
@@ -85,19 +77,17 @@ extension ProtoRevokeAllotmentRequest: CommandMessage {
 }
 
 extension ProtoResolveConflictRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> ResolveConflict {
         let key = StoreRecordKey(conflictID)
         if conflictID.isEmpty {
             reader.refuse("conflict_id", ViolationText.missing)
         } else if key == nil {
             reader.refuse("conflict_id", "must be the name of a conflict")
         }
-        return .resolveConflict(
-            ResolveConflict(
-                conflict: key ?? .fork(LocationKey(0)),
-                decision: reader.choice(decision.rawValue, "decision", else: .dismiss),
-                reason: reader.optionalIdentifier(reason, "reason")
-            )
+        return ResolveConflict(
+            conflict: key ?? .fork(LocationKey(0)),
+            decision: reader.choice(decision.rawValue, "decision", else: .dismiss),
+            reason: reader.optionalIdentifier(reason, "reason")
         )
     }
 
@@ -115,17 +105,15 @@ extension ProtoResolveConflictRequest: CommandMessage {
 
 /// The command that comes out has no link and no fact yet: the node reads them where it has kept them.
 extension ProtoReplayFactRequest: CommandMessage {
-    func command(_ reader: inout FieldReader) -> Command {
+    func payload(_ reader: inout FieldReader) -> ReplayFact {
         let location: LocationID = reader.identifier(mark.locationID, "mark.location_id")
         if mark.epoch == 0 { reader.refuse("mark.epoch", "must be what the ledger gave") }
         if mark.sequence == 0 { reader.refuse("mark.sequence", "must be 1 or more") }
-        return .replayFact(
-            ReplayFact(
-                mark: FactMark(location: location, epoch: mark.epoch, sequence: mark.sequence),
-                hash: .start,
-                fact: nil,
-                reason: reader.optionalIdentifier(reason, "reason")
-            )
+        return ReplayFact(
+            mark: FactMark(location: location, epoch: mark.epoch, sequence: mark.sequence),
+            hash: .start,
+            fact: nil,
+            reason: reader.optionalIdentifier(reason, "reason")
         )
     }
 

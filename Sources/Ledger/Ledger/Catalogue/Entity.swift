@@ -14,7 +14,7 @@ package protocol Entity: FieldOwner {
 }
 
 /// The command that creates or changes an entity.
-package protocol EntityEdit: Sendable {
+package protocol EntityEdit: CommandPayload, Sendable {
     associatedtype Values: Entity where Values.Edit == Self
     associatedtype Fields: OptionSet where Fields.RawValue == UInt8
 
@@ -22,7 +22,6 @@ package protocol EntityEdit: Sendable {
     var values: Values { get set }
     var expectedVersion: UInt64? { get set }
     var fields: Fields { get set }
-    var command: Command { get }
 }
 
 extension EntityEdit {

@@ -12,7 +12,7 @@ public struct Batch: Equatable, Sendable {
 extension Batch: LedgerCommand {
     static var journalKind: JournalRow.Kind { .batch }
     static var scope: CommandScope { .batchable }
-    var command: Command { .batch(self) }
+    package var command: Command { .batch(self) }
     var featureVersion: EntryLevel { commands.map(\.featureVersion).max() ?? .first }
     var reach: Set<CommandReach>? {
         var reach: Set<CommandReach> = []

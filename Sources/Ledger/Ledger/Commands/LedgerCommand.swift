@@ -1,14 +1,18 @@
 import Bytes
 
+/// The value that one case of ``Command`` carries.
+package protocol CommandPayload {
+    var command: Command { get }
+}
+
 /// Everything that the ledger must know about one kind of command, apart from its rule.
 ///
 /// Each payload of ``Command`` conforms in its own file. A requirement has a default only where leaving it out
 /// withholds something, or fails the first test of the command.
-protocol LedgerCommand {
+protocol LedgerCommand: CommandPayload {
     /// The kind of its journal rows, which is also its tag in the log.
     static var journalKind: JournalRow.Kind { get }
     static var scope: CommandScope { get }
-    var command: Command { get }
     /// The oldest feature version whose nodes can read and apply it.
     var featureVersion: EntryLevel { get }
     /// What a store must own to be allowed to send it, or nil if only an admin may.

@@ -26,7 +26,7 @@ public struct SetAccess: Equatable, Sendable {
 extension SetAccess: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setAccess }
     static var scope: CommandScope { .alone }
-    var command: Command { .setAccess(self) }
+    package var command: Command { .setAccess(self) }
     var featureVersion: EntryLevel { .access }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }

@@ -11,7 +11,7 @@ public struct SetRetention: Equatable, Sendable {
 extension SetRetention: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setRetention }
     static var scope: CommandScope { .alone }
-    var command: Command { .setRetention(self) }
+    package var command: Command { .setRetention(self) }
     var featureVersion: EntryLevel { .retention }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }

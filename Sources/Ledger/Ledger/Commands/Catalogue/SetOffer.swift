@@ -80,7 +80,7 @@ public struct SetOffer: Equatable, Sendable {
 extension SetOffer: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setOffer }
     static var scope: CommandScope { .batchable }
-    var command: Command { .setOffer(self) }
+    package var command: Command { .setOffer(self) }
     var featureVersion: EntryLevel { sku.featureVersion }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }

@@ -17,7 +17,7 @@ public struct Confirm: Equatable, Sendable {
 extension Confirm: LedgerCommand {
     static var journalKind: JournalRow.Kind { .confirm }
     static var scope: CommandScope { .batchable }
-    var command: Command { .confirm(self) }
+    package var command: Command { .confirm(self) }
     var featureVersion: EntryLevel { recipient == nil ? .first : .shops }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }

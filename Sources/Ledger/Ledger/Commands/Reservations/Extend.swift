@@ -14,7 +14,7 @@ public struct Extend: Equatable, Sendable {
 extension Extend: LedgerCommand {
     static var journalKind: JournalRow.Kind { .extend }
     static var scope: CommandScope { .batchable }
-    var command: Command { .extend(self) }
+    package var command: Command { .extend(self) }
     var featureVersion: EntryLevel { .first }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }

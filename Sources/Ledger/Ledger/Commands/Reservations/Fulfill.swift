@@ -14,7 +14,7 @@ public struct Fulfill: Equatable, Sendable {
 extension Fulfill: FactCommand {
     static var journalKind: JournalRow.Kind { .fulfill }
     static var scope: CommandScope { .batchable }
-    var command: Command { .fulfill(self) }
+    package var command: Command { .fulfill(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }

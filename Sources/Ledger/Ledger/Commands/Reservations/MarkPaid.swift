@@ -16,7 +16,7 @@ public struct MarkPaid: Equatable, Sendable {
 extension MarkPaid: LedgerCommand {
     static var journalKind: JournalRow.Kind { .markPaid }
     static var scope: CommandScope { .batchable }
-    var command: Command { .markPaid(self) }
+    package var command: Command { .markPaid(self) }
     var featureVersion: EntryLevel { .storeLinks }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }

@@ -17,7 +17,7 @@ public struct Release: Equatable, Sendable {
 extension Release: LedgerCommand {
     static var journalKind: JournalRow.Kind { .release }
     static var scope: CommandScope { .batchable }
-    var command: Command { .release(self) }
+    package var command: Command { .release(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { [.reservation(reservation)] }
     var namedDocuments: [Document.Name] { [.reservation(reservation)] }

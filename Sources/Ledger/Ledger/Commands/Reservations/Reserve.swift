@@ -48,7 +48,7 @@ public enum Placement: UInt8, Sendable {
 extension Reserve: LedgerCommand {
     static var journalKind: JournalRow.Kind { .reserve }
     static var scope: CommandScope { .batchable }
-    var command: Command { .reserve(self) }
+    package var command: Command { .reserve(self) }
     var featureVersion: EntryLevel { max(lines.featureVersion, unplaced.featureVersion) }
     var reach: Set<CommandReach>? {
         guard unplaced.isEmpty else { return nil }

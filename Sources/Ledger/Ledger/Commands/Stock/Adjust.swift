@@ -25,7 +25,7 @@ public struct Adjust: Equatable, Sendable {
 extension Adjust: FactCommand {
     static var journalKind: JournalRow.Kind { .adjust }
     static var scope: CommandScope { .batchable }
-    var command: Command { .adjust(self) }
+    package var command: Command { .adjust(self) }
     var featureVersion: EntryLevel { really ? .shops : lines.featureVersion }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }

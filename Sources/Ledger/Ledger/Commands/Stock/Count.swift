@@ -43,7 +43,7 @@ public struct CountLine: Equatable, Sendable {
 extension Count: FactCommand {
     static var journalKind: JournalRow.Kind { .count }
     static var scope: CommandScope { .batchable }
-    var command: Command { .count(self) }
+    package var command: Command { .count(self) }
     var featureVersion: EntryLevel { really ? .shops : lines.featureVersion }
     var reach: Set<CommandReach>? { Set(lines.map { .location($0.location) }) }
     var namedDocuments: [Document.Name] { [] }

@@ -17,7 +17,7 @@ public struct MarkUnavailable: Equatable, Sendable {
 extension MarkUnavailable: FactCommand {
     static var journalKind: JournalRow.Kind { .markUnavailable }
     static var scope: CommandScope { .batchable }
-    var command: Command { .markUnavailable(self) }
+    package var command: Command { .markUnavailable(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }

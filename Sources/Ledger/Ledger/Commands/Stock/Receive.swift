@@ -17,7 +17,7 @@ public struct Receive: Equatable, Sendable {
 extension Receive: FactCommand {
     static var journalKind: JournalRow.Kind { .receive }
     static var scope: CommandScope { .batchable }
-    var command: Command { .receive(self) }
+    package var command: Command { .receive(self) }
     var featureVersion: EntryLevel { really ? .shops : lines.featureVersion }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }

@@ -61,7 +61,7 @@ public struct ReturnLine: Equatable, Sendable {
 extension ReturnGoods: FactCommand {
     static var journalKind: JournalRow.Kind { .returnGoods }
     static var scope: CommandScope { .batchable }
-    var command: Command { .returnGoods(self) }
+    package var command: Command { .returnGoods(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? {
         // Goods may come back to another store than the one that sold them.

@@ -17,7 +17,7 @@ public struct Sell: Equatable, Sendable {
 extension Sell: FactCommand {
     static var journalKind: JournalRow.Kind { .sell }
     static var scope: CommandScope { .batchable }
-    var command: Command { .sell(self) }
+    package var command: Command { .sell(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }

@@ -28,7 +28,7 @@ public struct SetStockPolicy: Equatable, Sendable {
 extension SetStockPolicy: LedgerCommand {
     static var journalKind: JournalRow.Kind { .setStockPolicy }
     static var scope: CommandScope { .batchable }
-    var command: Command { .setStockPolicy(self) }
+    package var command: Command { .setStockPolicy(self) }
     var featureVersion: EntryLevel { sku.featureVersion }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }

@@ -17,7 +17,7 @@ public struct WriteOff: Equatable, Sendable {
 extension WriteOff: FactCommand {
     static var journalKind: JournalRow.Kind { .writeOff }
     static var scope: CommandScope { .batchable }
-    var command: Command { .writeOff(self) }
+    package var command: Command { .writeOff(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { lines.locations }
     var namedDocuments: [Document.Name] { [] }

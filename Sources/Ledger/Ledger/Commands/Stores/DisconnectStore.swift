@@ -24,7 +24,7 @@ public struct DisconnectStore: Equatable, Sendable {
 extension DisconnectStore: LedgerCommand {
     static var journalKind: JournalRow.Kind { .disconnectStore }
     static var scope: CommandScope { .store }
-    var command: Command { .disconnectStore(self) }
+    package var command: Command { .disconnectStore(self) }
     var featureVersion: EntryLevel { .storeLinks }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }

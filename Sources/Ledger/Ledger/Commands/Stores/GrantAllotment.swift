@@ -17,7 +17,7 @@ public struct GrantAllotment: Equatable, Sendable {
 extension GrantAllotment: LedgerCommand {
     static var journalKind: JournalRow.Kind { .grantAllotment }
     static var scope: CommandScope { .store }
-    var command: Command { .grantAllotment(self) }
+    package var command: Command { .grantAllotment(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { [.location(location)] }
     var namedDocuments: [Document.Name] { [] }

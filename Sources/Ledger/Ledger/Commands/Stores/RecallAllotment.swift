@@ -14,7 +14,7 @@ public struct RecallAllotment: Equatable, Sendable {
 extension RecallAllotment: LedgerCommand {
     static var journalKind: JournalRow.Kind { .recallAllotment }
     static var scope: CommandScope { .store }
-    var command: Command { .recallAllotment(self) }
+    package var command: Command { .recallAllotment(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }

@@ -25,7 +25,7 @@ public struct RegisterStore: Equatable, Sendable {
 extension RegisterStore: LedgerCommand {
     static var journalKind: JournalRow.Kind { .registerStore }
     static var scope: CommandScope { .store }
-    var command: Command { .registerStore(self) }
+    package var command: Command { .registerStore(self) }
     var featureVersion: EntryLevel { .first }
     var reach: Set<CommandReach>? {
         // Only an admin may let another agent take a store over.

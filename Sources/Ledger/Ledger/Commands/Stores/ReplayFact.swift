@@ -20,7 +20,7 @@ public struct ReplayFact: Equatable, Sendable {
 extension ReplayFact: LedgerCommand {
     static var journalKind: JournalRow.Kind { .replayFact }
     static var scope: CommandScope { .store }
-    var command: Command { .replayFact(self) }
+    package var command: Command { .replayFact(self) }
     var featureVersion: EntryLevel { fact?.featureVersion ?? .first }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }

@@ -25,7 +25,7 @@ public struct ResolveConflict: Equatable, Sendable {
 extension ResolveConflict: LedgerCommand {
     static var journalKind: JournalRow.Kind { .resolveConflict }
     static var scope: CommandScope { .alone }
-    var command: Command { .resolveConflict(self) }
+    package var command: Command { .resolveConflict(self) }
     var featureVersion: EntryLevel { .first }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }

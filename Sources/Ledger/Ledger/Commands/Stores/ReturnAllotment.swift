@@ -10,7 +10,7 @@ public struct ReturnAllotment: Equatable, Sendable {
 extension ReturnAllotment: FactCommand {
     static var journalKind: JournalRow.Kind { .returnAllotment }
     static var scope: CommandScope { .alone }
-    var command: Command { .returnAllotment(self) }
+    package var command: Command { .returnAllotment(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }

@@ -23,7 +23,7 @@ public struct RevokeAllotment: Equatable, Sendable {
 extension RevokeAllotment: LedgerCommand {
     static var journalKind: JournalRow.Kind { .revokeAllotment }
     static var scope: CommandScope { .store }
-    var command: Command { .revokeAllotment(self) }
+    package var command: Command { .revokeAllotment(self) }
     var featureVersion: EntryLevel { skus.map(\.featureVersion).max() ?? .first }
     var reach: Set<CommandReach>? { nil }
     var namedDocuments: [Document.Name] { [] }

@@ -38,7 +38,7 @@ public struct SubmitFacts: Equatable, Sendable {
 extension SubmitFacts: LedgerCommand {
     static var journalKind: JournalRow.Kind { .submitFacts }
     static var scope: CommandScope { .store }
-    var command: Command { .submitFacts(self) }
+    package var command: Command { .submitFacts(self) }
     var featureVersion: EntryLevel {
         facts.reduce(.first) { version, submitted in
             guard case .known(let fact) = submitted.content else { return version }

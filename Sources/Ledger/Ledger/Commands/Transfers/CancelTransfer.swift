@@ -14,7 +14,7 @@ public struct CancelTransfer: Equatable, Sendable {
 extension CancelTransfer: LedgerCommand {
     static var journalKind: JournalRow.Kind { .cancelTransfer }
     static var scope: CommandScope { .batchable }
-    var command: Command { .cancelTransfer(self) }
+    package var command: Command { .cancelTransfer(self) }
     var featureVersion: EntryLevel { .first }
     var reach: Set<CommandReach>? { [.origin(transfer)] }
     var namedDocuments: [Document.Name] { [.transfer(transfer)] }

@@ -30,7 +30,7 @@ public struct CreateTransfer: Equatable, Sendable {
 extension CreateTransfer: LedgerCommand {
     static var journalKind: JournalRow.Kind { .createTransfer }
     static var scope: CommandScope { .batchable }
-    var command: Command { .createTransfer(self) }
+    package var command: Command { .createTransfer(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { [.location(from)] }
     var namedDocuments: [Document.Name] { [] }

@@ -34,7 +34,7 @@ public struct ArrivalLine: Equatable, Sendable {
 extension ReceiveTransfer: FactCommand {
     static var journalKind: JournalRow.Kind { .receiveTransfer }
     static var scope: CommandScope { .batchable }
-    var command: Command { .receiveTransfer(self) }
+    package var command: Command { .receiveTransfer(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { [.destination(transfer)] }
     var namedDocuments: [Document.Name] { [.transfer(transfer)] }

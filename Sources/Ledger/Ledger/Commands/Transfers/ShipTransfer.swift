@@ -17,7 +17,7 @@ public struct ShipTransfer: Equatable, Sendable {
 extension ShipTransfer: FactCommand {
     static var journalKind: JournalRow.Kind { .shipTransfer }
     static var scope: CommandScope { .batchable }
-    var command: Command { .shipTransfer(self) }
+    package var command: Command { .shipTransfer(self) }
     var featureVersion: EntryLevel { lines.featureVersion }
     var reach: Set<CommandReach>? { [.origin(transfer)] }
     var namedDocuments: [Document.Name] { [.transfer(transfer)] }
