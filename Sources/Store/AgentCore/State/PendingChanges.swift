@@ -79,7 +79,7 @@ struct FactEffect: Equatable, Sendable {
                     ofDocument: $0.ok + $0.rejected + $0.lost
                 )
             }
-        default: break
+        default: precondition(!command.isPhysical, "every kind of fact changes the pending stock")
         }
     }
 }
