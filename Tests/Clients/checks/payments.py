@@ -1,5 +1,6 @@
 """Orders that are marked as paid, at real nodes and a store's agent."""
 import contextlib
+import functools
 import os
 import types
 from typing import Any
@@ -33,7 +34,7 @@ def an_order_is_marked_as_paid_over_every_api_and_its_store_sees_that(cluster: C
     node = cluster.followers()[0]
     at = ("--node", f"127.0.0.1:{node.rpc_port}")
     sku, location = stocked(node, 20)
-    unary, batched, by_cli = (new_order(node, sku, location) for _ in range(3))
+    unary, batched, streamed, by_cli = (new_order(node, sku, location) for _ in range(4))
     payment = new_name("pi")
     with StoreAgent(cluster, location) as agent:
         eventually(lambda: unary in pickups(agent), 30, "the agent has the unpaid order")
@@ -46,6 +47,9 @@ def an_order_is_marked_as_paid_over_every_api_and_its_store_sees_that(cluster: C
         assert (again.reason, again.metadata["payment_reference"]) == ("ALREADY_PAID", payment), again
         command = commands_pb2.Command(mark_paid=make("MarkPaid", reservation_id=batched, payment_reference="pi_3"))
         assert batch(node, [command])[0].answer.reservation.payment.reference == "pi_3"
+        command = commands_pb2.Command(mark_paid=make("MarkPaid", reservation_id=streamed, payment_reference="pi_6"))
+        message = commands_pb2.SessionRequest(commands=[commands_pb2.TaggedCommand(tag=1, command=command)])
+        assert next(node.ledger.Session(iter([message]), timeout=15)).answers[0].answer.reservation.payment.reference == "pi_6"
         marked = run(cluster, "reservation", "mark-paid", by_cli, "--payment", "pi_4", *at)
         assert marked["reservation"]["payment"]["reference"] == "pi_4", marked
 
@@ -77,7 +81,9 @@ def only_staff_can_mark_an_order_as_paid(cluster: Cluster) -> None:
         order, cart = new_id(), by_grpc("alone")
         hold = {"reservation_id": order, "ttl_ms": 60_000, "lines": [line(sku, location, 1)]}
         assert cart(node, "Reserve", hold, SECRET, {}) == cart(node, "Confirm", {"reservation_id": order}, SECRET, {}) == ""
-        assert cart(node, "MarkPaid", {"reservation_id": order, "payment_reference": "pi_1"}, SECRET, {}) == "MALFORMED"
+        request = make("MarkPaid", reservation_id=order, payment_reference="pi_1")
+        for metadata, reason in (((), "UNAUTHENTICATED"), ((("estoque-cart", SECRET),), "MALFORMED")):
+            assert failing(functools.partial(node.ledger.MarkPaid, request, timeout=15, metadata=metadata)).reason == reason
 
         path, key = f"/v1/reservations/{order}/mark-paid", {"idempotency-key": new_id()}
         assert post(node, path, {"payment": "pi_1"}, key).status == 401
