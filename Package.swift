@@ -300,9 +300,9 @@ let testing: [Target] = [
         "EstoqueTests",
         imports: [
             "AgentCore", "Backup", "CLI", "CLIArguments", "CLIOutput", "FreePorts", "GRPCWire",
-            "ImportExport", "Lab", "Ledger", "LedgerAPI", "LedgerClient", "LedgerDatabase",
-            "NodeHTTP", "ProcessSupport", "Raft", "SecureWire", "Server", "Tabular", "TestSupport",
-            .argumentParser, .nioCore, .nioPosix, .protobuf, .system,
+            "HTTPCommon", "ImportExport", "Lab", "Ledger", "LedgerAPI", "LedgerClient",
+            "LedgerDatabase", "NodeHTTP", "ProcessSupport", "Raft", "SecureWire", "Server",
+            "Tabular", "TestSupport", .argumentParser, .nioCore, .nioPosix, .protobuf, .system,
         ]
     ),
     tests(

@@ -15,12 +15,6 @@ package struct LeftOutRequest {
     /// Whether the old cluster had refused it; false also where that is unknown.
     package let wasRefused: Bool
 
-    package init(position: UInt64, request: Request, wasRefused: Bool) {
-        self.position = position
-        self.request = request
-        self.wasRefused = wasRefused
-    }
-
     /// Store agents send these again by themselves, under the epoch that the restored ledger gives them.
     package var isFromAgent: Bool {
         [.registerStore, .submitFacts, .grantAllotment, .recallAllotment]

@@ -2,6 +2,7 @@ import Foundation
 import Ledger
 import LedgerAPI
 import LedgerClient
+import ProcessSupport
 import Testing
 
 @testable import CLI

@@ -1,5 +1,7 @@
+import CLIOutput
 import Foundation
 import LedgerClient
+import ProcessSupport
 import Testing
 
 @testable import CLI

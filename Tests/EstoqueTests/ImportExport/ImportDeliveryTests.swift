@@ -1,3 +1,4 @@
+import CLIOutput
 import Ledger
 import Testing
 

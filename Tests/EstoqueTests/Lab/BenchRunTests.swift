@@ -1,3 +1,4 @@
+import CLI
 import Ledger
 import LedgerAPI
 import LedgerClient

@@ -1,4 +1,5 @@
 import GRPCWire
+import HTTPCommon
 import NodeHTTP
 import Testing
 

@@ -91,6 +91,15 @@ import Testing
         ImportCaller(name: name, isAdmin: isAdmin, token: BearerToken())
     }
 
+    @Test func `a job that an earlier release has saved is still read`() throws {
+        let saved = """
+            {"id":"a","name":"prices.csv","kind":"items","phase":"asks","takenAt":1,"wishes":{"currency":"EUR"}}
+            """
+        let job = try JSONDecoder().decode(StaffImportJob.self, from: Data(saved.utf8))
+        #expect(job.phase == .needsInput)
+        #expect(job.options == ["currency": "EUR"])
+    }
+
     @Test func `a file is checked, and imported when somebody says so`() async throws {
         try await withService { service, directory, _ in
             let taken = try await take("sku\n", service)

@@ -76,7 +76,7 @@ final class FakeAdmin: ClusterAdmin {
         _ task: AdminTask,
         limit: Duration = .seconds(60),
         isWaiting: Bool = true
-    ) async -> Program.AdminResult {
+    ) async -> CLI.AdminResult {
         var run = AdminRun(
             task,
             on: self,

@@ -115,7 +115,7 @@ struct WorkbookFile {
     func imported<Rows: RowMapping>(
         as rows: Rows.Type,
         into cluster: FakeCluster
-    ) async throws -> Told {
+    ) async throws -> ImportResult {
         try await runImport(AnalyzedFile<Rows>(Self.open(bytes), at: cluster), into: cluster)
     }
 }

@@ -103,7 +103,7 @@ import Testing
 
     @Test func `come back whole`() async throws {
         try await Self.withFile { path in
-            var file = try RecordFile(path)
+            var file = try RecordFile(path, numberColumns: ExportRows.numbers)
             let records = [
                 ["sku", "title", "price"], ["007", "=1+1", "12.90"],
                 ["7891234567895", "\"A\" & <b>,\n 🫖 ", ""], ["1E+10", " ", "0.05"],
@@ -121,7 +121,7 @@ import Testing
 
     @Test func `may leave out what is empty at a row's end`() async throws {
         try await Self.withFile { path in
-            var file = try RecordFile(path)
+            var file = try RecordFile(path, numberColumns: ExportRows.numbers)
             try file.write(["sku", "title", "price", "currency", "attribute:size"])
             try file.write(["a", "Cup", "1.50", "EUR", "big"])
             try file.write(["b", "Jug", "", "", ""])
@@ -137,7 +137,7 @@ import Testing
     func `that are damaged are refused with a reason`(seed: UInt64) async throws {
         var random = SplitMix(seed: seed)
         try await Self.withFile { path in
-            var file = try RecordFile(path)
+            var file = try RecordFile(path, numberColumns: ExportRows.numbers)
             for index in 0..<20 { try file.write(["sku-\(index)", "title \(index)", "\(index)"]) }
             try file.close()
             let sound = try Self.rows(path)
