@@ -17,7 +17,7 @@ final class Decompressor: Sendable {
     private let child: Mutex<pid_t?>
 
     /// - Parameters:
-    ///   - packing: How the file is packed.
+    ///   - compression: How the file is packed.
     ///   - file: The file, which may be at any offset.
     ///   - name: What messages call it.
     /// - Throws: When the program is not there or can't be started.
