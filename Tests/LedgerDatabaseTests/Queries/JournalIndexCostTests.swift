@@ -137,7 +137,8 @@ struct JournalIndexCostTests {
         }
     }
 
-    @Test func `traces that wait are bounded by their own number, over restarts too`() throws {
+    @Test func `index entries that wait are bounded by their own number, over restarts too`() throws
+    {
         let directory = try TemporaryDirectory()
         var limits = DatabaseLimits()
         limits.indexSegmentEntries = 300

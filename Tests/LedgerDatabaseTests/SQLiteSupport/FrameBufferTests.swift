@@ -119,7 +119,7 @@ struct FrameBufferTests {
     }
 
     @Test(.enabled(if: SmallDisk.isAvailable))
-    func `a checkpoint that runs out of room again and again leaves the right sums`() throws {
+    func `a checkpoint that runs out of room again and again leaves the right checksums`() throws {
         let disk = try SmallDisk(bytes: 4 << 20)
         let table = try Table(at: disk.path + "/ledger.db", pageBytes: 512)
         try table.commit(table.insertion(1_200))

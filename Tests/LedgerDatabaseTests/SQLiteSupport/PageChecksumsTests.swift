@@ -156,7 +156,7 @@ import Threads
         #expect(file.damage?.message.contains("-wal") == true)
     }
 
-    @Test func `what a program without sums has written is summed anew`() throws {
+    @Test func `what a program without checksums has written is summed anew`() throws {
         try file.prepare()
         try fill(unguarded)
         try unguarded.settle()
@@ -183,7 +183,7 @@ import Threads
     }
 
     @Test(arguments: [false, true])
-    func `pages that were copied before their sums were written are no damage`(
+    func `pages that were copied before their checksums were written are no damage`(
         isFinishedByAnother: Bool
     ) throws {
         try file.prepare()

@@ -33,7 +33,7 @@ struct VerifyTests {
         arguments: [HistoryTests.small, HistoryTests.unsettled, DatabaseLimits()],
         [51, 52, 53] as [UInt64]
     )
-    func `a sound store is found sound`(limits: DatabaseLimits, seed: UInt64) throws {
+    func `a sound database is found sound`(limits: DatabaseLimits, seed: UInt64) throws {
         let directory = try TemporaryDirectory()
         let twin = try filled(directory, limits, seed: seed)
         let report = try twin.file.openReader().verify()

@@ -30,7 +30,7 @@ struct RecoveryTests {
         #expect(state.earliestExpiry == expected.earliestExpiry)
     }
 
-    @Test func `a store that was closed goes on where it was`() throws {
+    @Test func `a database that was closed goes on where it was`() throws {
         let directory = try TemporaryDirectory()
         var twin = try Twin(directory.database())
         var history = RandomHistory(seed: 5)

@@ -17,7 +17,7 @@ struct RefusalTests {
         }
     }
 
-    @Test func `another cluster's store is refused by name`() throws {
+    @Test func `another cluster's database is refused by name`() throws {
         let directory = try TemporaryDirectory()
         try directory.database(cluster: "north").prepare()
         let error = #expect(throws: DatabaseError.self) {
@@ -46,7 +46,7 @@ struct RefusalTests {
         #expect(error?.message.contains("Is a directory") == true)
     }
 
-    @Test func `what is no store is refused`() throws {
+    @Test func `what is no database is refused`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database()
         try Data("a text, and a long enough one to be looked at as a header: ".utf8)

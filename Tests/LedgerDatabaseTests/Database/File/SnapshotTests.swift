@@ -44,7 +44,7 @@ struct SnapshotTests {
         try FileManager.default.contentsOfDirectory(atPath: directory.path("")).sorted()
     }
 
-    @Test func `a copy is the state at its beginning, whatever is written and checkpointed since`()
+    @Test func `a snapshot is the state at its beginning, despite later writes and checkpoints`()
         throws
     {
         let directory = try TemporaryDirectory()
@@ -84,7 +84,7 @@ struct SnapshotTests {
         #expect(try file.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `once a copy is done the log can be emptied again`() throws {
+    @Test func `once a snapshot is done the log can be emptied again`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 22)
@@ -100,7 +100,7 @@ struct SnapshotTests {
         #expect(try checkpoint.copy(holding: .writer).isComplete)
     }
 
-    @Test func `a thread makes the copy and tells what it is at`() throws {
+    @Test func `a thread makes the snapshot and tells what it is at`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 23)
@@ -116,7 +116,7 @@ struct SnapshotTests {
         #expect(try copied.openReader().digest() == twin.memory.digest())
     }
 
-    @Test func `a copy that is cancelled leaves nothing behind`() throws {
+    @Test func `a snapshot that is cancelled leaves nothing behind`() throws {
         let directory = try TemporaryDirectory()
         var limits = Self.limits
         // A second for 512 bytes: it certainly is not done when it is cancelled.
@@ -132,7 +132,7 @@ struct SnapshotTests {
         #expect(try names(in: directory).allSatisfy { !$0.hasPrefix("copy") })
     }
 
-    @Test func `a copy gives up before the write-ahead log stops the writer`() throws {
+    @Test func `a snapshot gives up before the write-ahead log stops the writer`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 25)
@@ -145,7 +145,7 @@ struct SnapshotTests {
         #expect(error?.code == .cancelled)
     }
 
-    @Test func `a copy that would not leave room on the disk is not begun`() throws {
+    @Test func `a snapshot that would not leave room on the disk is not begun`() throws {
         let directory = try TemporaryDirectory()
         var limits = Self.limits
         limits.snapshotCopyReserveBytes = .max / 2
@@ -159,7 +159,7 @@ struct SnapshotTests {
         #expect(try names(in: directory).allSatisfy { !$0.hasPrefix("copy") })
     }
 
-    @Test func `another cluster's copy, half a copy and no copy are refused`() throws {
+    @Test func `another cluster's snapshot, half a snapshot and no snapshot are refused`() throws {
         let directory = try TemporaryDirectory()
         let file = directory.database(limits: Self.limits)
         var history = RandomHistory(seed: 26)

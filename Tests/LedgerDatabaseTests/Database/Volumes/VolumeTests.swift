@@ -290,7 +290,7 @@ struct VolumeTests {
     }
 
     @Test(arguments: [0, 3] as [UInt32], [nil, Duration.seconds(60)])
-    func `the keeper seals, cuts, and drops what is older than it is told`(
+    func `the manager seals, cuts, and drops what is older than it is told`(
         days: UInt32,
         patience: Duration?
     ) async throws {
@@ -322,7 +322,7 @@ struct VolumeTests {
         #expect(kept.levels.levels.map(\.level.onHand) == [1_000_000 - 11])
     }
 
-    @Test func `the keeper fetches what is missing from a node that has it sound`() async throws {
+    @Test func `the manager fetches what is missing from a node that has it sound`() async throws {
         var (shop, other) = (try Shop(), try Shop())
         try shop.pass(days: 14)
         try other.pass(days: 14)
@@ -356,7 +356,7 @@ struct VolumeTests {
     /// Whoever opens a pipe waits for its other end, as for a share whose server is gone.
     @Test(arguments: [\.droppedMarker, \.draft] as [any KeyPath<VolumeArchive, String> & Sendable])
     func
-        `a shelf that doesn't answer holds no reader, and the keeper tells of it and goes on afterwards`(
+        `an archive that hangs blocks no reader, and the manager reports it and recovers`(
             file: any KeyPath<VolumeArchive, String> & Sendable
         ) async throws
     {
