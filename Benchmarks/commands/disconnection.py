@@ -46,7 +46,7 @@ def cancelled(row, _never):
 def panel(title, lines, x):
     """One diagram."""
     low = min(0, min(min(line) for line in lines.values()))
-    high = max(max(line) for line in lines.values())
+    high = max(0.5, *(max(line) for line in lines.values()))
     step = next(s for s in (0.5, 1, 2, 4, 5, 10) if (high - low) / s <= 7)
     low, high = step * (low // step), step * -(-high // step)
     plot_w, plot_h = WIDTH - LEFT - 16, HEIGHT - TOP - 56
