@@ -125,25 +125,8 @@ let node: [Target] = [
         "HTTPCommon",
         in: "Sources/Node",
         imports: [
-            "Access", "Carts", "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerDatabase",
-            "LedgerQueries", "NetSupport", "Node", "NodeInterface", "Raft", .nioCore, .nioHTTP1,
-        ]
-    ),
-    module(
-        "NodeRPC",
-        in: "Sources/Node",
-        imports: [
-            "Access", "AgentCore", "Carts", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase",
-            "LedgerQueries", "LedgerVerify", "Node", "NodeInterface", "Raft", "Replica", .nioCore,
-            .protobuf, .serviceLifecycle,
-        ]
-    ),
-    module(
-        "ChangeFeed",
-        in: "Sources/Node",
-        imports: [
-            "HTTPCommon", "HTTPSupport", "JournalFeed", "Ledger", "LedgerAPI", "LedgerDatabase",
-            "LedgerQueries", "NetSupport", "Node", "NodeInterface", .logging, .nioCore,
+            "Access", "Carts", "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerQueries",
+            "NetSupport", "NodeInterface", "Raft", .nioCore, .nioHTTP1,
         ]
     ),
     module(
@@ -153,13 +136,29 @@ let node: [Target] = [
         exclude: ["Web", "generate"]
     ),
     module(
+        "ChangeFeed",
+        in: "Sources/Node",
+        imports: [
+            "HTTPCommon", "HTTPSupport", "JournalFeed", "Ledger", "LedgerAPI", "LedgerQueries",
+            "NetSupport", "NodeInterface", .logging, .nioCore,
+        ]
+    ),
+    module(
         "NodeHTTP",
         in: "Sources/Node",
         imports: [
             "Access", "Carts", "ChangeFeed", "HTTPCommon", "HTTPSupport", "JSON", "Ledger",
-            "LedgerAPI", "LedgerDatabase", "LedgerQueries", "NetSupport", "Node", "NodeInterface",
-            "Raft", "Replica", "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix,
-            .serviceLifecycle,
+            "LedgerAPI", "LedgerQueries", "NetSupport", "NodeInterface", "Raft", "Replica",
+            "WebAssets", .logging, .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle,
+        ]
+    ),
+    module(
+        "NodeRPC",
+        in: "Sources/Node",
+        imports: [
+            "Access", "AgentCore", "Carts", "GRPCWire", "Ledger", "LedgerAPI", "LedgerDatabase",
+            "LedgerQueries", "LedgerVerify", "Node", "NodeInterface", "Raft", "Replica", .nioCore,
+            .protobuf, .serviceLifecycle,
         ]
     ),
 ]
@@ -179,8 +178,8 @@ let store: [Target] = [
         "TillHTTP",
         in: "Sources/Store",
         imports: [
-            "Access", "AgentCore", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI", "NetSupport",
-            "Node", "NodeInterface", "WebAssets", .nioCore, .nioHTTP1, .serviceLifecycle,
+            "Access", "AgentCore", "HTTPCommon", "HTTPSupport", "Ledger", "LedgerAPI",
+            "NodeInterface", "WebAssets", .nioCore, .nioHTTP1, .serviceLifecycle,
         ]
     ),
 ]

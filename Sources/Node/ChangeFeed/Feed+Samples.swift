@@ -1,5 +1,4 @@
 import Ledger
-import Node
 package import NodeInterface
 
 extension Feed {

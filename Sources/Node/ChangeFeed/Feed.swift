@@ -2,7 +2,6 @@ import Ledger
 package import Logging
 package import NIOCore
 import NetSupport
-import Node
 package import NodeInterface
 import Synchronization
 

@@ -1,4 +1,3 @@
-import Node
 import Synchronization
 
 /// Why a stream was told to begin anew.

@@ -5,7 +5,6 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
-import Node
 
 /// Who asks something of a store's agent over HTTP.
 struct TillCaller: Sendable {

@@ -2,7 +2,6 @@ import AgentCore
 import HTTPCommon
 import Ledger
 import NIOCore
-import Node
 import NodeInterface
 
 /// An agent's numbers, as Prometheus reads them.

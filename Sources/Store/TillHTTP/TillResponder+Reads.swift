@@ -6,7 +6,6 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
-import Node
 import Synchronization
 
 /// What is looked at.

@@ -4,8 +4,6 @@ package import HTTPCommon
 package import HTTPSupport
 package import Ledger
 package import NIOCore
-import NetSupport
-import Node
 package import NodeInterface
 import ServiceLifecycle
 

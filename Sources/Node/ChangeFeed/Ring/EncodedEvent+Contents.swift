@@ -2,7 +2,6 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 import NIOCore
-import Node
 
 extension EncodedEvent {
     /// Encodes a scope that the content has.

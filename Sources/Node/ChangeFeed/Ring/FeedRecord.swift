@@ -1,6 +1,5 @@
 import Ledger
 import NIOCore
-import Node
 import NodeInterface
 import Synchronization
 

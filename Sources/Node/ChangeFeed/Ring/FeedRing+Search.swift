@@ -1,7 +1,6 @@
 import JournalFeed
 import Ledger
 import NIOCore
-import Node
 import Synchronization
 
 /// What a watcher has missed.

@@ -2,7 +2,6 @@ import HTTPCommon
 import JournalFeed
 import Ledger
 import NIOCore
-import Node
 import Synchronization
 
 /// The newest changes, in order, shared by the feed's source and by the hubs of all loops.

@@ -1,5 +1,4 @@
 import Ledger
-import Node
 import NodeInterface
 
 /// Caches items with their stock levels, each exactly as it was at some position of the log.

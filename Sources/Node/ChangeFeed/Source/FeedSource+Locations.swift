@@ -1,8 +1,6 @@
 import Ledger
-import LedgerDatabase
 import LedgerQueries
 import NIOCore
-import Node
 import NodeInterface
 
 /// How the change of a location becomes records: what it is decides about every item there.

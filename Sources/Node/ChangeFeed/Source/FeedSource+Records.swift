@@ -1,9 +1,7 @@
 import Ledger
-import LedgerDatabase
 import LedgerQueries
 import NIOCore
 import NetSupport
-import Node
 import NodeInterface
 
 /// How rows of the journal become records.

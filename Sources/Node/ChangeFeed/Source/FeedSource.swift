@@ -1,10 +1,8 @@
 import HTTPCommon
 import Ledger
-import LedgerDatabase
 import Logging
 import NIOCore
 import NetSupport
-import Node
 import NodeInterface
 
 /// Follows the applied log and turns it into records for the ring; one a node.

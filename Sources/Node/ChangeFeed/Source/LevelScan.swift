@@ -1,8 +1,6 @@
 import Ledger
-import LedgerDatabase
 import LedgerQueries
 import NIOCore
-import Node
 import NodeInterface
 
 /// Lists the items that ever had stock at a location.

@@ -2,7 +2,6 @@ package import HTTPCommon
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 /// How a watcher begins: with a snapshot, or behind its cursor.

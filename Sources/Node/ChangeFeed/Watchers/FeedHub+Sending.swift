@@ -3,7 +3,6 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 /// What a watcher is sent, and when it is sent away.

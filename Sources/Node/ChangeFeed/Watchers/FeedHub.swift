@@ -2,7 +2,6 @@ import HTTPCommon
 import Ledger
 import NIOCore
 import NetSupport
-import Node
 import NodeInterface
 
 /// The watchers of one loop: it reads the ring at its own pace and serves them.

@@ -1,7 +1,6 @@
 import HTTPCommon
 import Ledger
 import NIOCore
-import Node
 import NodeInterface
 import Synchronization
 

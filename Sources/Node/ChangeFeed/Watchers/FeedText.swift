@@ -1,7 +1,6 @@
 import HTTPCommon
 import HTTPSupport
 import NIOCore
-import Node
 
 import struct Ledger.Position
 import struct Raft.NodeID

@@ -4,7 +4,6 @@ package import Ledger
 import LedgerAPI
 package import NIOCore
 package import NIOHTTP1
-import Node
 
 /// Whoever asks over HTTP is let in, or not, by the head of the request and the connection's certificate.
 package enum HTTPCaller {

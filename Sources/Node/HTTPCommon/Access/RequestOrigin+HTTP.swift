@@ -3,7 +3,6 @@ package import HTTPSupport
 import Ledger
 package import NIOCore
 package import NIOHTTP1
-import Node
 
 extension RequestOrigin {
     /// The origin of a request that has arrived on a connection from `peer`.

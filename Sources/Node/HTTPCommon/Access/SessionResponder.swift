@@ -4,7 +4,6 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
-import Node
 
 /// Signs people in on pages, and out again.
 package struct SessionResponder {

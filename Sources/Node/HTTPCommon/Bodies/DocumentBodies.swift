@@ -2,7 +2,6 @@ import HTTPSupport
 import JSON
 package import Ledger
 import LedgerAPI
-import LedgerDatabase
 package import LedgerQueries
 import NIOCore
 

@@ -1,7 +1,6 @@
 import HTTPSupport
 package import Ledger
 import NIOCore
-import Node
 package import NodeInterface
 
 extension ByteBuffer {

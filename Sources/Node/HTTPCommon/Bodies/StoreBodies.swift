@@ -1,7 +1,6 @@
 import HTTPSupport
 package import Ledger
 import LedgerAPI
-import LedgerDatabase
 package import LedgerQueries
 import NIOCore
 

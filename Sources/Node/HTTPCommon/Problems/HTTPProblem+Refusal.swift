@@ -1,7 +1,6 @@
 package import Carts
 package import Ledger
 package import LedgerAPI
-import Node
 
 /// The ledger's words as problems: the reasons, details and texts are those of gRPC.
 extension HTTPProblem {

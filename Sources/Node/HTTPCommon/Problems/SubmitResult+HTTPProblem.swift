@@ -1,6 +1,5 @@
 package import Ledger
 import LedgerAPI
-import Node
 import NodeInterface
 
 extension SubmitResult {

@@ -1,7 +1,6 @@
 import HTTPSupport
 import Ledger
 package import NIOCore
-import Node
 package import NodeInterface
 import Raft
 

@@ -1,5 +1,4 @@
 package import NIOCore
-import Node
 package import NodeInterface
 
 /// Prometheus' text format, version 0.0.4.

@@ -1,7 +1,6 @@
 package import Access
 import NIOCore
 import NIOHTTP1
-import Node
 
 /// Follows the requests on a connection of a small server.
 ///

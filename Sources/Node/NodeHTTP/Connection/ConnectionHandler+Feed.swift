@@ -5,7 +5,6 @@ import HTTPSupport
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
-import Node
 
 /// A connection as a watcher's: a stream of chunks, or the late answer to a poll.
 extension ConnectionHandler: FeedClient {

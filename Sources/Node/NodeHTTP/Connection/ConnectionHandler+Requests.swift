@@ -6,7 +6,6 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import NetSupport
-import Node
 
 /// What becomes of a request, step by step.
 extension ConnectionHandler {

@@ -6,7 +6,6 @@ import LedgerAPI
 import NIOCore
 import NIOHTTP1
 import NetSupport
-import Node
 
 /// Stands between the parser and the ``ResponderHandler`` on each connection: answers the reads at once, lets
 /// everything else through, and keeps every client within the limits.

@@ -2,7 +2,6 @@ import Access
 import HTTPSupport
 import NIOCore
 import NIOHTTP1
-import Node
 
 /// What ``ConnectionHandler`` remembers about a request until it has sent the reply.
 struct RequestContext {

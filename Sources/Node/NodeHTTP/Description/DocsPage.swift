@@ -1,4 +1,3 @@
-import HTTPSupport
 import JSON
 import LedgerAPI
 

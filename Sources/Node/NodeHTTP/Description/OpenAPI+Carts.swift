@@ -1,4 +1,3 @@
-import HTTPSupport
 import JSON
 
 /// The schemas of carts and of the cluster.

@@ -1,6 +1,4 @@
-import HTTPSupport
 import JSON
-import LedgerDatabase
 import LedgerQueries
 
 extension OpenAPI {

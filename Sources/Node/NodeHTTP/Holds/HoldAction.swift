@@ -3,7 +3,6 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 import LedgerAPI
-import Node
 
 /// What a cart may ask of a hold.
 enum HoldAction: String, Sendable {

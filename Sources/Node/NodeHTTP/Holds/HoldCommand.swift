@@ -2,7 +2,6 @@ import Carts
 import HTTPCommon
 import Ledger
 import LedgerAPI
-import Node
 
 /// A write to a hold, understood: the same messages as over gRPC, so that the same checks are made.
 enum HoldCommand {

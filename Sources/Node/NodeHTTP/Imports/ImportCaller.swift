@@ -4,7 +4,6 @@ import HTTPSupport
 import Ledger
 package import LedgerAPI
 import NIOHTTP1
-import Node
 
 /// Who brings in files, where a node has roles.
 package struct ImportCaller: Sendable {

@@ -2,7 +2,6 @@ package import Access
 package import HTTPCommon
 package import HTTPSupport
 package import NIOCore
-import Node
 package import NodeInterface
 import ServiceLifecycle
 

@@ -2,7 +2,6 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 import NIOCore
-import Node
 import NodeInterface
 import Raft
 import Replica

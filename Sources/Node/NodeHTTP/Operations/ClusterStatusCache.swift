@@ -1,5 +1,4 @@
 import NIOCore
-import Node
 import NodeInterface
 import Raft
 import Synchronization

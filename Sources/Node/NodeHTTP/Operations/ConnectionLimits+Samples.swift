@@ -1,5 +1,4 @@
 package import NetSupport
-import Node
 package import NodeInterface
 
 extension BufferBudget {

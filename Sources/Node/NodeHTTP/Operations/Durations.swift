@@ -1,4 +1,3 @@
-import Node
 import NodeInterface
 
 /// How many of something took how long: histograms with the same bounds, all together.

@@ -1,4 +1,3 @@
-import Node
 import NodeInterface
 
 extension HTTPMetrics {

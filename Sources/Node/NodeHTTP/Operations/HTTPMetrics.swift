@@ -1,5 +1,4 @@
 import NIOCore
-import Node
 import Synchronization
 
 /// Counts what the HTTP server does, for `/metrics`.

@@ -5,7 +5,6 @@ import JSON
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
-import Node
 import NodeInterface
 import WebAssets
 

@@ -1,7 +1,5 @@
 import Ledger
-import LedgerDatabase
 import LedgerQueries
-import Node
 import NodeInterface
 
 extension StoreSummary {

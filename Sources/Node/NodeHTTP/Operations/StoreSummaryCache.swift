@@ -1,8 +1,6 @@
-import LedgerDatabase
 import LedgerQueries
 import NIOCore
 import NIOPosix
-import Node
 import NodeInterface
 import Synchronization
 

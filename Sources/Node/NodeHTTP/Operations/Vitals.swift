@@ -1,9 +1,7 @@
 import HTTPCommon
-import HTTPSupport
 import JSON
 import Ledger
 import NIOCore
-import Node
 import NodeInterface
 import Raft
 

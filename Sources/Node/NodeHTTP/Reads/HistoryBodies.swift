@@ -2,7 +2,6 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import LedgerQueries
 import NIOCore
 

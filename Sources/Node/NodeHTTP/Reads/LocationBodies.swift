@@ -2,10 +2,8 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import LedgerQueries
 import NIOCore
-import Node
 import NodeInterface
 
 /// Locations as JSON, and what an item has at each.

@@ -2,7 +2,6 @@ import HTTPCommon
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 /// What the node gave for a read, and when.

@@ -1,10 +1,8 @@
 import HTTPCommon
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import LedgerQueries
 import NIOCore
-import Node
 import NodeInterface
 
 /// Reads whose answers are whole bodies, written where the node gives what they tell.

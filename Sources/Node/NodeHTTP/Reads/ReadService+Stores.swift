@@ -1,10 +1,8 @@
 import HTTPCommon
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import LedgerQueries
 import NIOCore
-import Node
 import NodeInterface
 
 /// What is known of stores, from a reader's thread.

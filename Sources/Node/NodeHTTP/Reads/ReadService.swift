@@ -4,7 +4,6 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import NIOPosix
-import Node
 import NodeInterface
 import Synchronization
 

@@ -1,7 +1,6 @@
 import HTTPCommon
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import LedgerQueries
 
 /// Which of an item's locations are asked for: pages in the order of their ids.

@@ -3,7 +3,6 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 /// The parameters of a read's query string, checked one by one.

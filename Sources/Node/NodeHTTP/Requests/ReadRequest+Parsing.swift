@@ -3,7 +3,6 @@ import HTTPSupport
 import Ledger
 import LedgerAPI
 import NIOCore
-import Node
 import NodeInterface
 
 extension ReadRequest {

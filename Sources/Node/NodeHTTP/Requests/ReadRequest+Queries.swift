@@ -1,9 +1,7 @@
 import HTTPCommon
 import Ledger
 import LedgerAPI
-import LedgerDatabase
 import LedgerQueries
-import Node
 
 /// Questions for the past and the catalogue, from their parameters.
 extension ReadRequest {

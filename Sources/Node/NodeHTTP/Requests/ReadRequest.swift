@@ -1,7 +1,5 @@
 import Ledger
-import LedgerDatabase
 import LedgerQueries
-import Node
 import NodeInterface
 
 /// A read, understood: what is asked for and how fresh it must be.

@@ -5,7 +5,6 @@ package import HTTPSupport
 package import Ledger
 package import NIOCore
 import NetSupport
-import Node
 package import WebAssets
 
 /// Where the node's HTTP server listens, and the limits on its clients.

@@ -6,7 +6,6 @@ package import Logging
 package import NIOCore
 import NIOHTTP1
 import NetSupport
-import Node
 package import NodeInterface
 import ServiceLifecycle
 import WebAssets

@@ -1,5 +1,4 @@
 import HTTPCommon
-import HTTPSupport
 import Ledger
 
 extension CommandRoute {

@@ -3,7 +3,6 @@ import HTTPCommon
 import HTTPSupport
 import Ledger
 import LedgerAPI
-import Node
 
 /// Who may write over HTTP what shops write.
 enum WriteAccess: Sendable {

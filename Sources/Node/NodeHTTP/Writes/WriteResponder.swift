@@ -5,7 +5,6 @@ import Ledger
 import LedgerAPI
 import NIOCore
 import NIOHTTP1
-import Node
 import NodeInterface
 import Synchronization
 
