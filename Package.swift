@@ -395,7 +395,11 @@ let testing: [Target] = [
 
 /// Load generators for `Benchmarks/run`.
 let benchmarks: [Target] = [
-    executable("DatabaseBench", in: "Benchmarks", imports: ["Ledger", "LedgerDatabase"]),
+    executable(
+        "DatabaseBench",
+        in: "Benchmarks",
+        imports: ["Ledger", "LedgerDatabase", "LedgerVerify"]
+    ),
     module("BenchSupport", in: "Benchmarks", imports: ["Ledger", "LedgerClient", .nioCore]),
     executable(
         "FactBench",

@@ -1,5 +1,6 @@
 import Ledger
 import LedgerDatabase
+import LedgerVerify
 
 #if canImport(Glibc)
 import Glibc
